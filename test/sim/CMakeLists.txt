@@ -39,7 +39,7 @@ foreach(plant IN LISTS sup_plants)
   set(where "")
   if(plant STREQUAL commit-non-consecutive)
     # It takes two certificates that only some know of: once in a hundred of these, hardly ever elsewhere.
-    set(where "--replicas;4;--depth;2;--faults;loss,delay,partition,crash,torn,twins,lying")
+    set(where "--replicas;4;--depth;2;--format;2;--faults;loss,delay,partition,crash,torn,twins,lying")
   endif()
   if(plant STREQUAL restore-without-wait)
     set(where "--faults;loss,delay,crash,restored")

@@ -100,7 +100,8 @@ SupCluster::SupCluster(const SupSetup& setup, SupScript script)
   if (setup.real_ledger) {
     const TransactionKeys& keys = SignedTransactions::all().keys();
     net_ = keys.net;
-    transactions_ = std::make_unique<TransactionVerifier>(keys, 64);
+    static const auto verified_before = std::make_shared<SignatureCache>();  // all seeds have the same transactions
+    transactions_ = std::make_unique<TransactionVerifier>(keys, 64, verified_before);
     check_body = [check = sup::SupBodyCheck(net_, *committee_, rules_, *transactions_, weights_)](ByteView body) mutable {
       return check(body);
     };
@@ -166,6 +167,12 @@ SupReport SupCluster::run() {
   report.milliseconds = kernel_.now().value();
   report.trace = trace_;
   return report;
+}
+
+void SupCluster::wait(std::uint64_t milliseconds) {
+  const Tick end = kernel_.now() + milliseconds;
+  kernel_.at(end, [] {});
+  while (kernel_.now() < end) CHECK(kernel_.step());
 }
 
 bool SupCluster::may_lose_disk() const {

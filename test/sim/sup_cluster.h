@@ -65,6 +65,7 @@ class SupCluster {
   [[nodiscard]] std::uint64_t messages() const { return network_.sent(); }
   [[nodiscard]] Tick now() const { return kernel_.now(); }
   bool step() { return kernel_.step(); }
+  void wait(std::uint64_t milliseconds);
 
  private:
   friend class SupNode;

@@ -7,7 +7,7 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t write_time = 100;  // ms; messages take 5 to 20
+constexpr std::uint64_t write_time = 140;  // ms; messages take 5 to 20, five of them less than one write
 
 std::uint64_t writes_in_a_row(std::uint64_t seed, unsigned format) {
   SupSetup setup;
@@ -18,6 +18,7 @@ std::uint64_t writes_in_a_row(std::uint64_t seed, unsigned format) {
   SupCluster cluster(setup);
   for (std::size_t n = 0; n < cluster.nodes(); ++n) cluster.node(n).start();
   while (cluster.checker().height() < 3 + seed % 4) CHECK(cluster.step());
+  cluster.wait(3 * write_time);  // until nothing is under way
   const Tick began = cluster.now();
   for (std::size_t n = 0; n < cluster.nodes(); ++n) cluster.node(n).pool(1);
   while (cluster.node(0).replica().committed().block.body.value.empty()) CHECK(cluster.step());

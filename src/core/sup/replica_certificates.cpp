@@ -1,0 +1,138 @@
+// Takes certificates: they lead into views, raise what a replica must not forget, and commit blocks (docs/protocol.md §8,
+// Lock and commit, Order).
+#include <algorithm>
+
+#include "core/base/check.h"
+#include "core/sup/replica.h"
+
+namespace caduceus::sup {
+
+void Replica::learn(const QuorumCertificate& qc) {
+  if (qc.view == View(0)) return;
+  if (const HeldBlock* block = tree_.find(qc.block)) {
+    const bool is_newest = qc.view > safety_.high_qc.view;
+    apply(qc, *block);
+    if (is_newest) order(qc);
+    if (ordered_) learn(OrderCertificate(*ordered_));
+  } else if (qc.view > safety_.high_qc.view) {
+    fetch_.want(qc);
+  }
+  if (qc.view >= view()) enter(qc.view + 1);
+  if (qc.view + 1 == view()) entered_ = qc;
+}
+
+void Replica::learn(const TimeoutCertificate& tc) {
+  learn(tc.high_qc);
+  if (!safety_.tc || safety_.tc->view < tc.view) change_safety().tc = tc;
+  if (tc.view < view()) return;
+  // R16: otherwise the vote lies with a leader that may be down.
+  if (safety_.voted() == view() && safety_.timed_out() != view()) send(std::nullopt, *safety_.last_vote);
+  enter(tc.view + 1);
+}
+
+void Replica::order(const QuorumCertificate& qc) {
+  if (!me_.rules.orders || abstention_ || qc.view + 1 < view() || !me_.rules.may_order(safety_, qc.view)) return;
+  const Order order{{qc.view, qc.block, me_.self, me_.key.sign(order_statement(me_.net, qc.view, qc.block))}};
+  output_.own.emplace_back(order);
+  send(std::nullopt, order);
+}
+
+void Replica::learn(const OrderCertificate& ordered) {
+  if (ordered.view <= tree_.root().view()) {
+    ordered_.reset();
+    return;
+  }
+  const HeldBlock* block = tree_.find(ordered.block);
+  const HeldBlock* high = tree_.find(safety_.high_qc.block);
+  if (block == nullptr || high == nullptr || !BlockTree::extends(*high, block->hash)) {
+    if (!ordered_ || ordered_->view < ordered.view) ordered_ = ordered;
+    return;
+  }
+  const bool is_newest = high == block;
+  const QuorumCertificate qc = is_newest ? safety_.high_qc : BlockTree::path(*high, block->height()).front()->block.header.justify;
+  commit(*block, {block->block.header, {}, qc, ordered});
+}
+
+void Replica::apply(const QuorumCertificate& qc, const HeldBlock& block) {
+  if (qc.view > safety_.high_qc.view) {
+    change_safety().high_qc = qc;
+    votes_.raise(qc.view);
+  }
+  const QuorumCertificate& below = block.block.header.justify;
+  if (below.view > safety_.lock.view) change_safety().lock = below;
+  if (fetch_.wanted() && fetch_.wanted()->view <= qc.view) {
+    fetch_.done();
+    state_sync_.stop();
+  }
+  if (abstention_) reconsider_abstention(qc, block);
+
+  const HeldBlock* parent = block.parent;
+  const HeldBlock* grandparent = parent == nullptr ? nullptr : parent->parent;
+  if (parent == nullptr) return;
+  switch (me_.rules.commits(me_.rules.commit_depth, grandparent == nullptr ? View(0) : grandparent->view(), parent->view(), block.view())) {
+    case Commits::nothing: return;
+    case Commits::parent: commit(*parent, block, qc); return;
+    case Commits::grandparent:
+      if (grandparent != nullptr) commit(*grandparent, block, qc);
+      return;
+  }
+}
+
+// The forgotten votes and time-outs are of views up to one above a certificate that was there before this replica's
+// host was off. One quorum signed that certificate, and another one signed `qc`, later. An honest replica is in both
+// quorums, and its view only goes up. So what was forgotten is of views up to that of `qc`, and what it locked is
+// below. high_qc keeps all views up to that of `qc` closed; the lock says the rest.
+void Replica::reconsider_abstention(const QuorumCertificate& qc, const HeldBlock& block) {
+  Abstention& waits = *abstention_;
+  const Time time = block.block.header.time;
+  // The clock that began the wait may have been slow. No certified block is from the future: this replica, which has
+  // run for `now_`, began no earlier than that before the block's time, and neither does the wait.
+  waits.until = std::max(waits.until, Time(time.value() - std::min(time.value(), now_.value())) + 2 * waits.quiet);
+  if (time + waits.quiet < waits.until) return;
+  if (qc.signers.contains(me_.self)) {
+    waits = abstain_from(time, waits.quiet);
+    waits.is_another_seen = true;
+    output_.abstention = waits;
+  } else if (time >= waits.until) {
+    change_safety().lock = safety_.high_qc;
+    abstention_.reset();
+    output_.abstention.reset();
+    output_.is_back = true;
+  }
+}
+
+void Replica::commit(const HeldBlock& block, const HeldBlock& certified, const QuorumCertificate& qc) {
+  if (block.height() <= tree_.root().height()) return;
+  CommitProof proof{block.block.header, {}, qc, {}};
+  for (const HeldBlock* one : BlockTree::path(certified, block.height())) proof.above.items.push_back(one->block.header);
+  commit(block, std::move(proof));
+}
+
+void Replica::commit(const HeldBlock& block, CommitProof proof) {
+  for (const HeldBlock* one : BlockTree::path(block, tree_.root().height())) {
+    if (!one->block.body.value.empty()) news_ = proof.qc.view;
+    output_.committed.push_back(one->block);
+    ledger_.committed(one->block, one->state);
+  }
+  proof_ = std::move(proof);
+  tree_.commit(block);
+  orders_.raise(block.view());
+}
+
+Checked<void> Replica::keep(const SupBlock& block, const BlockHash& hash) {
+  if (tree_.find(hash) != nullptr) return {};
+  TRY_VOID(tree_.insert(ledger_, block, hash));
+  output_.held.push_back(block);
+  learn(block.header.justify);  // the certificate's block may be held only now
+  if (fetch_.wanted() && fetch_.wanted()->block == hash) learn(QuorumCertificate(*fetch_.wanted()));
+
+  // Keeps the proposals on top of this block. One of a view that was left has waited in vain.
+  for (;;) {
+    const auto waiting = std::ranges::find_if(orphans_, [&](const auto& one) { return one.second.block.header.parent() == hash; });
+    if (waiting == orphans_.end() || tree_.find(hash) == nullptr) return {};
+    const auto orphan = orphans_.extract(waiting);
+    if (orphan.mapped().block.header.view == view()) consider(orphan.key(), orphan.mapped().block, orphan.mapped().hash);
+  }
+}
+
+}  // namespace caduceus::sup
