@@ -5,19 +5,35 @@ import { expect, expectRefusal } from './story.mjs';
 export const doctor = 'dr-okafor';  // of h4, where pat-a has never been
 
 // The doctor asks, the patient sees it and grants; what the doctor then has.
-export async function share(net, { patient, hospital, records, who = doctor, uses = 5, time = ['--hours', '24'], purpose = 'treatment' }) {
-  const asked = await net.of(who, 'doctor', 'ask', '--patient', net.path(patient, 'card'), '--hospital', hospital, '--purpose', purpose, '--words',
-    'second opinion', '--uses', String(uses));
-  await net.of(patient, 'patient', 'sync');
+export async function share(net, wish) { return (await shareAll(net, [wish]))[0]; }
+
+// Several wishes of one doctor, on the same way.
+export async function shareAll(net, wishes) {
+  const who = wishes[0].who ?? doctor;
+  const from = [...new Set(wishes.map((one) => one.patient))];
+  const sync = async () => { for (const patient of from) await net.of(patient, 'patient', 'sync'); };
+  const questions = [];
+  for (const { patient, hospital, uses = 5, purpose = 'treatment' } of wishes) {
+    const asked = await net.of(who, 'doctor', 'ask', '--patient', net.path(patient, 'card'), '--hospital', hospital, '--purpose', purpose, '--words',
+      'second opinion', '--uses', String(uses));
+    questions.push(asked.question);
+  }
+  await sync();
   await net.of(who, 'doctor', 'sync');  // the agreement's last word, on their first meeting
-  await net.of(patient, 'patient', 'sync');
-  const { requests } = await net.of(patient, 'patient', 'requests');
-  expect(requests.some((one) => one.question === asked.question), 'the patient does not see the request');
-  const granted = await net.of(patient, 'patient', 'grant', '--question', asked.question, '--records', records.join(','), ...time, '--uses', String(uses));
+  await sync();
+  const granted = [];
+  for (const patient of from) {
+    const { requests } = await net.of(patient, 'patient', 'requests');
+    expect(wishes.every((one, i) => one.patient !== patient || requests.some((request) => request.question === questions[i])), 'the patient does not see the request');
+  }
+  for (const [i, { patient, records, uses = 5, time = ['--hours', '24'] }] of wishes.entries()) {
+    const done = await net.of(patient, 'patient', 'grant', '--question', questions[i], '--records', records.join(','), ...time, '--uses', String(uses));
+    granted.push(done.grant);
+  }
   await net.of(who, 'doctor', 'sync');
   const { grants } = await net.of(who, 'doctor', 'grants');
-  expect(grants.some((one) => one.grant === granted.grant), 'the doctor has not got the grant');
-  return granted.grant;
+  expect(granted.every((grant) => grants.some((one) => one.grant === grant)), 'the doctor has not got the grant');
+  return granted;
 }
 
 export function fetch(net, grant, { who = doctor, records = [], again = false } = {}) {

@@ -1,16 +1,17 @@
 // A doctor's licence is revoked, and given back.
-import { doctor, fetch, share, verified } from './consent.mjs';
+import { doctor, fetch, shareAll, verified } from './consent.mjs';
+import { patients } from '../devnet/world.mjs';
 import { expectRefusal } from './story.mjs';
 
 export async function trust(story, net) {
   story.chapter('trust');
   const asked = [['pat-a', 'h1'], ['pat-a', 'h2'], ['pat-a', 'h3'], ['pat-b', 'h4']];
-  const grants = [];
+  let grants;
   await story.step('grants', async () => {
-    for (const [patient, hospital] of asked) {
-      const { records } = await net.of(patient, 'patient', 'records');
-      grants.push(await share(net, { patient, hospital, records: [records.find((one) => one.hospital.includes(hospital)).place] }));
-    }
+    const records = {};
+    for (const name of patients) records[name] = (await net.of(name, 'patient', 'records')).records;
+    grants = await shareAll(net, asked.map(([patient, hospital]) => (
+      { patient, hospital, records: [records[patient].find((one) => one.hospital.includes(hospital)).place] })));
     return { grants: grants.length };
   });
   const nodes = Object.entries(net.network.hospitals).flatMap(([name, { sup }]) => ['--node', `${name}=${sup}`]);
