@@ -4,7 +4,7 @@
 base_packages=(
   g++ cmake ninja-build make ccache mold git ca-certificates dpkg-dev file iproute2
   libssl-dev libboost1.81-dev libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
-  libvalijson-dev libcurl4-openssl-dev libpugixml-dev
+  libvalijson-dev libcurl4-openssl-dev libpugixml-dev libsodium-dev
   libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
 )
 clang_packages=(clang-19 clang-tidy-19 clang-format-19 libclang-rt-19-dev lld-19 llvm-19 shellcheck)

@@ -1,4 +1,5 @@
 find_library(ARGON2 argon2 REQUIRED)
+find_library(SODIUM sodium REQUIRED)
 find_library(FEC fec REQUIRED)
 find_library(CRYPTOPP cryptopp REQUIRED)
 
@@ -11,7 +12,7 @@ caduceus_library(crypto
           licence.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp record_body.cpp registration.cpp request_proof.cpp scalar.cpp sealing_key.cpp slot_ledger.cpp
           stream_pieces.cpp vault.cpp
   USES base
-  PRIVATE_USES blst OpenSSL::Crypto ${ARGON2} ${CRYPTOPP} ${FEC})
+  PRIVATE_USES blst OpenSSL::Crypto ${ARGON2} ${SODIUM} ${CRYPTOPP} ${FEC})
 
 caduceus_test(crypto
   TOGETHER aead_test.cpp fuzzy_extractor_test.cpp group_test.cpp keccak_test.cpp keystore_test.cpp secret_test.cpp sharing_test.cpp

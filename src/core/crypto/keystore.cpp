@@ -1,6 +1,7 @@
 #include "core/crypto/keystore.h"
 
 #include <argon2.h>
+#include <sodium.h>
 
 #include "core/base/check.h"
 #include "core/crypto/aead.h"
@@ -37,8 +38,18 @@ struct Keystore {
   static auto fields(auto& self) { return std::tie(self.header, self.nonce, self.sealed); }
 };
 
+// Every command waits for this. Debian builds libargon2 without vector instructions, so libsodium takes half the time for
+// the same key; but libsodium knows only one lane.
 SecretKey argon2id(const SecretBytes& passphrase, const Header& header) {
   SecretKey key;
+  if (header.cost.lanes == 1) {
+    static_assert(sizeof header.salt == crypto_pwhash_argon2id_SALTBYTES);
+    CHECK(sodium_init() >= 0);  // chooses the instructions
+    const char* const words = passphrase.size() == 0 ? "" : as_text(passphrase.expose()).data();
+    CHECK(crypto_pwhash_argon2id(key.expose().data(), key.expose().size(), words, passphrase.size(), header.salt.data(), header.cost.passes,
+                                 std::size_t{header.cost.memory} * 1024, crypto_pwhash_argon2id_ALG_ARGON2ID13) == 0);
+    return key;
+  }
   const int status = argon2id_hash_raw(header.cost.passes, header.cost.memory, header.cost.lanes, passphrase.expose().data(),
                                        passphrase.size(), header.salt.data(), header.salt.size(), key.expose().data(), key.expose().size());
   CHECK(status == ARGON2_OK);  // the cost was checked; what is left is no memory

@@ -29,6 +29,15 @@ TEST(keystore, an_empty_content_and_an_empty_passphrase_are_a_keystore_too) {
   EXPECT_EQ(content->size(), 0U);
 }
 
+TEST(keystore, the_least_cost_opens_with_any_number_of_lanes) {
+  SeededRng rng(1);
+  for (const std::uint32_t lanes : {1U, 2U, 16U}) {
+    const Bytes file = seal_keystore(text("the keys"), text("open sesame"), {8 * lanes, 1, lanes}, rng);
+    EXPECT_TRUE(open_keystore(file, text("open sesame"))) << lanes;
+    EXPECT_EQ(open_keystore(file, text("open sesam")).error(), Reject::keystore_passphrase);
+  }
+}
+
 TEST(keystore, a_file_cannot_ask_for_more_than_a_machine_has) {
   const auto with = [](std::size_t offset, Byte value) {
     Bytes file = sealed();
