@@ -11,6 +11,7 @@ namespace caduceus::bench {
 class Latencies {
  public:
   void add(double milliseconds, std::uint64_t times = 1) { samples_.emplace_back(milliseconds, times); }
+  void add(const Latencies& more) { samples_.insert(samples_.end(), more.samples_.begin(), more.samples_.end()); }
   // Returns 0 if there is nothing. REQUIRES: `share` is in [0, 1].
   [[nodiscard]] double quantile(double share);
   [[nodiscard]] std::uint64_t count() const;

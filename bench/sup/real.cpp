@@ -148,7 +148,7 @@ double RealClient::pause_after_the_leader_is_killed(Cluster& cluster) {
     threads.emplace_back([&, place] {
       while (Clock::now() < end) {
         const std::size_t number = next++;
-        CHECK(number < ready.size());
+        if (number >= ready.size()) return;
         const auto answer = clients_[place].call(*submit(number, ready[number]), patience);
         CHECK(answer);
         static_cast<void>(committed_number(*answer));

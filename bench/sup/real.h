@@ -16,8 +16,8 @@ class RealClient {
   Latencies one_by_one(std::size_t count);
   // Keeps this many requests under way at all times.
   LoadFigures load(std::uint64_t outstanding, double seconds);
-  // Kills the leader of the moment while requests come. Returns the longest time, in ms, in the ten seconds after it in
-  // which no hospital committed anything.
+  // Kills the leader of the moment while requests come. Returns the longest time, in ms, in which no hospital
+  // committed anything, within the next ten seconds or 2,000 requests.
   double pause_after_the_leader_is_killed(Cluster& cluster);
 
   // Notes that a hospital is off: requests go to the others from now on. REQUIRES: no other hospital is off.

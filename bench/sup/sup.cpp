@@ -10,6 +10,7 @@
 #include <ostream>
 
 #include "bench/sup/abuse.h"
+#include "bench/sup/door.h"
 #include "host/store/durable_file.h"
 #include "host/store/file_descriptor.h"
 #include "test/temporary_folder.h"
@@ -21,7 +22,7 @@ double rounded(double value) { return std::round(value * 100) / 100; }
 
 // Returns the microseconds of one call, in the fastest of some rounds.
 template <class Call>
-double microseconds(Call call) {
+double microseconds_of(Call call) {
   double best = 1e9;
   for (int round = 0; round < 5; ++round) {
     const auto began = std::chrono::steady_clock::now();
@@ -46,12 +47,12 @@ double crypto_seconds(const Consortium& consortium, const CryptoCounts& counts) 
   CHECK(sum);
   const BlsCommitteeKey key(consortium.key(0));
   const std::vector<Claim> claims{{{{statement, signers}}, *sum}, committee.part_of(0, statement, parts[0])};
-  const double one = microseconds([&] { CHECK(committee.verify(std::span(claims).first(1))); });
-  const double both = microseconds([&] { CHECK(committee.verify(claims)); });
+  const double one = microseconds_of([&] { CHECK(committee.verify(std::span(claims).first(1))); });
+  const double both = microseconds_of([&] { CHECK(committee.verify(claims)); });
   const auto times = [](const std::atomic<std::uint64_t>& count, double each) { return static_cast<double>(count) * each / 1e6; };
-  return times(counts.signs, microseconds([&] { static_cast<void>(key.sign(statement)); })) + times(counts.products, one) +
+  return times(counts.signs, microseconds_of([&] { static_cast<void>(key.sign(statement)); })) + times(counts.products, one) +
          times(counts.claims, both - one) - times(counts.products, both - one) +
-         times(counts.additions, microseconds([&] { CHECK(committee.sum(parts)); }));
+         times(counts.additions, microseconds_of([&] { CHECK(committee.sum(parts)); }));
 }
 
 void print(const nlohmann::ordered_json& figures, bool json, std::ostream& out) {
@@ -120,6 +121,15 @@ void abuse(const SupBenchOptions& options, Consortium& consortium, std::ostream&
   });
 }
 
+Result<void> door(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+  const TemporaryFolder folder;
+  return run_door(consortium, real_ones(folder), options.seconds, [&](const std::string& row, const nlohmann::ordered_json& measured) {
+    nlohmann::ordered_json figures = heading(options, "door." + row);
+    figures.update(measured);
+    print(figures, options.json, out);
+  });
+}
+
 // Returns the median of what the disk itself takes to sync a write of a few kilobytes.
 double disk_sync_ms(const std::filesystem::path& folder) {
   const FileDescriptor file(::open((folder / "sync").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
@@ -167,10 +177,11 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
 
 }  // namespace
 
-void run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
+Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   Consortium consortium(2026, options.replicas, 4);
   consortium.genesis.commit_depth = static_cast<Byte>(options.depth);
   consortium.world.move_to(consortium.genesis.network());
+  if (options.mode == "door") return door(options, consortium, out);
   if (options.mode == "order") {
     order(options, consortium, out);
   } else if (options.mode == "abuse") {
@@ -178,6 +189,7 @@ void run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   } else {
     real(options, consortium, out);
   }
+  return {};
 }
 
 }  // namespace caduceus::bench

@@ -6,19 +6,21 @@
 #include <iosfwd>
 #include <string>
 
+#include "core/base/result.h"
+
 namespace caduceus::bench {
 
 struct SupBenchOptions {
   std::uint16_t replicas = 4;
-  std::string mode = "order";  // or "real", "abuse"
+  std::string mode = "order";  // or "real", "abuse", "door"
   double seconds = 10;         // of load, after a warm-up of two seconds
   std::uint64_t outstanding = 6400;  // under way: commands in "order", transactions in "real", where it is 256
-  unsigned depth = 3;
+  unsigned depth = 2;
   bool json = false;
 };
 
-// Prints one object or line for each measurement, as it comes.
-void run_sup_bench(const SupBenchOptions& options, std::ostream& out);
+// Prints one object or line for each measurement, as it comes. Errors: as run_door().
+[[nodiscard]] Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out);
 
 // Measures the size and verification of a quorum certificate for n = 4 … 64, beside a list of the quorum's ECDSA
 // signatures.

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/operation/report.h"
+#include "explorer/priority.h"
 #include "host/runtime/wall_clock.h"
 #include "http/page_responses.h"
 
@@ -108,7 +109,9 @@ Result<PublicPage> page_at(const ChainView& view, const sup::Genesis& genesis, c
 }  // namespace
 
 Explorer::Explorer(const Source& source, Rng& rng)
-    : source_(source), genesis_(encode(source.genesis)), limits_(buckets, {}, rng), overview_(source_.genesis, source_.hospital) {}
+    : source_(source), genesis_(encode(source.genesis)), limits_(buckets, {}, rng), overview_(source_.genesis, source_.hospital) {
+  boost::asio::post(reader_, lower_priority);
+}
 
 void Explorer::stop() {
   reader_.stop();

@@ -1,6 +1,9 @@
 #include "app/hospital/public_door.h"
 
 #include <charconv>
+#include <thread>
+
+#include "explorer/priority.h"
 
 namespace caduceus {
 namespace {
@@ -54,6 +57,14 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   const std::string address = options.place.substr(0, options.place.rfind(':'));
   door->link_ = (place->certificate ? "https://" : "http://") + address + ":" + std::to_string(door->server_->port()) + "/chain";
   return door;
+}
+
+// The server's thread inherits the priority of the thread that starts it.
+void PublicDoor::start() {
+  std::thread([this] {
+    lower_priority();
+    server_->start();
+  }).join();
 }
 
 // Nobody is answered any more once the server is gone.

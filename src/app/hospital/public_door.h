@@ -25,7 +25,7 @@ class PublicDoor {
   PublicDoor& operator=(const PublicDoor&) = delete;
   ~PublicDoor();
 
-  void start() { server_->start(); }
+  void start();
   // Returns the address of the page, as this computer has it: "http://127.0.0.1:8080/chain".
   [[nodiscard]] const std::string& link() const { return link_; }
 

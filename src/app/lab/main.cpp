@@ -81,9 +81,10 @@ int run(int argc, char** argv) {
   caduceus::bench::SupBenchOptions sup_options;
   sup.footer("Example: caduceus-lab bench sup --replicas 4 --mode order --json");
   sup.add_flag("--json", sup_options.json, "one JSON object a line, not a table");
-  sup.add_option("--mode", sup_options.mode,
-                 "order: 32-byte commands, in memory; real: signed tx_ur, verified, executed, synced; abuse: real, while one hospital lies")
-      ->check(CLI::IsMember({"order", "real", "abuse"}))
+  sup.add_option(
+         "--mode", sup_options.mode,
+         "order: 32-byte commands, in memory; real: signed tx_ur, verified, executed, synced; abuse: real, while one hospital lies; " "door: real, while wrk asks one hospital for pages")
+      ->check(CLI::IsMember({"order", "real", "abuse", "door"}))
       ->capture_default_str();
   sup.add_option("--replicas", sup_options.replicas, "hospitals")->type_name("N")->check(CLI::Range(4, 31))->capture_default_str();
   sup.add_option("--depth", sup_options.depth, "commit depth")->check(CLI::Range(2, 3))->capture_default_str();
@@ -133,8 +134,9 @@ int run(int argc, char** argv) {
     if (app.got_subcommand(alone)) return status;
   }
   if (sup.parsed()) {
-    run_sup_bench(sup_options, std::cout);
-    return 0;
+    const auto measured = run_sup_bench(sup_options, std::cout);
+    if (!measured) std::cerr << "caduceus-lab: " << measured.error().message << '\n';
+    return measured ? 0 : 1;
   }
   if (selfish.parsed()) {
     using Form = caduceus::bench::SelfishOptions::Form;
