@@ -66,6 +66,8 @@ async function makeReceipt() {
     const refused = await verify(net.file(`${member}.receipt`, changed(text, member)));
     expect(refused.status === 1 && refused.json.standing === 'refused' && refused.json.refused === part, `${member}: ${JSON.stringify(refused)}`);
   }
+  const chinese = await run(net.program, ['verify', net.path('files', 'anchor.receipt'), '--genesis', net.path('genesis'), '--lang', 'zh']);
+  expect(!/^– [a-z]/m.test(chinese.out), chinese.out);
   return record;
 }
 

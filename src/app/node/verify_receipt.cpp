@@ -86,7 +86,11 @@ class ReceiptWords {
 // Adds a line for each part: what holds, what does not, and what rests on that.
 void add_steps(const LanguageOption& options, const ReceiptWords& words, const med::Receipt& receipt,
                const tl::expected<ReceiptStanding, med::ReceiptFault>& outcome, Report& report) {
-  for (const ReceiptPart part : {ReceiptPart::record, ReceiptPart::proof, ReceiptPart::block, ReceiptPart::above, ReceiptPart::anchor}) {
+  for (const auto& [part, title] : {std::pair{ReceiptPart::record, Phrase::receipt_record},
+                                    {ReceiptPart::proof, Phrase::receipt_proof},
+                                    {ReceiptPart::block, Phrase::receipt_block},
+                                    {ReceiptPart::above, Phrase::receipt_above},
+                                    {ReceiptPart::anchor, Phrase::receipt_anchor}}) {
     if (part == ReceiptPart::above && !receipt.anchor) continue;
     if (outcome || part < outcome.error().part) {
       const bool is_there = part != ReceiptPart::anchor || receipt.anchor;
@@ -94,7 +98,7 @@ void add_steps(const LanguageOption& options, const ReceiptWords& words, const m
     } else if (part == outcome.error().part) {
       report.say("✗ " + words.what_fails(part) + " (" + std::string(name(outcome.error().reason)) + ")");
     } else {
-      report.say("– " + std::string(med::name(part)) + ": " + options.say(Phrase::receipt_not_looked_at));
+      report.say("– " + options.say(Phrase::receipt_not_looked_at, {options.say(title)}));
     }
   }
 }

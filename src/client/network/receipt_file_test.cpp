@@ -46,6 +46,13 @@ TEST_F(receipt_files, the_kept_example_holds) {
   EXPECT_EQ(receipt_text(genesis.network(), *parsed), text) << "a receipt has one text";
 }
 
+TEST_F(receipt_files, the_kept_example_of_an_ordered_block_holds) {
+  genesis = *load<sup::Genesis>(std::filesystem::path(CADUCEUS_RECEIPTS) / "ordered/genesis", "a genesis");
+  text = text_of("ordered/record.receipt");
+  ASSERT_EQ(checked(text), med::ReceiptStanding::confirmed);
+  EXPECT_TRUE(parse_receipt(text, genesis.network())->anchor->ordered);
+}
+
 // One character in every so many, wherever it stands.
 TEST_F(receipt_files, one_changed_character_is_refused) {
   constexpr std::size_t stride = 37;

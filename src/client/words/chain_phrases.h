@@ -19,7 +19,12 @@
   X(receipt_other_block, "the way up: another block {0} is confirmed", "衔接：得到确认的是另一个区块 {0}")                                     \
   X(receipt_proof_holds, "the place: the record stands in this block, by {0} of {1}", "位置：病历在该区块中，由 {1} 的 {0} 写入")              \
   X(receipt_record_holds, "the record: its hash, with the salt, is the one in the block", "病历：其加盐哈希与区块中的一致")                    \
-  X(receipt_not_looked_at, "not checked, since it rests on what does not hold", "未核对，因为它所依据的部分无效")                              \
+  X(receipt_not_looked_at, "{0}: not checked, since it rests on what does not hold", "{0}：未核对，因为它所依据的部分无效")                    \
+  X(receipt_record, "the record", "病历")                                                                                                      \
+  X(receipt_proof, "the place", "位置")                                                                                                        \
+  X(receipt_block, "the block", "区块")                                                                                                        \
+  X(receipt_above, "the way up", "衔接")                                                                                                       \
+  X(receipt_anchor, "the hospitals", "医院")                                                                                                   \
   /* What does not, by the part of the file. */                                                                                                \
   X(receipt_of_other_kind, "this is no receipt, or not a whole one", "这不是凭证，或内容不完整")                                               \
   X(receipt_of_other_version, "the receipt is of a newer format: upgrade this program", "凭证采用了更新的格式：请升级本程序")                  \

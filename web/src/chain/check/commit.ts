@@ -72,19 +72,21 @@ export function readCommit(from: Reader): Commit {
   return commit.above.length > 0 ? commit : { ...commit, ordered: readCertificate(from) };
 }
 
-// Returns the names of the hospitals that signed. Throws unless they are enough, and commit the block.
-export function signersOf(commit: Commit, genesis: Genesis): string[] {
-  const { block, above, ordered } = commit;
-  const certificate = ordered ?? commit.certificate;
-  const row = [block, ...above];
-  const isRow = row.every((one, i) => i === 0 || (areEqual(one.parent, row[i - 1]!.hash) && one.view === row[i - 1]!.view + 1n));
-  const last = row.at(-1)!;
-  if (row.length !== (ordered ? 1 : genesis.depth) || !isRow || !areEqual(certificate.block, last.hash) || certificate.view !== last.view) {
-    throw new Error("these blocks commit nothing");
-  }
+// Returns the names of the hospitals that said this of a block. Throws unless they are enough.
+function signersOfBlock(said: "VOTE" | "ORDER", block: SupHeader, certificate: Certificate, genesis: Genesis): string[] {
+  if (!areEqual(certificate.block, block.hash) || certificate.view !== block.view) throw new Error("these blocks commit nothing");
   const signers = certificate.signers.places.map((place) => genesis.hospitals[place]!);
   if (certificate.signers.of !== genesis.hospitals.length || signers.length < genesis.enough) throw new Error("too few hospitals signed");
-  const vote = joined(measured(textBytes(ordered ? "CADUCEUS-V1-ORDER" : "CADUCEUS-V1-VOTE")), genesis.network, bigEndian(certificate.view, 8), certificate.block);
-  if (!isSigned(vote, signers.map((one) => one.key), certificate.sum)) throw new Error("the signature does not hold");
+  const statement = joined(measured(textBytes(`CADUCEUS-V1-${said}`)), genesis.network, bigEndian(block.view, 8), block.hash);
+  if (!isSigned(statement, signers.map((one) => one.key), certificate.sum)) throw new Error("the signature does not hold");
   return signers.map((one) => one.name);
+}
+
+// Returns the names of the hospitals that voted. Throws unless the block is committed.
+export function signersOf({ block, above, certificate, ordered }: Commit, genesis: Genesis): string[] {
+  const row = [block, ...above];
+  const isRow = row.every((one, i) => i === 0 || (areEqual(one.parent, row[i - 1]!.hash) && one.view === row[i - 1]!.view + 1n));
+  if (ordered) signersOfBlock("ORDER", block, ordered, genesis);
+  else if (row.length !== genesis.depth || !isRow) throw new Error("these blocks commit nothing");
+  return signersOfBlock("VOTE", row.at(-1)!, certificate, genesis);
 }
