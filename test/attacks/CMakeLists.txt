@@ -1,5 +1,6 @@
 # Each repair of docs/protocol.md that is built, attacked: docs/security.md says which test mounts what.
-add_library(attacks STATIC bad_points.cpp chosen_nonce.cpp consortium.cpp)
+caduceus_units(attacks_units attacks bad_points.cpp chosen_nonce.cpp consortium.cpp)
+add_library(attacks STATIC ${attacks_units})
 target_sources(attacks PUBLIC FILE_SET HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
   FILES bad_points.h chosen_nonce.h consortium.h fields.h refusal.h sharing_attacker.h)
 target_link_libraries(attacks PUBLIC crypto caduceus_flags GTest::gmock)

@@ -1,14 +1,14 @@
 # Every fuzz target is in one program, `fuzz`: docs/testing.md. `fuzz_core` has only those that test src/core, and builds without all the rest.
 # Preset asan links libFuzzer. In every other build replay.cpp takes its place, and each target is a ctest.
+add_compile_options(${test_optimisation})
 
-add_library(fuzz_world STATIC med_chain.cpp med_light_world.cpp sharing_world.cpp snapshot_world.cpp sup_chain.cpp world.cpp)
+caduceus_units(fuzz_world_units fuzz_world med_chain.cpp med_light_world.cpp sharing_world.cpp snapshot_world.cpp sup_chain.cpp world.cpp)
+add_library(fuzz_world STATIC ${fuzz_world_units})
 target_link_libraries(fuzz_world PUBLIC med roles sup sup_world caduceus_flags)
 target_include_directories(fuzz_world PUBLIC ${CMAKE_SOURCE_DIR})
 
 add_library(fuzz_core_targets OBJECT target.cpp)
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world)
-# As tests are built: half the time, and GCC 12 sees less that is not there.
-target_compile_options(fuzz_core_targets PUBLIC $<$<CONFIG:Release>:-O1>)
 add_executable(fuzz)
 target_link_libraries(fuzz PRIVATE fuzz_core_targets commands)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
@@ -22,10 +22,8 @@ endif()
 
 # The seeds, a folder a target: what make_corpus writes, beside what corpus.tar.xz keeps.
 set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
-# GCC 12 sees a copy out of bounds that is not there, once a SecretWriter's append() is inlined.
-set_source_files_properties(app_seeds.cpp PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
-add_executable(make_corpus EXCLUDE_FROM_ALL make_corpus.cpp app_seeds.cpp fhir_seeds.cpp hospital_seeds.cpp med_seeds.cpp roles_seeds.cpp
-                                            sharing_seeds.cpp store_seeds.cpp sup_seeds.cpp)
+caduceus_units(seeds seeds make_corpus.cpp app_seeds.cpp fhir_seeds.cpp med_seeds.cpp sharing_seeds.cpp store_seeds.cpp sup_seeds.cpp)
+add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds} hospital_seeds.cpp roles_seeds.cpp)
 target_link_libraries(make_corpus PRIVATE fuzz_world hospital)
 add_custom_command(OUTPUT ${corpus}.made
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${corpus}

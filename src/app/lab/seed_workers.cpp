@@ -24,7 +24,7 @@ struct Worker {
 
 void write_all(int file, const std::string& text) {
   for (std::size_t at = 0; at < text.size();) {
-    const ssize_t wrote = write(file, text.data() + at, text.size() - at);
+    const ssize_t wrote = ::write(file, text.data() + at, text.size() - at);
     if (wrote <= 0) _exit(1);
     at += static_cast<std::size_t>(wrote);
   }
@@ -98,7 +98,7 @@ class Pool {
 
   void hear(Worker& worker) {
     std::array<char, 65536> room{};
-    const ssize_t got = read(worker.pipe, room.data(), room.size());
+    const ssize_t got = ::read(worker.pipe, room.data(), room.size());
     if (got <= 0) {
       ended(worker);
       return;

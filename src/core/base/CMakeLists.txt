@@ -4,4 +4,4 @@ caduceus_library(base
   SEPARATE rng.cpp
   USES tl::expected)
 
-caduceus_test(base SOURCES bytes_test.cpp codec_test.cpp identity_test.cpp rng_test.cpp USES base)
+caduceus_test(base TOGETHER bytes_test.cpp codec_test.cpp identity_test.cpp rng_test.cpp USES base)
