@@ -3,11 +3,11 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
-  HEADERS api_types.h command_line.h commands.h completion.h language_option.h manual.h meant_command.h option_words.h
-          passphrase_options.h serve_pages.h session_options.h show.h start.h
-  SOURCES api_types.cpp command_line.cpp completion.cpp language_option.cpp manual.cpp meant_command.cpp
-          passphrase_options.cpp serve_pages.cpp show.cpp
-  USES store operation http CLI11::CLI11 nlohmann_json::nlohmann_json)
+  HEADERS api_types.h command_line.h commands.h completion.h help_words.h language_option.h manual.h meant_command.h option_words.h
+          passphrase_options.h serve_pages.h session_options.h show.h start.h welcome.h
+  SOURCES api_types.cpp command_line.cpp completion.cpp help_words.cpp language_option.cpp manual.cpp meant_command.cpp
+          passphrase_options.cpp serve_pages.cpp show.cpp welcome.cpp
+  USES store operation member_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 add_subdirectory(consortium)
 add_subdirectory(node)
@@ -35,6 +35,6 @@ target_link_libraries(app_test PRIVATE commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
 target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"
   CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
-target_compile_options(app_test PRIVATE $<$<CONFIG:Release>:-O1>)
+target_compile_options(app_test PRIVATE ${test_optimisation})
 add_dependencies(app_test caduceus)
 gtest_discover_tests(app_test PROPERTIES TIMEOUT 120)

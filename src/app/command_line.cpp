@@ -5,6 +5,7 @@
 #include <iostream>
 #include <map>
 
+#include "app/help_words.h"
 #include "app/meant_command.h"
 #include "client/words/refusals.h"
 
@@ -68,6 +69,28 @@ void add_commands(const Command& from, CLI::App& to, int& status) {
   });
 }
 
+// Returns the language that a command line asks for. Help is printed before any option has its value.
+Language language_in(const std::vector<std::string>& words) {
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    if (words[i] == "--lang" && i + 1 < words.size()) return language_of(words[i + 1]);
+    if (words[i].starts_with("--lang=")) return language_of(words[i].substr(words[i].find('=') + 1));
+  }
+  return language_of("");
+}
+
+void translate_help(CLI::App& command, Language language) {
+  const auto said = [&](const std::string& english) { return help_in(language, english); };
+  for (const char* const label : {"Usage", "OPTIONS", "Positionals", "SUBCOMMAND", "REQUIRED", "Needs", "Excludes"}) {
+    command.get_formatter()->label(label, said(label));
+  }
+  command.description(said(command.get_description()))->group(said(command.get_group()));
+  if (const std::string example = command.get_footer(); !example.empty())
+    command.footer(said("Example") + example.substr(example.find(':')));
+  for (CLI::Option* const option : command.get_options())
+    option->description(said(option->get_description()))->group(said(option->get_group()));
+  for (CLI::App* const below : command.get_subcommands([](CLI::App* /*any*/) { return true; })) translate_help(*below, language);
+}
+
 }  // namespace
 
 void declare_options(const Command& from, CLI::App& to) {
@@ -91,6 +114,9 @@ int run_command_line(const Command& program, const std::string& version, int arg
   add_commands(program, app, status);
   try {
     app.parse(argc, argv);
+  } catch (const CLI::CallForHelp& asked) {
+    translate_help(app, language_in(std::vector<std::string>(argv, argv + argc)));
+    return app.exit(asked);
   } catch (const CLI::RequiredError& error) {
     // CLI11 says that a command is missing; more of use is which word is none.
     if (const auto unknown = app.remaining(true); !unknown.empty()) {

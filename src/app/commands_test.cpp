@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "app/help_words.h"
 #include "app/option_words.h"
 
 namespace caduceus {
@@ -67,6 +68,18 @@ TEST(commands, are_documented_with_all_their_options) {
     EXPECT_TRUE(found && found.mapped() == options) << "docs/commands.md, Options, needs this row:\n" << row << " |";
   });
   for (const auto& [command, options] : documented) ADD_FAILURE() << "docs/commands.md has a command that there is not: " << command;
+}
+
+TEST(commands, of_patients_doctors_and_hospitals_have_their_help_in_chinese) {
+  const Names for_people{"", "try", "enrol", "register", "hospital", "patient", "verify", "doctor", "emr"};
+  for_each_command(all_commands(), "", [&](const std::string& path, const CommandDescription& command) {
+    if (!for_people.contains(path.substr(0, path.find(' ')))) return;
+    Names texts{command.description};
+    for (const Command& below : command.commands) texts.insert(below.description().description);
+    for (const OptionDescription& option : command.options) texts.insert(option.description);
+    for (const std::string& text : texts)
+      EXPECT_NE(help_in(Language::chinese, text), text) << "src/app/help_words.cpp lacks it, for " << path;
+  });
 }
 
 }  // namespace

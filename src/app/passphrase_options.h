@@ -13,6 +13,7 @@ struct PassphraseOptions {
   void declare(const Command& command);
   // Declares --new-passphrase-file and --new-passphrase-fd, for a command that takes a second one.
   void declare_new(const Command& command);
+  [[nodiscard]] bool is_given() const { return !file.empty() || descriptor >= 0; }
   // Reads the passphrase. A terminal asks for it by `prompt`, and for a new one by `again` once more.
   [[nodiscard]] Result<SecretBytes> read(std::string_view prompt, const std::string& again = {}) const;
 };

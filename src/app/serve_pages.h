@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/session_options.h"
+#include "app/welcome.h"
 #include "client/consortium/member.h"
 #include "http/page_server.h"
 
@@ -25,12 +26,19 @@ void show_beginning(const PageServer& server, Language language, std::uint64_t e
 // Returns at SIGINT or SIGTERM. The next one ends the program at once, whatever it does.
 void wait_for_end();
 
+// Shows a newcomer the welcome first, unless a passphrase is given: a program that names a wrong folder is told so.
 // `beside` begins what else serves the same session, and ends before the pages.
 template <class S>
-[[nodiscard]] Result<void> serve_pages(const ServeOptions<S>& options, const Pages<S>& pages,
+[[nodiscard]] Result<void> serve_pages(const ServeOptions<S>& options, const Welcome& welcome, const Pages<S>& pages,
                                        std::function<void(const Result<Report>&)> show_round,
                                        const std::function<Result<std::shared_ptr<void>>(S&, PageServer&)>& beside = {}) {
-  TRY(const auto session, options.open());
+  std::optional<Welcomed> welcomed;
+  if (!options.passphrase.is_given() && welcome.is_needed_in(options.directory)) {
+    Newcomer newcomer(options.directory, language_of(options.language));
+    TRY(welcomed, serve_welcome(welcome, newcomer, options.port, options.json));
+    if (!welcomed) return {};
+  }
+  TRY(const auto session, welcomed ? options.open(std::move(welcomed->passphrase)) : options.open());
   const MemberSecrets& member = session->chains().member();
   PageSettings settings;
   settings.folder = options.directory;
@@ -38,7 +46,8 @@ template <class S>
   settings.every = std::chrono::seconds(options.every);
   settings.on_round = std::move(show_round);
   settings.on_progress = [](const std::string& how_far) { std::cerr << how_far << '\n'; };
-  TRY(const auto server, PageServer::open(*session, pages, std::move(settings), {member.table_key(), options.port, {}, {}}));
+  PagePlace place{member.table_key(), welcomed ? welcomed->port : options.port, {}, {}, welcomed ? welcomed->token : ""};
+  TRY(const auto server, PageServer::open(*session, pages, std::move(settings), std::move(place)));
   if (!options.json) show_beginning(*server, session->language(), options.every);
   if (options.json && options.port != 0) show(true, {{"page", "", server->link()}});
   server->start();

@@ -28,6 +28,9 @@ struct SessionOptions : LanguageOption {
   // Opens the session. Its progress is said on standard error.
   [[nodiscard]] Result<std::unique_ptr<S>> open() const {
     TRY(SecretBytes words, read_passphrase());
+    return open(std::move(words));
+  }
+  [[nodiscard]] Result<std::unique_ptr<S>> open(SecretBytes words) const {
     TRY(auto session, S::open(directory, std::move(words), language_of(language)));
     session->on_progress([](const std::string& how_far) { std::cerr << how_far << '\n'; });
     return session;

@@ -41,14 +41,18 @@ struct StartOptions : LanguageOption {
   }
 };
 
-// Starts the newcomer by `work`: start_patient() or start_doctor().
-inline Result<void> start(const StartOptions& options, Role role,
-                          Result<Report> (*work)(const StartInvitation&, const std::filesystem::path&, SecretBytes, const Speaker&)) {
+// Start is start_patient() or start_doctor().
+using Start = Result<Report> (*)(const StartInvitation&, const std::filesystem::path&, SecretBytes, const Speaker&);
+
+inline Result<void> check_invited(const StartInvitation& invitation, Role role, const Speaker& speaker) {
+  if (invitation.newcomer.role == role) return {};
+  return speaker.fail(role == Role::patient ? Phrase::invitation_for_doctor : Phrase::invitation_for_patient);
+}
+
+inline Result<void> start(const StartOptions& options, Role role, Start work) {
   const Speaker speaker(language_of(options.language), [](const std::string& how_far) { std::cerr << how_far << '\n'; });
   TRY(const StartInvitation invitation, find_invitation(options.invitation, speaker));
-  if (invitation.newcomer.role != role) {
-    return speaker.fail(role == Role::patient ? Phrase::invitation_for_doctor : Phrase::invitation_for_patient);
-  }
+  TRY_VOID(check_invited(invitation, role, speaker));
   TRY(const std::filesystem::path folder, options.folder(role));
   const bool is_new = enrolment_in(MemberFolder(folder)) == Enrolment::none;
   const std::string again = is_new ? speaker.say(Phrase::the_same_again) : "";

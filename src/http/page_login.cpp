@@ -27,8 +27,8 @@ PageLogin::~PageLogin() {
   if (!link_.empty() && kept == link_) std::filesystem::remove(file_, ignored);
 }
 
-Result<void> PageLogin::make_link(const std::string& address) {
-  std::string token = to_hex(rng_.bytes<16>());
+Result<void> PageLogin::make_link(const std::string& address, std::string token) {
+  if (token.empty()) token = to_hex(rng_.bytes<16>());
   std::string link = address + "/open/" + token;
   TRY_VOID(write_durably(file_, as_bytes(link + "\n"), IfExists::replace));
   token_ = std::move(token);

@@ -23,8 +23,9 @@ class PageLogin {
   ~PageLogin();  // removes the file if it has the link of this one, which leads nowhere then
 
   // Makes a new link to pages at this address, "http://127.0.0.1:7080", and writes it to FOLDER/page-link, which only
-  // its owner can read. Errors: the file cannot be written, and the link before it still works.
-  [[nodiscard]] Result<void> make_link(const std::string& address);
+  // its owner can read. Its token is drawn, unless one is given. Errors: the file cannot be written, and the link before
+  // it still works.
+  [[nodiscard]] Result<void> make_link(const std::string& address, std::string token = {});
   [[nodiscard]] const std::string& link() const { return link_; }
   [[nodiscard]] const std::filesystem::path& link_file() const { return file_; }
 

@@ -14,7 +14,7 @@ Result<std::unique_ptr<PageServer>> PageServer::listen(const std::filesystem::pa
   if (!server) return failure(say(language, Phrase::page_port_taken, {std::to_string(port), server.error().message}));
   made->server_ = *std::move(server);
   made->address_ = "127.0.0.1:" + std::to_string(made->server_->port());
-  TRY_VOID(made->login_.make_link("http://" + made->address_));
+  TRY_VOID(made->login_.make_link("http://" + made->address_, made->place_.token));
   made->link_ = made->login_.link();
   return made;
 }

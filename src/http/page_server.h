@@ -13,6 +13,7 @@ struct PagePlace {
   std::uint16_t port = 0;  // any that is free
   std::string name;  // by which a proxy on this computer is reached, if there is one: "desk.h1.example"
   HttpLimits limits;
+  std::string token = {};  // of the first link, where a browser was told it beforehand
 };
 
 class PageServer final : private HttpService {
@@ -31,6 +32,7 @@ class PageServer final : private HttpService {
   ~PageServer() override;
 
   void start();
+  [[nodiscard]] std::uint16_t port() const { return server_->port(); }
   // Returns the link that works first. Later ones are in the file.
   [[nodiscard]] const std::string& link() const { return link_; }
   [[nodiscard]] const std::filesystem::path& link_file() const { return login_.link_file(); }

@@ -116,8 +116,8 @@ void PageService::serve(HttpRequest request, Answer answer) {
   const Answer send = [answer = std::move(answer)](HttpResponse response) { answer(secured(std::move(response))); };
   if (request.path.starts_with("/content/")) return send_content(request, send);
   if (!request.path.starts_with("/api/")) {
-    const std::string_view party = name(settings_.who.role);
-    return send(asset_response(party == "hospital" ? "desk" : party, request, language_of(request)));
+    const std::string_view party = name(settings_.who.role), own_face = party == "hospital" ? "desk" : party;
+    return send(asset_response(settings_.face.empty() ? own_face : settings_.face, request, language_of(request)));
   }
   if (request.method == "POST" && !request.file) return run_operation(request, send);
   send(answer_at_once(request));

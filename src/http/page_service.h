@@ -30,6 +30,7 @@ struct Pages {
 struct PageSettings {
   std::filesystem::path folder;
   Identity who;
+  std::string face;  // a folder of web/src; empty: the party's own
   std::chrono::milliseconds every{5'000};  // from one round to the next
   bool is_in_house = false;  // who has the pages signed in, and can sign out
   // Both are called on threads that work.

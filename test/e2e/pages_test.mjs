@@ -1,5 +1,6 @@
 // What a patient, a doctor and a hospital's clerk do in a browser, with real processes behind the pages.
-//   node pages_test.mjs BUILD
+//   node pages_test.mjs BUILD [en-GB|zh-CN] [360|1280]
+// The whole story is told in this language and at this width; with the others each page is opened.
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -14,6 +15,8 @@ import { Person } from './pages/person.mjs';
 import { desk, doctor, patient, Town } from './pages/town.mjs';
 
 const net = new Town({ dir: mkdtempSync(join(tmpdir(), 'pages-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const screen = { locale: process.argv[3] ?? 'en-GB', width: Number(process.argv[4] ?? 360) };
+const screens = ['en-GB', 'zh-CN'].flatMap((locale) => [360, 1280].map((width) => ({ locale, width })));
 const wrong = []; // what no page may do
 const people = {}; // with a browser: she, he, clerk
 let browser;
@@ -36,7 +39,7 @@ async function openPages() {
   browser = await openBrowser({ film: await filmOfCard(net) });
   const link = net.linkOf(patient);
   for (const [who, name] of Object.entries({ she: patient, he: doctor, clerk: desk })) {
-    people[who] = await Person.open(browser, net.linkOf(name), wrong);
+    people[who] = await Person.open(browser, net.linkOf(name), wrong, screen);
     await people[who].look();
   }
   const stranger = await Person.open(browser, link, wrong);
@@ -51,7 +54,10 @@ async function main() {
   await step('consent', consent);
   await step('the desk', atTheDesk);
   await step('an emergency', emergency);
-  await step('in Chinese, on a wide and dark screen', () => otherwise(browser, net, wrong));
+  for (const { page } of Object.values(people)) await page.context().close();
+  for (const other of screens.filter(({ locale, width }) => locale !== screen.locale || width !== screen.width)) {
+    await step(`each page in ${other.locale}, at ${other.width} pixels`, () => otherwise(browser, net, wrong, other));
+  }
   if (wrong.length > 0) throw new Error(`what no page may do:\n${[...new Set(wrong)].join('\n')}`);
   await browser.close();
   await net.down();
@@ -62,7 +68,7 @@ try {
   console.log('ok');
 } catch (error) {
   for (const server of net.servers) console.error(`${server}: ${net.daemon(server).errors.split('\n').slice(-2).join(' | ')}`);
-  for (const [who, { page }] of Object.entries(people)) console.error(`\n${who} sees ${page.url()}:\n${await page.innerText('body').catch(String)}`);
+  for (const page of browser?.contexts().flatMap((one) => one.pages()) ?? []) console.error(`\n${page.url()}:\n${await page.innerText('body').catch(String)}`);
   for (const one of new Set(wrong)) console.error(`wrong: ${one}`);
   console.error(`FAILED: ${error.stack}`);
   process.exitCode = 1;

@@ -6,6 +6,7 @@
 #include "app/doctor/doctor_pages.h"
 #include "app/serve_pages.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/doctor_start.h"
 #include "client/doctor/doctor_sync.h"
 #include "client/doctor/received_content.h"
 #include "fhir_service/fhir_server.h"
@@ -84,10 +85,11 @@ Result<std::shared_ptr<void>> serve_fhir(const DoctorServeOptions& options, cons
 }
 
 Result<void> serve(const DoctorServeOptions& options) {
+  const Welcome welcome{Role::doctor, "licence", start_doctor, {}};
   const Pages<DoctorSession> pages = doctor_pages();
-  if (options.fhir == "off") return serve_pages<DoctorSession>(options, pages, Rounds(options.json));
+  if (options.fhir == "off") return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json));
   TRY(const HttpPlace place, options.place());
-  return serve_pages<DoctorSession>(options, pages, Rounds(options.json), [&](DoctorSession& session, PageServer& server) {
+  return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json), [&](DoctorSession& session, PageServer& server) {
     return serve_fhir(options, place, session, server);
   });
 }

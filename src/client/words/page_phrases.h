@@ -6,6 +6,8 @@
   X(node_ports, "ports of SUP, MED, records", "SUP、MED 和病历的端口")                                                                                                                                           \
   /* Where the pages are. */                                                                                                                                                                                     \
   X(page_link, "your page", "您的页面")                                                                                                                                                                          \
+  X(page_welcomes, "Nobody has begun in {0} yet. Open this page, and give it your invitation.",                                                                                                                  \
+    "{0} 中尚无账户。请打开下面的页面，输入您的邀请码。")                                                                                                                                                        \
   X(page_link_file, "the link to the desk's pages is in", "工作台页面的链接位于")                                                                                                                                \
   X(page_link_works_once, "The link works once. The next one is always in {0}.", "此链接只能使用一次，新的链接始终在 {0} 中。")                                                                                  \
   X(page_port_taken, "port {0} of this computer cannot be had: {1}. Leave --port out, or choose another one",                                                                                                    \

@@ -1,6 +1,6 @@
 // A doctor writes into her chart and asks for more; she says yes by keyboard alone, he reads, and she takes it back.
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
-import { formula, markup, rightToLeft } from './person.mjs';
+import { formula, long, markup, rightToLeft } from './person.mjs';
 import { doctor, patient } from './town.mjs';
 
 export async function openHerPage(he) {
@@ -30,8 +30,12 @@ async function ask(he) {
   await he.press('Send');
   await he.sees('Please fill this in.');
   await he.field('Which hospital has the records?').selectOption('h1');
+  await he.fill('What for?', long);
+  await he.fill('What would you like to read', long);
+  await he.press('Send');
+  await he.page.locator('main [aria-invalid=true]').nth(1).waitFor();
   await he.fill('What for?', formula);
-  await he.fill('What would you like to read', `${markup} ${rightToLeft}`);
+  await he.fill('What would you like to read', long.slice(0, 1000));
   await he.look();
   await he.press('Send');
   await he.sees('No answer yet');
@@ -45,7 +49,7 @@ async function allow(she) {
   await she.type(she.link('Answer').first(), 'Enter');
   for (const title of ['First visit, allergy', markup]) await she.type(she.page.getByRole('checkbox', { name: title }), 'Space');
   await she.look();
-  await she.type(she.button(/^Let dr-okafor.* read 2 records$/), 'Enter');
+  await she.type(she.button(new RegExp(she.reads('Let dr-okafor.* read 2 records'))), 'Enter');
   await she.sees('You can take it back at any time.');
   await she.sees('may read 2 records of h1');
   await she.look();

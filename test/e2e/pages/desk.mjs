@@ -1,34 +1,36 @@
 // A clerk's day: a patient and a doctor are invited, a record is found, a doctor is dismissed and comes back.
-import { readFileSync } from 'node:fs';
 import { expect } from '../../../tools/demo/story.mjs';
+import { beginAsDoctor, beginAsPatient } from './begin.mjs';
 import { formula, markup } from './person.mjs';
 
 async function invitePatient(net, clerk) {
+  await clerk.follow('Patients');
   await clerk.follow('Invite a patient');
   await clerk.fill('Her name', markup);
   await clerk.fill('Born', '1980-03-02');
   await clerk.look();
   await clerk.press('Make the invitation');
-  await clerk.sees(`Invitation for ${markup}`);
+  const photo = net.file('invitation.png', '');
+  await clerk.page.locator('.invitation .qr').screenshot({ path: photo });
   await clerk.look();
-  const { name, path } = await clerk.saves(() => clerk.press('Save as a file'));
-  expect(name.endsWith('.invitation'), name);
-  const started = await net.of('newcomer', 'patient', 'start', '--invitation', path);
-  expect(readFileSync(net.path('newcomer', 'card')).length > 0, JSON.stringify(started));
+  await clerk.lookOnPaper(markup);
+  await beginAsPatient(net, clerk, photo);
 
   await clerk.follow('Patients');
-  await clerk.fill('Find a patient', '2 mar 1980');
+  await clerk.fill('Find a patient', clerk.reads('2 mar 1980'));
   await clerk.sees(markup);
   await clerk.look();
 }
 
-async function inviteDoctor(clerk) {
+async function inviteDoctor(net, clerk) {
   await clerk.follow('Doctors');
   await clerk.follow('Invite a doctor');
   await clerk.fill('His name', 'Dr. Zoë Lund');
   await clerk.sees('dr.-zoe-lund');
   await clerk.press('Make the invitation');
-  await clerk.sees('Invitation for dr.-zoe-lund');
+  const { name, path } = await clerk.saves(() => clerk.press('Save as a file'));
+  expect(/^dr\.-zoe-lund.*\.invitation$/.test(name), name);
+  await beginAsDoctor(net, clerk, path);
 }
 
 async function findRecord(clerk) {
@@ -46,16 +48,16 @@ async function dismiss(clerk) {
   await clerk.sees('Works here, with a licence until');
   await clerk.look();
   await clerk.press('Dismiss');
-  await clerk.page.getByRole('dialog').getByRole('button', { name: 'Dismiss' }).click();
+  await clerk.confirm('Dismiss');
   await clerk.sees('Dismissed, until');
   await clerk.press('Let him work again');
-  await clerk.page.getByRole('dialog').getByRole('button', { name: 'Let him work again' }).click();
+  await clerk.confirm('Let him work again');
   await clerk.sees('Works here, with a licence until');
 }
 
 export async function atTheDesk(net, { clerk }) {
-  await invitePatient(net, clerk);
-  await inviteDoctor(clerk);
   await findRecord(clerk);
   await dismiss(clerk);
+  await inviteDoctor(net, clerk);
+  await invitePatient(net, clerk);
 }

@@ -1,15 +1,16 @@
 // She is unconscious, and a doctor reads. She sees it, says that it was not right, and gets the desk's answer.
 import { expect } from '../../../tools/demo/story.mjs';
+import { recover } from './begin.mjs';
 import { openHerPage } from './consent.mjs';
-import { markup } from './person.mjs';
+import { long, markup } from './person.mjs';
+import { patient } from './town.mjs';
 
 async function setUp(she, scan) {
   await she.follow('Emergency');
   await she.press('Set up');
-  const dialog = she.page.getByRole('dialog');
-  await dialog.getByLabel("The scanner's file").setInputFiles(scan);
+  await she.field("The scanner's file").setInputFiles(scan);
   await she.look();
-  await dialog.getByRole('button', { name: 'Set up' }).click();
+  await she.confirm('Set up');
   await she.sees('Emergency access is set up.');
   await she.seesNoMore('would not be found yet');
   await she.look();
@@ -17,14 +18,14 @@ async function setUp(she, scan) {
 
 async function open(he, scan) {
   await openHerPage(he);
-  await he.page.locator('main').getByRole('link', { name: 'Emergency' }).click();
+  await he.link('Emergency', he.page.locator('main')).click();
   await he.field('The scan of her eye or finger').setInputFiles(scan);
   await he.press('Open her records');
   await he.sees('Still missing: what it is');
-  await he.page.getByRole('radio', { name: 'Unconscious' }).check();
+  await he.page.getByRole('radio', { name: he.reads('Unconscious') }).check();
   await he.look();
   await he.press('Open her records');
-  await he.page.locator('section.bad', { hasText: 'Allergies' }).getByText('Penicillin').waitFor();
+  await he.page.locator('section.bad', { hasText: he.reads('Allergies') }).getByText('Penicillin').waitFor();
   await he.sees('High blood pressure');
   await he.look();
 }
@@ -37,7 +38,7 @@ async function object(she) {
   await she.press('This was not right');
   await she.press('Send to the hospital');
   await she.sees('Please fill this in.');
-  await she.fill('Your words', `I was awake. ${markup}`);
+  await she.fill('Your words', `I was awake. ${long}`);
   await she.press('Send to the hospital');
   await she.sees('has not answered yet');
 }
@@ -47,7 +48,7 @@ async function answer(clerk) {
   await clerk.sees(`I was awake. ${markup}`);
   await clerk.look();
   await clerk.press('Answer');
-  await clerk.fill('Your answer', `She was not. ${markup}`);
+  await clerk.fill('Your answer', `She was not. ${long}`);
   await clerk.press('Send the answer');
   await clerk.sees('Answered (1)');
 }
@@ -58,7 +59,7 @@ async function loseNothing(net, she) {
   await she.press('Make a recovery code');
   const code = await she.page.locator('main code').innerText();
   await she.look();
-  await net.of('her-phone', 'patient', 'recover', '--code-file', net.file('code', `${code}\n`), '--at', net.network.hospitals.h2.records);
+  const [address] = /[\d.]+:\d+/.exec(await she.page.locator('.paper-card').innerText());
   await she.press('Hide the code');
   await she.sees('All that must not be lost is kept safe');
   await she.press('Make a backup now');
@@ -66,6 +67,10 @@ async function loseNothing(net, she) {
   expect(name.endsWith('.backup'), name);
   await she.look();
   await net.of('her-computer', 'patient', 'restore', '--from', path);
+
+  await net.daemon(patient).stop(); // it is lost
+  await recover(net, she, { code, address });
+  await net.startPages(patient);
 }
 
 export async function emergency(net, { she, he, clerk }) {
@@ -75,5 +80,7 @@ export async function emergency(net, { she, he, clerk }) {
   await object(she);
   await answer(clerk);
   await she.sees(`She was not. ${markup}`);
+  await she.look();
+  await she.lookOnPaper(long.slice(-3000));
   await loseNothing(net, she);
 }

@@ -27,7 +27,7 @@ const newPatient = 'You have not written for her or asked her yet';
 async function scanCard(he) {
   await he.follow('Patients');
   await he.press('Scan a card');
-  await he.page.getByText('does not let this page see the camera').waitFor();
+  await he.page.getByText(he.reads('does not let this page see the camera')).waitFor();
   await he.look();
   await he.press('Close');
   await he.page.context().grantPermissions(['camera'], { origin: he.origin });
@@ -56,7 +56,7 @@ async function saveSummary(net, she) {
   await she.sees('Penicillin');
   await she.look();
   const { name, path } = await she.saves(() => she.press('Save as a file (IPS)'));
-  expect(/^Health summary \d{4}-\d\d-\d\d\.json$/.test(name), name);
+  expect(name.replace(/ \d{4}-\d\d-\d\d\.json$/, '') === she.reads('Health summary'), name);
   const { accepted, refused, records } = await net.call('emr', 'import', path, '--out', net.path('imported'));
   expect(accepted > 5 && refused.length === 0 && records.length === 1, JSON.stringify({ accepted, refused, records }));
   await she.follow('Who read');

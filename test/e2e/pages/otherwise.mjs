@@ -1,4 +1,4 @@
-// Every page as other people have it: in Chinese, on a wide screen, dark.
+// Every page as other people have it: in another language or at another width, dark.
 import { Person } from './person.mjs';
 import { desk, doctor, patient } from './town.mjs';
 
@@ -10,14 +10,15 @@ const pagesOf = (her) => ({
   ],
 });
 
-export async function otherwise(browser, net, wrong) {
+export async function otherwise(browser, net, wrong, screen) {
   const { identity } = await net.of(patient, 'patient', 'status', '--offline');
   await Promise.all(Object.entries(pagesOf(identity)).map(async ([name, pages]) => {
-    const person = await Person.open(browser, net.linkOf(name), wrong, { width: 1280, locale: 'zh-CN', colorScheme: 'dark' });
+    const person = await Person.open(browser, net.linkOf(name), wrong, { ...screen, colorScheme: 'dark' });
     for (const path of pages) {
       await person.go(...path);
       await person.look();
     }
-    if (!/\p{Script=Han}/u.test(await person.page.title())) person.note('it is not in Chinese');
+    if (/\p{Script=Han}/u.test(await person.page.title()) !== (screen.locale === 'zh-CN')) person.note('it is in the wrong language');
+    await person.page.context().close();
   }));
 }

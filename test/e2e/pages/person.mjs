@@ -2,11 +2,14 @@
 import { readFileSync } from 'node:fs';
 
 const axe = readFileSync(new URL('../../../web/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+// What the tests look for, as a page in Chinese has it. What people wrote is the same in every language.
+const chinese = JSON.parse(readFileSync(new URL('chinese.json', import.meta.url), 'utf8'));
 
 // What strangers may write. None of it becomes an element, a formula, or changes what stands around it.
 export const markup = '<img src=x onerror=alert(1)>';
 export const formula = '=1+1';
 export const rightToLeft = 'مرحبا \u202Eevil';
+export const long = `${markup} ${formula} ${rightToLeft} `.padEnd(4000, 'W');
 
 const patience = 60_000; // ms, for what others have to do first
 
@@ -16,6 +19,8 @@ export class Person {
     const context = await browser.newContext({ locale: 'en-GB', viewport: { width, height: 740 }, reducedMotion: 'reduce', ...more });
     context.setDefaultTimeout(patience);
     const person = new Person(await context.newPage(), wrong, new URL(link).origin);
+    person.words = more.locale === 'zh-CN' ? chinese : {};
+    person.another = (elsewhere) => Person.open(browser, elsewhere, wrong, { width, ...more }); // with such a screen and language
     await person.page.goto(link);
     return person;
   }
@@ -32,18 +37,20 @@ export class Person {
     page.on('request', (request) => /^https?:/.test(request.url()) && !request.url().startsWith(`${origin}/`) && this.note(`it asks ${request.url()}`));
   }
 
+  reads(english) { return this.words?.[english] ?? english; }
   go(...path) { return this.page.goto(`${this.origin}/#/${path.map(encodeURIComponent).join('/')}`); }
-  button(name) { return this.page.getByRole('button', { name }); }
-  link(name) { return this.page.getByRole('link', { name }); }
-  field(name) { return this.page.getByLabel(name); }
+  button(name, within = this.page) { return within.getByRole('button', { name: this.reads(name) }); }
+  link(name, within = this.page) { return within.getByRole('link', { name: this.reads(name) }); }
+  field(name) { return this.page.getByLabel(this.reads(name)); }
   press(name) { return this.button(name).first().click(); }
+  confirm(name) { return this.button(name, this.page.getByRole('dialog')).click(); }
   follow(name) { return this.link(name).first().click(); }
-  unfold(text) { return this.page.locator('summary', { hasText: text }).click(); }
+  unfold(text) { return this.page.locator('summary', { hasText: this.reads(text) }).click(); }
   fill(name, text) { return this.field(name).first().fill(text); }
 
   // Waits until this stands on the page, without a press or a reload.
-  sees(text) { return this.page.locator('main').getByText(text).first().waitFor(); }
-  seesNoMore(text) { return this.page.locator('main').getByText(text).first().waitFor({ state: 'detached' }); }
+  sees(text) { return this.page.locator('main').getByText(this.reads(text)).first().waitFor(); }
+  seesNoMore(text) { return this.page.locator('main').getByText(this.reads(text)).first().waitFor({ state: 'detached' }); }
   async saves(press) {
     const [download] = await Promise.all([this.page.waitForEvent('download'), press()]);
     return { name: download.suggestedFilename(), path: await download.path() };
@@ -60,6 +67,14 @@ export class Person {
   async type(target, key) {
     await this.tabTo(target);
     await this.page.keyboard.press(key);
+  }
+
+  // Looks at the page as it is printed.
+  async lookOnPaper(text) {
+    await this.page.emulateMedia({ media: 'print' });
+    await this.sees(text);
+    if (await this.page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) this.note('it is wider than the paper');
+    await this.page.emulateMedia({ media: null });
   }
 
   // Holds the page against the rules for all pages, when it has what it waits for.

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { run } from '../../../tools/devnet/process.mjs';
 import { desk, DevnetWithPages, doctor, patient } from '../../../tools/devnet/pages.mjs';
-import { markup } from './person.mjs';
+import { long, markup } from './person.mjs';
 
 export { desk, doctor, patient };
 
@@ -27,7 +27,7 @@ export class Town extends DevnetWithPages {
   async writeRecords(note) {
     const visits = examples.records.filter((one) => one.patient === 'rosa' && one.doctor === 'dr-lee');
     const files = visits.map((one) => this.file(one.file, JSON.stringify(one.bundle)));
-    await this.of('dr-lee', 'doctor', 'write', '--patient', this.card, ...files, this.file(note, 'She sleeps badly.\n'));
+    await this.of('dr-lee', 'doctor', 'write', '--patient', this.card, ...files, this.file(note, `She sleeps badly.\n${long}\n`));
   }
 
   // What a scanner reads of her eye, and of the same eye another time.

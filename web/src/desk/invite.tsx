@@ -69,7 +69,7 @@ function HandOver({ of, name, role, next }: HandOverInput) {
           <Qr text={of.invitation} />
         </Guard>
         <div>
-          <p>{tell("how_to_use", { command: <code>{`caduceus ${role} start ${file}`}</code> })}</p>
+          <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
           {role === "doctor" && <p>{say("opens_in_house")}</p>}
           {isLink && (
             <p>

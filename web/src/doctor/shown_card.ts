@@ -1,4 +1,5 @@
 // What a patient shows as her card: its file, its code on her page, the code on paper in her purse, or a photo of one.
+import { textIn } from "../text_in_file.ts";
 import { ownerOf, readOwner } from "./identity.ts";
 
 export interface ShownCard {
@@ -25,8 +26,5 @@ export function cardInText(text: string): ShownCard | undefined {
 export async function cardInFile(file: File): Promise<ShownCard | undefined> {
   const owner = await readOwner(file);
   if (owner) return { owner, card: file };
-  const mostText = 10_000;
-  if (file.size <= mostText && !file.type.startsWith("image/")) return cardInText(await file.text());
-  const { codeIn } = await import("../scan.ts");
-  return cardInText((await codeIn(file)) ?? "");
+  return cardInText(await textIn(file));
 }

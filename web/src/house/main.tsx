@@ -1,32 +1,14 @@
 // The page that every computer in a house opens first. Who is signed in finds here how he signs in, under /house.
 import "./style.css";
-import type { ComponentChildren } from "preact";
 import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Frame } from "../parts/frame.tsx";
 import { Button, Loading, Notice } from "../parts/index.ts";
 import { say } from "../words/common.ts";
-import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
+import { locale, onLanguage } from "../words/language.ts";
 import { ask, type House, onSigned } from "./calls.ts";
 import { Entrance } from "./sign_in.tsx";
 import { You } from "./you.tsx";
-
-function Frame({ children }: { children: ComponentChildren }) {
-  const other = language() === "zh" ? "en" : "zh";
-  return (
-    <div class="shell entrance">
-      <header>
-        <span class="brand">
-          <img class="mark" src="/icon.svg" alt="" />
-          Caduceus
-        </span>
-        <button type="button" class="plain" lang={other === "zh" ? "zh-CN" : "en"} onClick={() => setLanguage(other)}>
-          {say("other_language")}
-        </button>
-      </header>
-      <main id="main">{children}</main>
-    </div>
-  );
-}
 
 function InHouse() {
   const [house, setHouse] = useState<House>();

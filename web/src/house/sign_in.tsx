@@ -1,6 +1,8 @@
 // Somebody comes to a computer in the house: he signs in, by a security key too if he has one; or begins by invitation.
 import { useEffect, useState } from "preact/hooks";
-import { FileField, Form, Page, TextField, useWork, WorkNews } from "../parts/index.ts";
+import { BeginForm } from "../parts/begin_form.tsx";
+import { Form, Page, TextField, useWork, WorkNews } from "../parts/index.ts";
+import { say as sayBegin } from "../words/begin.ts";
 import { say } from "../words/house.ts";
 import { answerQuestion, begin, type House, type Question, signIn } from "./calls.ts";
 import { askKey } from "./security_key.ts";
@@ -38,7 +40,7 @@ function SignIn({ house, onNew }: { house: House; onNew: () => void }) {
       {house.begins && (
         <p>
           <button type="button" class="plain" onClick={onNew}>
-            {say("have_invitation")}
+            {sayBegin("have_invitation")}
           </button>
         </p>
       )}
@@ -71,43 +73,14 @@ function Touch({ question, again, other }: TouchInput) {
 }
 
 function Begin({ onBack }: { onBack: () => void }) {
-  const [invitation, setInvitation] = useState("");
-  const [passphrase, setPassphrase] = useState("");
-  const [repeated, setRepeated] = useState("");
-  const send = async () => {
-    if (passphrase !== repeated) throw new Error(say("passphrases_differ"));
-    await begin(invitation, passphrase);
-  };
   const back = (
     <button type="button" onClick={onBack}>
       {say("sign_in")}
     </button>
   );
   return (
-    <Page title={say("begin")} lead={say("begin_why")}>
-      <Form send={say("begin")} onSend={send} beside={back}>
-        <TextField label={say("invitation")} hint={say("invitation_hint")} required rows={4} value={invitation} onValue={setInvitation} />
-        <FileField label={say("invitation_file")} required={false} onFiles={async ([file]) => setInvitation((await file?.text()) ?? "")} />
-        <NewPassphrase passphrase={passphrase} setPassphrase={setPassphrase} repeated={repeated} setRepeated={setRepeated} />
-        <p class="hint">{say("begin_takes")}</p>
-      </Form>
+    <Page title={sayBegin("begin")} lead={say("begin_why")}>
+      <BeginForm by="invitation" onSend={begin} beside={back} />
     </Page>
-  );
-}
-
-interface NewPassphraseInput {
-  passphrase: string;
-  setPassphrase: (value: string) => void;
-  repeated: string;
-  setRepeated: (value: string) => void;
-}
-
-export function NewPassphrase({ passphrase, setPassphrase, repeated, setRepeated }: NewPassphraseInput) {
-  const shared = { type: "password", required: true, autocomplete: "new-password" } as const;
-  return (
-    <>
-      <TextField {...shared} label={say("new_passphrase")} hint={say("new_passphrase_hint")} value={passphrase} onValue={setPassphrase} />
-      <TextField {...shared} label={say("passphrase_repeated")} value={repeated} onValue={setRepeated} />
-    </>
   );
 }

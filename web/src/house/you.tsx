@@ -2,11 +2,12 @@
 import { useState } from "preact/hooks";
 import { formatDate } from "../format.ts";
 import { Button, Card, Details, Dialog, Form, List, Notice, Page, TextField } from "../parts/index.ts";
+import { NewPassphrase } from "../parts/begin_form.tsx";
+import { say as sayBegin } from "../words/begin.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/house.ts";
 import { ask, type House, leave, type Question } from "./calls.ts";
 import { makeKey, whyNoKeys } from "./security_key.ts";
-import { NewPassphrase } from "./sign_in.tsx";
 
 interface Input {
   house: House;
@@ -108,7 +109,7 @@ function Passphrase() {
   const [passphrase, setPassphrase] = useState("");
   const [repeated, setRepeated] = useState("");
   const change = async () => {
-    if (passphrase !== repeated) throw new Error(say("passphrases_differ"));
+    if (passphrase !== repeated) throw new Error(sayBegin("passphrases_differ"));
     await ask("/passphrase", `${before}\n${passphrase}`);
     location.assign("/");
   };

@@ -47,6 +47,7 @@ interface ShownInput {
 }
 
 function Shown({ of: recovery, troubles, onHide, onReplace }: ShownInput) {
+  const addresses = recovery.qr.match(/\S+:\d+/g) ?? [];
   return (
     <section class="year on-paper">
       <h2>{say("recovery_title")}</h2>
@@ -58,6 +59,7 @@ function Shown({ of: recovery, troubles, onHide, onReplace }: ShownInput) {
           <p>
             <code>{recovery.code}</code>
           </p>
+          {addresses.length > 0 && <p>{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
           <p class="hint">{say("recovery_use")}</p>
         </div>
       </div>

@@ -66,8 +66,8 @@ export const { say, tell, table } = wordsOf({
   invitation_for: ["Invitation for {name}", "{name} 的邀请"],
   works_once: ["It works once, until {time}.", "仅可使用一次，有效期至 {time}。"],
   how_to_use: [
-    "Give the file, the text or the picture to scan. On the new computer: {command}",
-    "请转交文件、文字或二维码。在新电脑上运行：{command}",
+    "Give the file, the text or the picture to scan. On the new computer, {command} opens the page that takes it.",
+    "请转交文件、文字或二维码。在新电脑上运行 {command}，并在打开的页面中输入。",
   ],
   opens_in_house: [
     "If you sign in to this page by name, so does he: he opens the invitation on the sign-in page.",

@@ -7,7 +7,6 @@ export const { say, tell, table } = wordsOf({
   name: ["Your name here", "登录名"],
   name_hint: ["As your hospital wrote it, for example dr-lee.h1", "以医院登记的为准，例如 dr-lee.h1"],
   passphrase: ["Your passphrase", "口令"],
-  have_invitation: ["I have an invitation", "我有邀请码"],
 
   touch: ["Now your security key", "请使用安全密钥"],
   touch_how: [
@@ -17,22 +16,10 @@ export const { say, tell, table } = wordsOf({
   ask_again: ["Ask it again", "重试"],
   other_person: ["Sign in as somebody else", "以其他人身份登录"],
 
-  begin: ["Begin here", "开始使用"],
   begin_why: [
     "Your hospital gave you an invitation. It works once, and makes your folder on the hospital's computer.",
     "医院给了您一个邀请码。它只能使用一次，会在医院的电脑上建立您的文件夹。",
   ],
-  invitation: ["The invitation", "邀请码"],
-  invitation_hint: ["Paste its text, or choose its file below", "粘贴邀请码，或在下方选择文件"],
-  invitation_file: ["The invitation's file", "邀请码文件"],
-  new_passphrase: ["A new passphrase", "设置口令"],
-  new_passphrase_hint: [
-    "Some words that nobody guesses. Nobody can give it back to you: write it down, and keep the paper at home.",
-    "用几个别人猜不到的词。遗忘后无人能找回：请抄在纸上，放在家中。",
-  ],
-  passphrase_repeated: ["The same again", "再次输入"],
-  passphrases_differ: ["The two passphrases are not the same.", "两次输入的口令不一致。"],
-  begin_takes: ["This takes up to a minute.", "最多需要一分钟。"],
 
   signed_in_as: ["You are signed in as {name}", "您已登录：{name}"],
   to_pages: ["To your pages", "前往您的页面"],

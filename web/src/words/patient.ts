@@ -328,7 +328,11 @@ export const { say, tell, table } = wordsOf({
     "请打印或抄写，并与护照等证件放在一起。得到它的人就能打开您的病历。",
   ],
   recovery_head: ["Caduceus recovery code", "Caduceus 恢复码"],
-  recovery_use: ["On the new computer: caduceus patient recover", "在新电脑上运行：caduceus patient recover"],
+  recovery_use: [
+    "On the new computer: caduceus patient serve --dir my-records, and on its page “I have a recovery code”.",
+    "在新电脑上运行 caduceus patient serve --dir my-records，并在页面上选择“我有恢复码”。",
+  ],
+  recovery_addresses: ["A hospital's address: {addresses}", "医院地址：{addresses}"],
   recovery_places: ["What it opens is kept, sealed, at: {names}", "它所打开的内容已加密存放于：{names}"],
   recovery_seen: ["Has somebody seen it?", "有人看到过它？"],
   recovery_seen_why: ["Then take another code. The old one opens nothing any more.", "请更换恢复码，旧的将立即失效。"],
