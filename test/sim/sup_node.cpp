@@ -275,7 +275,7 @@ void SupNode::say_lying(const sup::Send& send) {
   if (const auto* proposal = std::get_if<sup::Proposal>(&send.message); proposal != nullptr && kernel.happens(2)) {
     // Sends another block of the same view to half of the others.
     const sup::Proposal other =
-        forge(proposal->block.header.view, ledger_->body_of(kernel.happens(4) ? SimLedger::invalid : kernel.rng().next()));
+        forge(proposal->block.header.view, ledger_->body_of(kernel.happens(4) ? SimLedger::invalid : any_transaction()));
     for (sup::Place to = 0; to < cluster_.setup_.replicas; ++to) {
       if (kernel.happens(2)) cluster_.send(*this, to, kernel.happens(2) ? sup::Message(other) : send.message);
     }
@@ -294,6 +294,12 @@ void SupNode::say_lying(const sup::Send& send) {
   } else {
     cluster_.broadcast(*this, send.message);
   }
+}
+
+// A liar's block has megabytes only where that fault is drawn.
+std::uint64_t SupNode::any_transaction() {
+  const std::uint64_t number = cluster_.kernel_.rng().next();
+  return cluster_.setup_.faults.large ? number : number & ~CountingLedger::large;
 }
 
 sup::Proposal SupNode::forge(View view, Bytes body) {
@@ -327,7 +333,7 @@ void SupNode::lie() {
   }
   if (is_mute_) return;
   switch (kernel.rng().below(8)) {
-    case 0: cluster_.broadcast(*this, forge(view, ledger_->body_of(kernel.rng().next()))); break;  // out of turn
+    case 0: cluster_.broadcast(*this, forge(view, ledger_->body_of(any_transaction()))); break;  // out of turn
     case 1: time_out(view, high_qc.view, high_qc); break;                              // too soon (R16)
     case 2: time_out(view + kernel.between(1, 1000), high_qc.view, high_qc); break;    // of a view nobody is in
     case 3: time_out(view, high_qc.view + kernel.between(1, 5), high_qc); break;       // a high view without its QC
@@ -337,7 +343,7 @@ void SupNode::lie() {
       break;
     }
     case 5: {  // makes a QC for another block than its signers voted for, in a proposal and in a time-out
-      sup::Proposal proposal = forge(view, ledger_->body_of(kernel.rng().next()));
+      sup::Proposal proposal = forge(view, ledger_->body_of(any_transaction()));
       proposal.block.header.justify.block = disk_.held.empty() ? kernel.rng().bytes<32>() : disk_.held.begin()->first;
       proposal.signature = key().sign(proposal_statement(cluster_.net_, view, block_hash(proposal.block.header)));
       cluster_.checker_.proposed(proposal.block.header, place_);

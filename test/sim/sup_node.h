@@ -70,6 +70,7 @@ class SupNode {
   [[nodiscard]] std::unique_ptr<SimLedger> make_ledger();
   // Makes a block on the liar's own high QC, of any view.
   sup::Proposal forge(View view, Bytes body);
+  [[nodiscard]] std::uint64_t any_transaction();
   void forge_large(View view);
 
   SupCluster& cluster_;
