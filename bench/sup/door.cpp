@@ -20,7 +20,7 @@ constexpr std::size_t blocks_shown = 100'000;
 
 // Asks for the pages that follow the number of blocks, each with a height drawn at random. Every request names another
 // address, as a proxy would, so that no rate limit helps the door.
-constexpr std::string_view strangers = R"(
+constexpr const char* strangers = R"(
 function init(words) pages = words end
 function request()
   local page = pages[math.random(2, #pages)]:format(math.random(tonumber(pages[1])))
@@ -34,9 +34,11 @@ end
 
 // Runs wrk with the script above, and returns the figures that it prints last.
 Result<Figures> ask_for(const std::string& pages, const std::string& door, int connections, double seconds) {
+  const std::unique_ptr<FILE, int (*)(FILE*)> script(std::tmpfile(), std::fclose);
+  CHECK(script && std::fputs(strangers, script.get()) >= 0 && std::fflush(script.get()) == 0);
   const std::string command = "wrk -t1 -c" + std::to_string(connections) + " -d" + std::to_string(std::lround(std::ceil(seconds))) +
-                              " --timeout 10 -s /dev/fd/3 http://" + door + " -- " + std::to_string(blocks_shown) + " " + pages +
-                              " 3<<'END'" + std::string(strangers) + "END\n";
+                              " --timeout 10 -s /dev/fd/" + std::to_string(::fileno(script.get())) + " http://" + door + " -- " +
+                              std::to_string(blocks_shown) + " " + pages;
   FILE* const wrk = ::popen(command.c_str(), "r");  // NOLINT(cert-env33-c): no word of the command comes from outside
   CHECK(wrk != nullptr);
   std::array<char, 512> line{};

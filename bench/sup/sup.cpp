@@ -148,10 +148,13 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
   Cluster cluster(consortium, real_ones(folder));
   cluster.start_all();
   RealClient client(consortium, cluster);
-  Latencies alone = client.one_by_one(200);
+  constexpr std::size_t requests = 200;
+  const Meter meter(cluster);
+  Latencies alone = client.one_by_one(requests);
   nlohmann::ordered_json figures = heading(options, "real.one");
   figures["p50_ms"] = rounded(alone.quantile(0.5));
   figures["p99_ms"] = rounded(alone.quantile(0.99));
+  figures["cpu_ms.replicas"] = rounded(1000 * meter.finish().cpu_replicas / requests);
   const double sync = disk_sync_ms(folder.path());
   figures["disk_sync_ms"] = rounded(sync);
   figures["wanted_ms"] = rounded(2 * sync + 8);  // two writes in a row, and what messages and signatures take

@@ -240,7 +240,7 @@ void add_sim(CLI::App& app, int& status) {
       ->type_name("N")
       ->check(CLI::Range(1, 3));
   sup.add_option("--faults", options->faults,
-                 "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large")
+                 "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power")
       ->type_name("LIST")
       ->check([](const std::string& words) { return faults_named(words) ? std::string() : "no such fault in: " + words; });
   sup.add_option("--signatures", options->signatures, "bls, or stand-in, which is faster")

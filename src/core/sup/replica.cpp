@@ -235,8 +235,9 @@ Tick Replica::proposal_due() const {
   const HeldBlock* parent = tree_.find(safety_.high_qc.block);
   const bool is_under_way = parent != nullptr && tree_.has_uncommitted_body(*parent);
   if (me_.rules.orders) {
-    // The Orders that commit it are on their way. What comes meanwhile fills the next block.
-    if (is_under_way && ledger_.pooled() != Pooled::full) return pacemaker_.entered() + me_.timing.flush;
+    // The Orders that commit it are on their way. What comes meanwhile fills the next block, which has to commit it
+    // only if they are lost.
+    if (is_under_way && ledger_.pooled() != Pooled::full) return pacemaker_.entered() + std::max(me_.timing.flush, me_.timing.base / 4);
   } else if (is_under_way || (parent != nullptr && news_ > parent->block.header.justify.view)) {
     return pacemaker_.entered();
   }

@@ -105,6 +105,19 @@ TEST_F(replica_order, proposes_before_its_disk_has_written_and_never_twice) {
   EXPECT_FALSE(proposes(pool()));
 }
 
+TEST_F(replica_order, proposes_on_a_block_with_a_body_only_when_its_orders_stay_away) {
+  const Proposal b = propose(View(2), &header_, certify(header_));
+  const Proposal c = propose(View(3), &b.block.header, certify(b.block.header), 2);
+  hear(1, a_);
+  hear(2, b);
+  hear(3, c);
+  hear(1, certify(c.block.header));
+  wait(49);
+  EXPECT_TRUE(sent<Proposal>().empty());
+  wait(1);  // a quarter of the base time
+  EXPECT_EQ(sent<Proposal>().size(), 1U);
+}
+
 TEST_F(replica_order, leads_the_first_view_of_all) { EXPECT_EQ(fence(initial_safety(genesis_)), View(0)); }
 
 }  // namespace
