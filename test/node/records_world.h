@@ -199,6 +199,9 @@ class RecordsWorld : public testing::Test {
         ask_chains([item = med::SignedItem(*std::move(verified))](ChainAccess& chains) { return chains.publish(item).has_value(); }));
     const std::vector<Bytes32> alone{named.slot};
     EXPECT_TRUE(until([&] { return ask_chains([&](ChainAccess& chains) { return chains.keyslots_of(account.identity) == alone; }); }));
+    // Her first keyslot stands alone before it is final, too.
+    const auto heights = [&] { return ask_chains([](ChainAccess& chains) { return chains.heights(); }); };
+    EXPECT_TRUE(until([&, named_in = heights().med] { return heights().med_final >= named_in; }));
   }
 
   // What another hospital would say on a connection of its own.
