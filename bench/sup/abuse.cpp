@@ -69,7 +69,7 @@ class Abuse {
   void snapshot() {
     turn_on(liar);
     turn_off(behind);
-    static_cast<void>(client_.one_by_one(100));  // more blocks than are kept
+    static_cast<void>(client_.one_by_one(4 * kept_blocks));  // a block each
     const CommitProof newest = client_.newest(crowded);
     turn_off(liar);
     const Liar gives(cluster_.transport_options(liar), snapshot_without_end(newest), others() - 1);

@@ -2,6 +2,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <iostream>
 
 #include "host/runtime/halt.h"
@@ -14,6 +15,15 @@ namespace {
 constexpr std::size_t most_unverified = 8U << 20U;
 
 constexpr std::chrono::seconds ban_time{60};
+
+// A proposal or a TIMEOUT shows how its sender entered its view, and so leads there. Who sends one that does not has his
+// next turn after this time: valid messages of views that nobody is in would else keep a worker busy.
+constexpr std::chrono::milliseconds rest_time{50};
+
+void after_a_rest(boost::asio::io_context& loop, std::function<void()> then) {
+  const auto timer = std::make_shared<boost::asio::steady_timer>(loop, rest_time);
+  timer->async_wait([timer, then = std::move(then)](const boost::system::error_code& /*error*/) { then(); });
+}
 
 // Returns a replica's name for the log: "hospital h2".
 std::string name_of(const sup::Genesis& genesis, sup::Place replica) {
@@ -166,17 +176,26 @@ void SupNode::verify() {
     ++verifying_;
     ++verifications_;
     const sup::Place sender = place_of(from);
+    const View said = next->message.view.value_or(View(0));
     parts_.pool.run(
-        [this, from, sender, size, frame = std::move(next->message.frame), lives = lives_](std::size_t thread) -> WorkerPool::Then {
+        [this, from, sender, said, size, frame = std::move(next->message.frame), lives = lives_](std::size_t thread) -> WorkerPool::Then {
           auto message = decode<sup::Message>(ByteView(frame).subspan(1));
           auto verified = std::make_shared<const Result>(message ? verifiers_[thread]->verify(sender, *std::move(message))
                                                                  : Result(tl::unexpected(message.error())));
-          return [this, from, sender, size, verified = std::move(verified), lives] {
+          return [this, from, sender, said, size, verified = std::move(verified), lives] {
             if (!*lives) return;
             --verifying_;
             unverified_.done(from, size, *transport_);
-            queue_.done(from);
             step(sender, *verified);
+            if (said <= replica_->view()) {
+              queue_.done(from);
+            } else {
+              after_a_rest(parts_.loop, [this, from, lives] {
+                if (!*lives) return;
+                queue_.done(from);
+                verify();
+              });
+            }
             verify();
           };
         });
