@@ -18,7 +18,7 @@ constexpr std::uint64_t new_heights = 4;            // heights that everybody ha
 sup::Rules rules_of(const SupSetup& setup) {
   sup::Rules rules;
   rules.names_proposers = setup.format >= 2;
-  rules.orders = setup.format == 3;
+  rules.orders = setup.format == 3 && setup.replicas <= 40;  // as Genesis::rules()
   rules.leader = [n = setup.replicas, format = setup.format](View view, const SupHeader* below) {
     return format >= 2 ? sup::leader_of_late(n, view, below) : sup::leader_in_turn(n, view);
   };

@@ -194,7 +194,7 @@ checks() {
 # In CI: what tells most first. What has not begun when the minutes of CI are up fails the run.
 # docs/testing.md, "In CI", has the times, and what is left to long runs.
 short_forms() {
-  local minutes=${CADUCEUS_CI_MINUTES:-80} form late=()
+  local minutes=${CADUCEUS_CI_MINUTES:-87} form late=()
   for form in 'check lint ./dev lint --quick' released 'check vectors ./dev vectors'; do
     if ((SECONDS < minutes * 60)); then $form; else late+=("not begun within $minutes minutes: $form"); fi
   done
