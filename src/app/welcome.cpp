@@ -41,6 +41,7 @@ void WelcomeInput::declare(const Command& command) {
 }
 
 bool Welcome::is_needed_in(const std::filesystem::path& folder) const {
+  if (const auto known = load_member(MemberFolder(folder).known()); known && known->identity.role != role) return false;
   const auto lacks = [](const std::filesystem::path& file) {
     std::error_code unreadable;
     return !std::filesystem::exists(file, unreadable) && !unreadable;
@@ -63,6 +64,7 @@ Result<std::optional<Welcomed>> serve_welcome(const Welcome& welcome, Newcomer& 
       operation<Newcomer, NoInput>("status", "where the keys are kept; once you have begun, the link to your pages", "",
                                    [&](Newcomer& she, const NoInput& /*input*/) -> Result<Report> {
                                      return Report{{"folder", "", folder},
+                                                   {"interrupted", "", enrolment_in(MemberFolder(she.folder())) != Enrolment::none},
                                                    {"link", "", she.passphrase() ? "/open/" + token : std::string()}};
                                    }),
       operation<Newcomer, NoInput>("open", "once you have begun, let your pages take the place of this one", "",

@@ -66,8 +66,10 @@ async function makeReceipt() {
     const refused = await verify(net.file(`${member}.receipt`, changed(text, member)));
     expect(refused.status === 1 && refused.json.standing === 'refused' && refused.json.refused === part, `${member}: ${JSON.stringify(refused)}`);
   }
-  const chinese = await run(net.program, ['verify', net.path('files', 'anchor.receipt'), '--genesis', net.path('genesis'), '--lang', 'zh']);
-  expect(!/^– [a-z]/m.test(chinese.out), chinese.out);
+  const whole = JSON.parse(text);
+  const unproven = net.file('unproven.receipt', JSON.stringify({ ...whole, proof: { ...whole.proof, in_block: [{ left: '0'.repeat(64) }] } }));
+  const chinese = await run(net.program, ['verify', unproven, '--genesis', net.path('genesis'), '--lang', 'zh']);
+  expect(chinese.out.includes('– 病历：未核对') && !/^– [a-z]/m.test(chinese.out), chinese.out);
   return record;
 }
 

@@ -54,6 +54,10 @@ export function beginAsDoctor(net, clerk, invitation) {
     await choosePassphrase(net, he);
     await he.press('Begin here');
     await he.button('Scan a card').waitFor();
+    const mistaken = net.daemon('mistaken'); // has no terminal to ask for a passphrase on
+    const said = await mistaken.start(net.program, ['patient', 'serve', '--dir', net.path('dr-new'), '--json']).catch(String);
+    await mistaken.stop();
+    expect(/passphrase/.test(said), "a doctor's folder is taken for a newcomer's");
     await he.look();
   });
 }
@@ -63,6 +67,7 @@ export function recover(net, before, { code, address }) {
   return onNewComputer(net, before, 'patient', 'her-phone', async (she) => {
     await she.press('I have a recovery code');
     await she.fill('The recovery code', code.toLowerCase());
+    expect(!(await she.field('The recovery code').evaluate((field) => field.spellcheck)), 'the code may go to a spelling service');
     await she.fill("A hospital's address", address);
     await choosePassphrase(net, she);
     await she.look();

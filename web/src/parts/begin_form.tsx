@@ -30,7 +30,7 @@ export function BeginForm({ by, below, beside, onSend }: Input) {
   };
   return (
     <Form send={say(by === "code" ? "recover" : "begin")} onSend={send} beside={beside}>
-      <TextField label={say(by)} hint={say(`${by}_hint`)} required rows={3} autocomplete="off" value={text} onValue={setText} />
+      <TextField label={say(by)} hint={say(`${by}_hint`)} required rows={3} isSecret value={text} onValue={setText} />
       <div class="actions">
         <ScanButton onCode={setText}>{say("scan")}</ScanButton>
       </div>

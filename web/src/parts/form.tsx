@@ -99,6 +99,7 @@ interface TextInput extends FieldInput {
   min?: number | string;
   max?: number | string;
   autocomplete?: string; // what a browser may fill in: "username"
+  isSecret?: boolean; // a browser neither keeps it, nor sends it away to check its spelling
   mostBytes?: number; // in UTF-8, as the protocol counts: a Chinese character has three
 }
 
@@ -109,9 +110,10 @@ export function tooLong(text: string, mostBytes: number): string {
   return bytes > mostBytes ? say("field_long", { n: characters }) : "";
 }
 
-export function TextField({ value, onValue, type = "text", rows, min, max, autocomplete, mostBytes = Infinity, ...field }: TextInput) {
+export function TextField(given: TextInput) {
+  const { value, onValue, type = "text", rows, min, max, autocomplete, isSecret, mostBytes = Infinity, ...field } = given;
   const { control, around } = useField(field);
-  const shared = { ...control, value, autocomplete, dir: "auto" as const };
+  const shared = { ...control, value, autocomplete, dir: "auto" as const, ...(isSecret && { autocomplete: "off", spellcheck: false }) };
   const take = (event: Event) => {
     const input = event.currentTarget as Control;
     input.setCustomValidity(tooLong(input.value, mostBytes));

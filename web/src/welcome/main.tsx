@@ -8,18 +8,20 @@ import { Button, Loading, Notice, Page, start, TextField } from "../parts/index.
 import { say } from "../words/begin.ts";
 
 type Typed = { input: { text: string; passphrase: string }; report: object };
+type Status = { folder: string; interrupted: boolean; link: string };
+type Here = Status & { party: Party };
 type Operations = {
   start: Typed;
   recover: Typed;
-  status: { input: object; report: { folder: string; link: string } };
+  status: { input: object; report: Status };
   open: { input: object; report: object };
 };
 
-// Returns the folder while nobody has begun in it. Afterwards it leads to her own pages.
-async function goOn(party: Party): Promise<string> {
+// Returns the folder's status while nobody has begun in it. Afterwards it leads to her own pages.
+async function goOn(party: Party): Promise<Status> {
   const call = client<Operations>(party);
-  const { folder, link } = (await call("status", {})).report;
-  if (!link) return folder;
+  const { report } = await call("status", {});
+  if (!report.link) return report;
   await call("open", {}).catch(() => {}); // this server may end before it answers
   for (const end = Date.now() + 60_000; Date.now() < end; await new Promise((done) => setTimeout(done, 200))) {
     // The next server does not know this browser until it opens the link.
@@ -27,12 +29,12 @@ async function goOn(party: Party): Promise<string> {
       () => false,
       (error: CallError) => error.status === 401,
     );
-    if (isNext) return new Promise(() => location.replace(link));
+    if (isNext) return new Promise(() => location.replace(report.link));
   }
   throw new Error(say("pages_did_not_come"));
 }
 
-function Begin({ party, folder }: { party: Party; folder: string }) {
+function Begin({ party, folder, interrupted }: Here) {
   const [isLost, setLost] = useState(false);
   const [address, setAddress] = useState("");
   const begin = async (how: "start" | "recover", text: string, passphrase: string) => {
@@ -52,6 +54,7 @@ function Begin({ party, folder }: { party: Party; folder: string }) {
   };
   return (
     <Page key={isLost} title={say(isLost ? "recover" : "welcome")} lead={say(isLost ? "recover_why" : "welcome_why")} actions={otherWay}>
+      {interrupted && !isLost && <Notice>{say("interrupted")}</Notice>}
       {isLost ? (
         <BeginForm by="code" below={askAddress} onSend={recover} />
       ) : (
@@ -63,11 +66,11 @@ function Begin({ party, folder }: { party: Party; folder: string }) {
 }
 
 start(() => {
-  const [here, setHere] = useState<{ party: Party; folder: string }>();
+  const [here, setHere] = useState<Here>();
   const [error, setError] = useState("");
   useEffect(() => {
     me()
-      .then(async ({ party }) => setHere({ party, folder: await goOn(party) }))
+      .then(async ({ party }) => setHere({ party, ...(await goOn(party)) }))
       .catch((reason: Error) => setError(reason.message));
   }, []);
   return <Frame>{here ? <Begin {...here} /> : error ? <Notice tone="warning">{error}</Notice> : <Loading />}</Frame>;

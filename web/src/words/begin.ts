@@ -4,6 +4,10 @@ import { wordsOf } from "./table.ts";
 export const { say, tell, table } = wordsOf({
   welcome: ["Welcome", "欢迎"],
   welcome_why: ["Your hospital gave you an invitation. It is all you need, and it works once.", "凭医院给您的邀请码即可开始，邀请码只能使用一次。"],
+  interrupted: [
+    "You began here before, and nothing is lost. Give the same invitation and the same passphrase to go on.",
+    "您此前已在这里开始办理，数据没有丢失。请输入同一邀请码和同一口令以继续。",
+  ],
   kept_in: ["Your keys are kept on this computer, in {folder}", "您的密钥保存在本机的 {folder} 中"],
   have_invitation: ["I have an invitation", "我有邀请码"],
   have_code: ["I have a recovery code", "我有恢复码"],
