@@ -53,12 +53,7 @@ struct List {
 // Where encodings go.
 class Writer {
  public:
-  // Not insert(): of which GCC 12, once it is inlined, says that it copies out of bounds.
-  void append(ByteView bytes) {
-    const std::size_t size = out_.size();
-    out_.resize(size + bytes.size());
-    std::ranges::copy(bytes, out_.begin() + static_cast<std::ptrdiff_t>(size));
-  }
+  void append(ByteView bytes);
   [[nodiscard]] Bytes take() { return std::move(out_); }
 
  private:

@@ -233,6 +233,30 @@
   X(certificate_request, "not a request for an Ed25519 key, signed by that key")                  \
   X(certificate_encoding, "not an X.509 certificate of at most 4 KiB")                            \
   X(certificate_name, "not exactly one name, or not one of ours")                                 \
+  /* A browser's session, §11. */                                                                 \
+  X(session_version, "a session of a version that is not known here")                             \
+  X(session_server, "the session reached another server than the one that was meant")             \
+  X(session_certificate, "a certificate that the authority did not issue, or not for today")      \
+  X(session_signature, "not signed for this session by the owner of the certificate")             \
+  X(session_mixed, "a frame of another session")                                                  \
+  X(session_reflected, "a frame that came back to its sender")                                    \
+  X(session_replayed, "a frame that has come before")                                             \
+  X(session_reordered, "a frame before its turn: one was dropped or held back")                   \
+  /* Shared secrets and the vault by matching, §12 and §13. */                                    \
+  X(holder_unknown, "no holder of this secret, or one that stands there twice")                   \
+  X(holders_too_few, "fewer holders or dealers than the threshold")                               \
+  X(deal_terms, "a deal for another secret, round, threshold or set of holders")                  \
+  X(deal_proof, "the dealer does not know what it committed to")                                  \
+  X(deal_secret, "a deal of another secret than the dealer's own")                                \
+  X(deal_share, "a share that does not fit the dealer's commitments")                             \
+  X(complaint_proof, "not the key under which the share was sealed")                              \
+  X(complaint_false, "the share that is complained of is right")                                  \
+  X(key_part_invalid, "a holder's part of a key that does not fit its share")                     \
+  X(nonce_unknown, "a signing nonce that this holder did not draw, or has used")                  \
+  X(scan_positions, "too few positions of the scan, or ones that the template lacks")             \
+  X(scan_proof, "no proof that every position counts once")                                       \
+  X(blinding_proof, "a holder does not know what it blinded by")                                  \
+  X(opening_share, "a holder's part of an opening that does not fit its share")                   \
   /* Import of records: docs/commands.md. */                                                      \
   X(json_structure, "not JSON: a string, a bracket or a member that does not end")                \
   X(json_depth, "JSON nested deeper than 64")                                                     \
@@ -251,7 +275,7 @@
 
 namespace caduceus {
 
-enum class Reject : std::uint8_t {
+enum class Reject : std::uint16_t {
 #define X(entry, meaning) entry,
   CADUCEUS_REJECTS(X)
 #undef X

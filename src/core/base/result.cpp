@@ -13,6 +13,20 @@ Failure::Failure(std::string says, std::vector<Value> with) : pattern(std::move(
   message = fill_places(pattern, texts);
 }
 
+Failure::Failure(const Failure& other) = default;
+Failure::Failure(Failure&& other) noexcept = default;
+Failure& Failure::operator=(const Failure& other) = default;
+Failure& Failure::operator=(Failure&& other) noexcept = default;
+Failure::~Failure() = default;
+
+tl::unexpected<Failure> failure(std::string_view pattern, std::initializer_list<Failure::Value> values) {
+  return failure(pattern, std::vector(values));
+}
+
+tl::unexpected<Failure> failure(std::string_view pattern, std::vector<Failure::Value> values) {
+  return tl::unexpected(Failure(std::string(pattern), std::move(values)));
+}
+
 Failure Failure::of(Reject reason) { return of(Refusal::of(reason)); }
 
 Failure Failure::of(const Refusal& refusal) {

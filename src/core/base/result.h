@@ -33,6 +33,13 @@ struct Failure {
   std::string reason;         // the name of a refusal (core/base/refusal.h), which the pattern explains
 
   explicit Failure(std::string says, std::vector<Value> with = {});
+  // These are not inline: every TRY would have a copy of them.
+  Failure(const Failure& other);
+  Failure(Failure&& other) noexcept;
+  Failure& operator=(const Failure& other);
+  Failure& operator=(Failure&& other) noexcept;
+  ~Failure();
+
   // Make a part of a message, which says why something was refused: "the signature does not verify (signature_invalid)".
   [[nodiscard]] static Failure of(Reject reason);
   [[nodiscard]] static Failure of(const Refusal& refusal);
@@ -41,9 +48,8 @@ struct Failure {
 template <class T>
 using Result = tl::expected<T, Failure>;
 
-inline tl::unexpected<Failure> failure(std::string pattern, std::vector<Failure::Value> values = {}) {
-  return tl::unexpected(Failure(std::move(pattern), std::move(values)));
-}
+tl::unexpected<Failure> failure(std::string_view pattern, std::initializer_list<Failure::Value> values = {});
+tl::unexpected<Failure> failure(std::string_view pattern, std::vector<Failure::Value> values);
 
 // Returns the pattern with the values in its places: {0}, {1}, …
 [[nodiscard]] std::string fill_places(std::string_view pattern, std::span<const std::string> values);
