@@ -3,13 +3,13 @@
 //   node tools/house_check.mjs [--build DIR]…   checks this repository; DIR has a compile_commands.json
 //   node tools/house_check.mjs --self-test      feeds the check bad files and sees each found
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const longest = 400, long = 300;
 
 // What each folder may include beside itself.
-const core = ['base', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles'];
+const core = ['base', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
 const host = ['store', 'net', 'fhir', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
@@ -22,6 +22,7 @@ const arrows = {
   base: [], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'],
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
+  door: ['base', 'crypto'], browser: [...person, 'client/patient'],
   store: ['base'], net: ['base'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'client/words'],
@@ -39,7 +40,7 @@ const names = {
 };
 function layer(path) {
   const folder = path.startsWith('src/') ? dirname(path).slice('src/'.length) : path.split('/')[0];
-  const name = names[folder] ?? folder.replace(/^(core|host)\//, '');
+  const name = folder.startsWith('browser/') ? 'browser' : names[folder] ?? folder.replace(/^(core|host)\//, '');
   return name in arrows ? name : undefined;
 }
 
@@ -76,7 +77,9 @@ function check(files, built = new Set()) {
   // Whether CMake ever reads this folder's CMakeLists.txt.
   const reached = (dir) => dir === '.' || [...makes].some(([above, text]) => above !== dir && (above === '.' || dir.startsWith(above + '/'))
     && new RegExp(`add_subdirectory\\(\\s*${relative(above, dir)}[\\s)]`).test(text) && reached(above));
-  const named = (path) => [...makes].some(([dir, text]) => (dir === '.' || path.startsWith(dir + '/')) && mentions(text, relative(dir, path)) && reached(dir));
+  // The wallet's module is a project of its own, which names its sources without their ending, too.
+  const isInModule = (path) => /^(src|test)\/browser\//.test(path) && [basename(path), basename(path, '.cpp')].some((name) => mentions(makes.get(dirname(path)) ?? '', name));
+  const named = (path) => isInModule(path) || [...makes].some(([dir, text]) => (dir === '.' || path.startsWith(dir + '/')) && mentions(text, relative(dir, path)) && reached(dir));
   const included = new Set();
 
   for (const [path, text] of files) {
@@ -108,7 +111,7 @@ function check(files, built = new Set()) {
   for (const path of files.keys()) {
     if (!isOurs(path)) continue;
     if (path.endsWith('.cpp') && !built.has(path) && !named(path)) say(path, 1, 'no target builds this file');
-    if (/^src\/.*\.h$/.test(path) && !included.has(path) && !named(path)) say(path, 1, "in no target's headers, and nothing includes it");
+    if (/^src\/.*\.h$/.test(path) && !path.startsWith('src/browser/port/') && !included.has(path) && !named(path)) say(path, 1, "in no target's headers, and nothing includes it");
   }
   return { found, warnings };
 }

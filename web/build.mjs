@@ -1,6 +1,8 @@
-// node build.mjs OUTDIR: makes the pages that the program has in it. A face is a folder of src with a main.tsx. OUTDIR
-// gets a folder a face, and assets.json: what is served at which path. The same sources make the same bytes.
+// node build.mjs OUTDIR MODULE: makes the pages that the program has in it; MODULE is the wallet's WebAssembly. A face is a
+// folder of src with a main.tsx. OUTDIR gets a folder a face, and assets.json: what is served at which path. The same
+// sources make the same bytes.
 import { build } from "esbuild";
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -9,9 +11,12 @@ import { gzipSync } from "node:zlib";
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const mostScript = 60_000; // bytes, gzipped: a phone on a bus has it in a second
-const types = { html: "text/html", js: "text/javascript", css: "text/css", svg: "image/svg+xml", txt: "text/plain" };
+const types = { html: "text/html", js: "text/javascript", css: "text/css", svg: "image/svg+xml", txt: "text/plain", json: "application/json" };
+const bundled = { absWorkingDir: here, bundle: true, minify: true, charset: "utf8", write: false, target: ["es2022", "chrome115", "firefox115", "safari16.4"] };
+const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
+const defined = (values) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, JSON.stringify(value)]));
 
-const pageOf = (script, style) => `<!doctype html>
+const pageOf = (root, script, style) => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -20,8 +25,8 @@ const pageOf = (script, style) => `<!doctype html>
 <meta name="referrer" content="no-referrer">
 <title>Caduceus</title>
 <link rel="icon" href="/icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="/${style}">
-<script type="module" src="/${script}"></script>
+<link rel="stylesheet" href="${root}${style}">${root === "/" ? "" : `\n<link rel="manifest" href="${root}manifest.json">`}
+<script type="module" src="${root}${script}"></script>
 </head>
 <body>
 <noscript>Caduceus needs JavaScript, which is switched off here. 本页面需要 JavaScript，请在浏览器中启用。</noscript>
@@ -49,55 +54,69 @@ function scriptsAtOnce(outputs, script) {
   return [...all];
 }
 
-async function buildFace(face) {
+async function buildFace(face, values) {
   const made = await build({
-    absWorkingDir: here,
+    ...bundled,
+    define: defined(values),
     entryPoints: { page: `src/${face}/main.tsx` },
     entryNames: "[name]-[hash]", // a newer program's page never meets an older one's script
     chunkNames: "[name]-[hash]",
     outdir: face,
-    bundle: true,
     splitting: true, // what is imported when it is needed has a script of its own
-    minify: true,
     format: "esm",
-    target: ["es2022", "chrome115", "firefox115", "safari16.4"],
-    charset: "utf8",
     metafile: true,
-    write: false,
   });
   const files = new Map(made.outputFiles.map((file) => [path.basename(file.path), file.contents]));
   const nameOf = (ending) => [...files.keys()].find((name) => name.startsWith("page-") && name.endsWith(ending));
-  const atOnce = scriptsAtOnce(made.metafile.outputs, `${face}/${nameOf(".js")}`).map((script) => files.get(path.basename(script)));
-  const size = atOnce.reduce((sum, script) => sum + gzipSync(script, { level: 9 }).length, 0);
+  const scripts = scriptsAtOnce(made.metafile.outputs, `${face}/${nameOf(".js")}`).map((script) => path.basename(script));
+  const size = scripts.reduce((sum, script) => sum + gzipSync(files.get(script), { level: 9 }).length, 0);
   console.log(`${face}: ${size} bytes of script, gzipped`);
   if (size > mostScript) throw new Error(`${face}: its script has ${size} bytes, gzipped: at most ${mostScript} are allowed`);
-  files.set("index.html", pageOf(nameOf(".js"), nameOf(".css")));
+  files.set("index.html", pageOf(face === "wallet" ? "/wallet/" : "/", nameOf(".js"), nameOf(".css")));
   files.set("icon.svg", await readFile(path.join(here, "icon.svg")));
   files.set("licences.txt", await licencesOf(made.metafile));
-  return files;
+  return { files, atOnce: [...scripts, nameOf(".css")] };
 }
 
-async function main(out) {
+const workerOf = async (name, values) => (await build({ ...bundled, entryPoints: [`./src/wallet/${name}.ts`], define: defined(values) })).outputFiles[0].contents;
+
+// Adds to its face what makes the wallet an application of a phone. What it loads at once is kept for times without a network.
+async function buildWallet(module, values) {
+  const WALLET_MODULE = `wallet-${values.WALLET_HASH.slice(0, 16)}.wasm`;
+  const worker = await workerOf("worker", { WALLET_MODULE });
+  const WALLET_WORKER = `worker-${sha256(worker).slice(0, 16)}.js`;
+  const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER });
+  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce];
+  const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
+  files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
+  files.set("offline.js", await workerOf("offline", { FILES, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
+  files.set("licences.txt", `${files.get("licences.txt")}\n\n${await readFile(path.join(path.dirname(module), "licences.txt"), "utf8")}`);
+  return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
+}
+
+async function main(out, module) {
+  const values = { WALLET_HASH: sha256(await readFile(module)) };
   await mkdir(out, { recursive: true });
   const folders = (await readdir(path.join(here, "src"))).sort();
   const assets = [];
   for (const face of folders.filter((name) => existsSync(path.join(here, "src", name, "main.tsx")))) {
     await rm(path.join(out, face), { recursive: true, force: true }); // older scripts have other names
     await mkdir(path.join(out, face), { recursive: true });
-    for (const [name, contents] of [...(await buildFace(face))].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    const { files } = face === "wallet" ? await buildWallet(module, values) : await buildFace(face, values);
+    for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
       await writeFile(path.join(out, face, name), contents);
-      const type = types[path.extname(name).slice(1)];
-      assets.push({ face, path: name === "index.html" ? "/" : `/${name}`, file: `${face}/${name}`, type: `${type}; charset=utf-8` });
+      const type = name.endsWith(".wasm") ? "application/wasm" : `${types[path.extname(name).slice(1)]}; charset=utf-8`;
+      assets.push({ face, path: name === "index.html" ? "/" : `/${name}`, file: `${face}/${name}`, type });
     }
   }
   await writeFile(path.join(out, "assets.json"), `${JSON.stringify(assets, null, 2)}\n`);
 }
 
-if (!process.argv[2]) {
-  console.error("usage: node build.mjs OUTDIR");
+if (!process.argv[3]) {
+  console.error("usage: node build.mjs OUTDIR MODULE");
   process.exitCode = 2;
 } else {
-  await main(path.resolve(process.argv[2])).catch((error) => {
+  await main(path.resolve(process.argv[2]), process.argv[3]).catch((error) => {
     console.error(`build.mjs: ${error.message}`);
     process.exitCode = 1;
   });

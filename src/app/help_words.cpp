@@ -89,6 +89,7 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"PEM file of its private key", "其私钥的 PEM 文件"},
     {"a folder with those of doctors who sign in here, each by his folder's name", "存放在此登录的各医生文件夹的位置，文件夹名即登录名"},
     {"ADDRESS:PORT where everybody may look at both chains; none without it", "供所有人查看两条链的 地址:端口；不指定则不开放"},
+    {"https://NAME at which phones reach the door: it serves them the wallet, and invitations lead there", "手机访问此入口的地址 https://NAME：在此提供浏览器钱包，邀请码也指向这里"},
     {"its certificate with those above it, PEM; a proxy in front of the door does without", "其证书及上级证书（PEM）；前面有代理时不需要"},
     {"the certificate's key, PEM, if it is in a file of its own", "证书的私钥（PEM），单独存放时指定"},
     {"print one JSON object when it listens", "开始监听时输出一个 JSON 对象"},

@@ -1,10 +1,13 @@
 #include <malloc.h>
 
 #include <iostream>
+#include <set>
 
 #include "app/command_line.h"
 #include "app/commands.h"
+#include "app/show.h"
 #include "core/crypto/openssl_check.h"
+#include "http/page_assets.h"
 
 // NOLINTNEXTLINE(bugprone-exception-escape): CLI11 throws of options that are declared wrongly, and ends the process as it should
 int main(int argc, char** argv) {
@@ -15,6 +18,10 @@ int main(int argc, char** argv) {
     std::cerr
         << "caduceus: this machine's OpenSSL gives no AES-256-GCM or no SHA-256: look into its configuration (openssl version -d), " "default_properties for one\n";
     return 1;
+  }
+  if (std::set<std::string_view>(argv + 1, argv + argc) == std::set<std::string_view>{"--version", "--json"}) {
+    caduceus::show(true, {{"version", "", CADUCEUS_VERSION}, {"wallet_sha256", "", caduceus::wallet_module_hash()}});
+    return 0;
   }
   return caduceus::run_command_line(caduceus::all_commands(), "caduceus " CADUCEUS_VERSION, argc, argv);
 }

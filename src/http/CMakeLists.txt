@@ -8,17 +8,17 @@ file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/style/*)
 file(GLOB page_settings CONFIGURE_DEPENDS ${web}/*.mjs ${web}/*.json ${web}/*.css ${web}/*.svg)
 find_program(NODE node REQUIRED)
 add_custom_command(OUTPUT ${pages}
-  COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/pack_pages.mjs ${web} ${CMAKE_CURRENT_BINARY_DIR}/pages ${pages}
-  DEPENDS pack_pages.mjs ${page_sources} ${page_settings}
+  COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/pack_pages.mjs ${web} ${WALLET_MODULE} ${CMAKE_CURRENT_BINARY_DIR}/pages ${pages}
+  DEPENDS pack_pages.mjs ${page_sources} ${page_settings} ${WALLET_MODULE}
   VERBATIM)
 set_source_files_properties(assets.S PROPERTIES OBJECT_DEPENDS ${pages} COMPILE_DEFINITIONS "CADUCEUS_PAGES=\"${pages}\"")
 
 # Boost.Beast is seen by http_server.cpp and http_stream.h only.
 caduceus_library(http
-  HEADERS api.h api_description.h content_response.h house_address.h house_people.h house_server.h house_sign_in.h http_message.h http_place.h
+  HEADERS api_description.h content_response.h house_address.h house_people.h house_server.h house_sign_in.h http_message.h http_place.h
           http_server.h http_stream.h http_tls.h page_assets.h page_events.h page_files.h page_login.h page_responses.h page_server.h
           page_service.h security_keys.h session_work.h sign_in_limits.h signed_in.h web_authn.h
-  SOURCES api.cpp api_description.cpp assets.S content_response.cpp house_address.cpp house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp
+  SOURCES api_description.cpp assets.S content_response.cpp house_address.cpp house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp
           http_server.cpp http_tls.cpp page_assets.cpp page_events.cpp page_files.cpp page_login.cpp page_responses.cpp page_server.cpp
           page_service.cpp security_keys.cpp session_work.cpp sign_in_limits.cpp signed_in.cpp web_authn.cpp
   USES operation runtime

@@ -1,12 +1,11 @@
 // Inputs as pages send them, and each way in which one can be wrong.
-#include "http/api.h"
-
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
 #include "host/runtime/system_random.h"
 #include "http/api_description.h"
+#include "http/page_files.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {

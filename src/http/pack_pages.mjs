@@ -1,12 +1,12 @@
-// node pack_pages.mjs WEB OUTDIR OUT: builds the pages of folder WEB into OUTDIR, and writes them to OUT for the program:
-// a line of JSON that says where each asset begins (page_assets.cpp reads it), then the assets, gzipped one by one.
+// node pack_pages.mjs WEB MODULE OUTDIR OUT: builds the pages of WEB into OUTDIR, and writes them to OUT for the program:
+// a line of JSON that says where each asset begins (page_assets.cpp reads it), then the assets, compressed one by one.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 
-const [web, made, out] = process.argv.slice(2);
+const [web, wasm, made, out] = process.argv.slice(2);
 
 // ./dev setup installs the packages, and leaves the lock file's hash beside them. Without it, or after a change of the
 // lock file, they are installed here.
@@ -21,16 +21,20 @@ function installPackages() {
 function pack() {
   const index = [], bytes = [];
   let at = 0;
+  const put = (packed) => {
+    bytes.push(packed);
+    at += packed.length;
+    return [at - packed.length, packed.length];
+  };
   for (const { face, path, file, type } of JSON.parse(readFileSync(join(made, 'assets.json'), 'utf8'))) {
-    const gzip = gzipSync(readFileSync(join(made, file)), { level: 9 });
-    const tag = createHash('sha256').update(gzip).digest('hex').slice(0, 16);
-    index.push({ face, path, type, tag, at, size: gzip.length });
-    bytes.push(gzip);
-    at += gzip.length;
+    const plain = readFileSync(join(made, file));
+    const tag = createHash('sha256').update(plain).digest('hex');
+    const brotli = face === 'wallet' ? brotliCompressSync(plain) : Buffer.alloc(0); // which phones load from far away
+    index.push({ face, path, type, tag, gzip: put(gzipSync(plain, { level: 9 })), brotli: put(brotli) });
   }
   writeFileSync(out, Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...bytes]));
 }
 
 installPackages();
-execFileSync(process.execPath, ['build.mjs', made], { cwd: web, stdio: ['ignore', 2, 2] });
+execFileSync(process.execPath, ['build.mjs', made, wasm], { cwd: web, stdio: ['ignore', 2, 2] });
 pack();

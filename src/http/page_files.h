@@ -4,26 +4,24 @@
 
 #include <filesystem>
 
+#include "client/operation/json_input.h"
 #include "core/base/rng.h"
 #include "http/http_message.h"
 
 namespace caduceus {
 
-class PageFiles {
+class PageFiles final : public InputFiles {
  public:
   explicit PageFiles(std::filesystem::path folder);
   PageFiles(const PageFiles&) = delete;
   PageFiles& operator=(const PageFiles&) = delete;
-  ~PageFiles();  // removes the files that were sent to it
+  ~PageFiles() override;  // removes the files that were sent to it
 
   // Begins a file that a browser sends. Of its name stays what is plain. Files that were sent more than an hour ago go.
   // Returns nothing if the disk takes none.
   [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng);
-  // Returns where a file lies that was sent whole. Nothing: there is none of this id.
-  [[nodiscard]] std::optional<std::filesystem::path> sent(std::string_view id) const;
-  // Returns where an operation makes what a browser names so, in a folder that is there. Nothing: the name is not
-  // plain.
-  [[nodiscard]] std::optional<std::filesystem::path> made(std::string_view name) const;
+  [[nodiscard]] std::optional<std::filesystem::path> sent(std::string_view id) const override;
+  [[nodiscard]] std::optional<std::filesystem::path> made(std::string_view name) const override;
 
  private:
   std::filesystem::path sent_, received_;

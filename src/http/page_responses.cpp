@@ -57,8 +57,9 @@ HttpResponse asset_response(std::string_view face, const HttpRequest& request, L
     return problem(406, say(language, Phrase::page_needs_gzip));
   }
   response.headers.emplace_back("Content-Type", asset->type);
-  response.headers.emplace_back("Content-Encoding", "gzip");
-  response.body = asset->gzip;
+  const bool is_brotli = !asset->brotli.empty() && accepted.find("br") != std::string_view::npos;
+  response.headers.emplace_back("Content-Encoding", is_brotli ? "br" : "gzip");
+  response.body = is_brotli ? asset->brotli : asset->gzip;
   return response;
 }
 

@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "http/api.h"
 #include "http/content_response.h"
 #include "http/page_responses.h"
 
@@ -10,10 +9,6 @@ namespace caduceus {
 namespace {
 
 using nlohmann::json;
-
-json to_json(const Report& report) {
-  return {{"report", to_json(report.shown)}, {"lines", to_lines(report.shown)}, {"troubles", report.troubles}, {"missing", report.missing}};
-}
 
 // Libraries throw, as of text that is not UTF-8. Their words are for people, too.
 template <class T>
@@ -177,7 +172,7 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   auto job = [this, language, run, answer, is_change = operation.is_change](const Result<void>& taken) {
     served_.session.speak(language);
     const Result<Report> done = taken ? without_throwing<Report>(run) : tl::unexpected(taken.error());
-    answer(done ? json_response(to_json(*done)) : problem(409, done.error().message));
+    answer(done ? json_response(page_answer(*done)) : problem(409, done.error().message));
     // What failed half way may have changed something, too.
     if (taken && is_change) server_.tell(events_.news(), channel_);
   };

@@ -74,6 +74,9 @@ set_tests_properties(e2e.house PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS lon
 # Both chains and receipts, for anybody at a hospital's public door.
 add_test(NAME e2e.door COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/door_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.door PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
+# The wallet in a patient's own browser.
+add_test(NAME e2e.wallet COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/wallet_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.wallet PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # One invitation takes a patient or a doctor from nothing to the first record.
 add_test(NAME e2e.start COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/start_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.start PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)

@@ -67,4 +67,4 @@ caduceus_fuzz_targets(fuzz_core_targets 300
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
   timeout_certificate verification_key wallet_letter)
 caduceus_fuzz_targets(fuzz 300
-  authority_answer authority_request chain_snapshot enrolment_token member relay)
+  authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)

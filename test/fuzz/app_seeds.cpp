@@ -2,8 +2,10 @@
 #include <map>
 
 #include "client/consortium/invitation.h"
+#include "core/door/session.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_records.h"
+#include "host/net/certificate.h"
 #include "host/records/record_store.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/world.h"
@@ -56,6 +58,18 @@ void add_wallet(const Corpus& corpus) {
   add_entry(corpus, "value_of_another_table", roles::Table<Byte, Byte>{pat::outbox_next.id}, Byte{0}, Byte{0});
 }
 
+void add_sessions(const Corpus& corpus) {
+  const auto add = [&](std::string_view name, const auto& frame) {
+    corpus.add_value("door_frame", door::Relayed{1, {}, {encode(frame)}}, name);
+  };
+  const door::Proof proof{{make_tls_authority({World::now, World::now}).certificate}, {}};
+  add("valid_hello", door::Request(door::Hello{1, {"caduceus:pkg"}, {9}}));
+  add("valid_welcome", door::Answer(door::Welcome{{9}, proof}));
+  add("valid_sealed", door::Answer(door::Session({}, SecretKey(), true).seal(as_bytes("an answer"))));
+  add("valid_refusal", door::Answer(Refusal::of(Reject::session_mixed)));
+  add("proof_in_the_clear", std::optional(proof));
+}
+
 void add_invitations(const Corpus& corpus) {
   const World& w = world();
   const Identity &hospital = w.hospital.signing.identity, &doctor = w.doctor.signing.identity;
@@ -76,6 +90,7 @@ void add_app(const Corpus& corpus) {
   add_addresses(corpus);
   add_wallet(corpus);
   add_invitations(corpus);
+  add_sessions(corpus);
   const World& w = world();
   const Identity& hospital = w.hospital.signing.identity;
   const SecretKey secret(Bytes32{1, 2, 3});

@@ -1,6 +1,7 @@
 #include "host/net/certificate.h"
 
 #include "core/base/check.h"
+#include "core/door/x509.h"
 #include "test/fuzz/target.h"
 
 namespace caduceus::fuzz {
@@ -12,6 +13,10 @@ FUZZ_TARGET(certificate) {
   const auto subject = subject_of(input);
   if (subject) CHECK(parse_certificate_name(certificate_name(*subject)) == *subject);
   if (!subject) CHECK(subject.error() == Reject::certificate_encoding || subject.error() == Reject::certificate_name);
+  // A session reads certificates without OpenSSL. Where both find a name, it is the same.
+  const auto read = door::read_certificate(input);
+  if (read && subject && !read->name.empty()) CHECK(read->name == certificate_name(*subject));
+  if (read) CHECK(!door::check_issued(*read, authority.certificate, validity.from));
   const auto issued = issue_certificate(authority, input, Pkg{}, validity);
   if (issued) CHECK(subject_of(*issued) == Subject(Pkg{}));
   accepted = subject.has_value() || issued.has_value();

@@ -65,7 +65,7 @@ class BothCluster {
   friend class BothLedger;
 
   [[nodiscard]] Time wall() const { return genesis_.time + kernel_.now().value(); }
-  [[nodiscard]] med::Result verified(med::Job job);
+  [[nodiscard]] med::JobResult verified(med::Job job);
 
   [[nodiscard]] bool has_sup() const { return anchoring_.branch != sup::BranchRule::none; }
   [[nodiscard]] std::unique_ptr<SelfishMiner> make_attacker();

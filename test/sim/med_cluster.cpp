@@ -137,7 +137,7 @@ void MedCluster::ask_for_record(MedClient& client) {
   client.look_up(header, htxm);
 }
 
-med::Result MedCluster::verified(med::Job job) {
+med::JobResult MedCluster::verified(med::Job job) {
   const Bytes32 key = std::visit(
       [](const auto& one) {
         if constexpr (requires { one.transactions; }) {
@@ -151,7 +151,7 @@ med::Result MedCluster::verified(med::Job job) {
   auto known = known_.find(key);
   if (known == known_.end())
     known = known_.emplace(key, med::run(std::move(job), *verifier_, {world_.keys().net, hospitals_.committee()}, world_.rng)).first;
-  med::Result result = known->second;
+  med::JobResult result = known->second;
   result.peer = peer;
   return result;
 }

@@ -59,7 +59,7 @@ class MedCluster {
   [[nodiscard]] med::LightClient::Trust trust() const { return {world_.keys().net, hospitals_.committee(), 3, parameters_, genesis_}; }
   [[nodiscard]] bool is_honest(std::size_t node) const { return nodes_[node]->is_honest(); }
   // Verifies a job once, however many nodes ask.
-  [[nodiscard]] med::Result verified(med::Job job);
+  [[nodiscard]] med::JobResult verified(med::Job job);
 
   void ask_all();
   void every(std::uint64_t about, const std::function<void()>& what);
@@ -92,7 +92,7 @@ class MedCluster {
   MblockHeader genesis_;
   Time start_;
   std::unique_ptr<med::SignatureVerifier> verifier_;
-  std::map<Bytes32, med::Result> known_;
+  std::map<Bytes32, med::JobResult> known_;
   med::TestCommittee hospitals_;
   std::vector<std::unique_ptr<MedNode>> nodes_;
   std::vector<std::unique_ptr<MedClient>> clients_;

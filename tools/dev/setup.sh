@@ -6,8 +6,9 @@ base_packages=(
   libssl-dev libboost1.81-dev libargon2-dev libcrypto++-dev libfec-dev librocksdb-dev libexpected-dev libcli11-dev nlohmann-json3-dev
   libvalijson-dev libcurl4-openssl-dev libpugixml-dev libsodium-dev
   libgtest-dev libgmock-dev librapidcheck-dev valgrind faketime systemd python3 zstd
+  clang-19 lld-19 llvm-19 libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc binaryen googletest
 )
-clang_packages=(clang-19 clang-tidy-19 clang-format-19 libclang-rt-19-dev lld-19 llvm-19 shellcheck)
+clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.
 ceph_packages=(ceph-mon ceph-mgr ceph-osd radosgw curl openssl)
 # A browser for the tests of the pages, with Chinese letters.
@@ -71,6 +72,27 @@ install_npm_packages() {
   done
 }
 
+# The wallet in a browser is compiled with Debian's sources of these libraries. Apt gets lists of its own for that: the
+# machine's stay as they are.
+fetch_sources() (
+  [[ ! -d build/sources ]] || return 0
+  headline 'setup: sources of BearSSL and libsodium'
+  local new=$root/build/sources.new archive
+  rm -rf "$new" && mkdir -p "$new/apt/lists/partial" && cd "$new/apt" || return
+  # shellcheck disable=SC2016
+  apt-get indextargets --no-release-info --format 'deb-src $(REPO_URI) $(RELEASE) main' 'Release: bookworm' 'Component: main' | sort -u >sources.list
+  local apt=(apt-get -qq -o Dir::Etc::SourceList="$PWD/sources.list" -o Dir::Etc::SourceParts=- -o Dir::State::Lists="$PWD/lists"
+    -o Dir::Cache="$PWD" -o APT::Sandbox::User="$(id -un)")
+  "${apt[@]}" update || warn 'not every repository has sources'
+  "${apt[@]}" source --tar-only --download-only bearssl libsodium >/dev/null || die "apt-get could not fetch them: is Debian 12 among apt's sources?"
+  sha256sum --check --quiet <<'END' || die 'these are not the sources that the wallet is made of'
+102a625bd8f6155260867a50c508df8d8c3f796985dd744df1a68e5cd1a79004  bearssl_0.6+dfsg.1.orig.tar.xz
+d59323c6b712a1519a5daf710b68f5e7fde57040845ffec53850911f10a5d4f4  libsodium_1.0.18.orig.tar.gz
+END
+  for archive in *.orig.tar.?z; do tar -xf "$archive" -C ..; done
+  cd "$root" && rm -r "$new/apt" && mv "$new" build/sources
+)
+
 setup() {
   local system
   # shellcheck disable=SC1091
@@ -78,6 +100,7 @@ setup() {
   [[ $system == 'debian 12' ]] || warn "made for Debian 12, not tried on this system ($system)"
   install_base
   install_npm_packages
+  fetch_sources
   configure release
   [[ -f build/release/libblst.a ]] || ninja -C build/release blst
 }

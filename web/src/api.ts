@@ -45,6 +45,19 @@ export function problemOf(status: number, body: string): CallError {
   return new CallError(status, say("odd_answer"));
 }
 
+// A program that runs in this browser, and is asked in place of the one that served the page.
+export interface Program {
+  call(name: string, json: string): Promise<Answer<object>>;
+  file(what: string): Promise<File>;
+  upload(file: File): Promise<string>;
+}
+
+export let inBrowser: Program | undefined;
+
+export function runInBrowser(program: Program): void {
+  inBrowser = program;
+}
+
 const watchers = new Set<(error: CallError) => void>();
 
 // Tells of every request that got no answer, or none without a new link.
@@ -76,6 +89,7 @@ async function json<T>(response: Response): Promise<T> {
 export function client<All extends Operations>(party: Party) {
   return async <Name extends keyof All & string>(name: Name, input: All[Name]["input"]): Promise<Answer<All[Name]["report"]>> => {
     const body = JSON.stringify(input);
+    if (inBrowser) return inBrowser.call(name, body);
     const headers = { "Content-Type": "application/json" };
     return json(await request(`/api/v1/${party}/${name}`, { method: "POST", headers, body }));
   };
@@ -91,11 +105,12 @@ export function contentAddress(what: string, options: { download?: boolean } = {
 }
 
 export async function content(what: string): Promise<Response> {
-  return request(contentAddress(what));
+  return inBrowser ? new Response(await inBrowser.file(what)) : request(contentAddress(what));
 }
 
 // Hands a file to the program. Returns what an option that takes a file is given. `tell` gets the part that is there.
 export function upload(file: File, tell: (part: number) => void = () => {}): Promise<string> {
+  if (inBrowser) return inBrowser.upload(file);
   return new Promise((resolve, reject) => {
     const sending = new XMLHttpRequest(); // fetch does not say how much was sent
     sending.open("POST", `/api/v1/files?name=${encodeURIComponent(file.name)}`);

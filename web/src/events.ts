@@ -18,7 +18,7 @@ let trying: Promise<void> | undefined;
 
 let progress = { text: "", at: 0 };
 
-function hear(heard: Heard): void {
+export function hear(heard: Heard): void {
   if (heard.progress !== undefined) progress = { text: heard.progress, at: Date.now() };
   if (heard.connection) connection = heard.connection;
   for (const listener of listeners) listener(heard);

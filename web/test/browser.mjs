@@ -15,10 +15,12 @@ function canRun(file) {
 }
 
 // `film`: what its camera sees, a file of Y4M. Pages may not use it until they are allowed to.
-export async function openBrowser({ film } = {}) {
+// With a `profile`, a folder, it returns a context that keeps its storage there.
+export async function openBrowser({ film, profile, ...screen } = {}) {
   const folders = (process.env.PATH ?? "").split(path.delimiter);
   const found = folders.flatMap((folder) => names.map((name) => path.join(folder, name))).find(canRun);
   if (!found) throw new Error("there is no browser on PATH: apt-get install chromium");
   const camera = film ? ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`] : [];
+  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, ...screen });
   return chromium.launch({ executablePath: found, args: camera });
 }

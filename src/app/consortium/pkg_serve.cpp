@@ -12,7 +12,7 @@
 #include "app/show.h"
 #include "host/net/address.h"
 #include "host/net/logged_name.h"
-#include "host/net/tls_transport.h"
+#include "host/runtime/door_sessions.h"
 #include "host/runtime/wall_clock.h"
 
 namespace caduceus {
@@ -157,7 +157,7 @@ Result<void> serve(const PkgServeOptions& options) {
   transport_options.limits.client_frame = 16 << 10;
   transport_options.limits.client_queue = 64 << 10;
   transport_options.limits.client_connections = 16;  // a hospital's newcomers may share an address
-  TRY(const auto transport, start_tls_transport(loop, std::move(transport_options), authority, random));
+  TRY(const auto transport, start_port(loop, std::move(transport_options), authority, random));
   authority.serve(*transport);
 
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);

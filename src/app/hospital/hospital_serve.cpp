@@ -100,7 +100,10 @@ Result<void> serve(const ServeOptions& options) {
   TRY(const auto sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const auto med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));
-  TRY(const auto door, PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store}, options));
+  TRY(const auto door,
+      PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store}, network, secrets.credentials(), options));
+  const std::string wallet_link = door ? door->wallet_link() : "";
+  TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY_VOID(keep_rules(*record_store, secrets, config));
   TRY(const auto blobs, open_blobs(config.blobs, folder.blobs()));
   folder.remove_old_checkpoint();
@@ -141,6 +144,7 @@ Result<void> serve(const ServeOptions& options) {
                            {"network", options.say(Phrase::network), to_hex(genesis.network())}};
   if (pages) shown.push_back(pages->shown());
   if (door) shown.push_back({"door", options.say(Phrase::door_is_open), door->link()});
+  if (!wallet_link.empty()) shown.push_back({"wallet", options.say(Phrase::door_has_wallet), wallet_link});
   return serve_until_stopped(
       loop, std::move(listeners),
       [&](auto transports) {

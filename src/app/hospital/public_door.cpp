@@ -30,6 +30,26 @@ HttpLimits limits_of(const HttpPlace& place) {
   return limits;
 }
 
+// Browsers give storage only to pages that came by TLS, or from their own computer.
+std::optional<std::string> wallet_link_at(std::string url) {
+  if (url.ends_with('/')) url.pop_back();
+  const bool is_safe = url.starts_with("https://") || url.starts_with("http://127.0.0.1:") || url.starts_with("http://localhost:");
+  if (!is_safe || url.find_first_of("/?#@ ", url.find("//") + 2) != std::string::npos) return std::nullopt;
+  return url + "/wallet/";
+}
+
+// Wallets call a hospital's port by its address in the network file, and the authority "pkg".
+WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital) {
+  WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {{"pkg", {network.pkg, Pkg{}}}}};
+  for (const sup::Hospital& one : source.genesis.hospitals.items) {
+    const auto known = network.hospitals.find(one.identity.name.value);
+    if (known == network.hospitals.end()) continue;
+    const HospitalPorts& ports = known->second;
+    for (const std::string& address : {ports.sup, ports.med, ports.records}) setting.servers[address] = {address, one.identity};
+  }
+  return setting;
+}
+
 }  // namespace
 
 void DoorOptions::declare(const Command& command) {
@@ -39,10 +59,13 @@ void DoorOptions::declare(const Command& command) {
                                        "its certificate with those above it, PEM; a proxy in front of the door does without")
                            .needs(door);
   command.add_option("--door-key", key, "the certificate's key, PEM, if it is in a file of its own").needs(chain);
+  command
+      .add_option("--door-url", url, "https://NAME at which phones reach the door: it serves them the wallet, and invitations lead there")
+      .needs(door);
 }
 
-Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const Explorer::Source& source,
-                                                     const LanguageOption& words) {
+Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const Explorer::Source& source, const Network& network,
+                                                     TlsCredentials hospital, const LanguageOption& words) {
   std::unique_ptr<PublicDoor> door;
   if (options.place.empty()) return door;
   auto place = place_in(options.place);
@@ -51,7 +74,14 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
     place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
   }
   door.reset(new PublicDoor(source));
-  auto server = HttpServer::listen(*place, door->explorer_, limits_of(*place));
+  HttpService* service = &door->explorer_;
+  if (!options.url.empty()) {
+    const auto link = wallet_link_at(options.url);
+    if (!link) return words.fail(Phrase::door_wants_url, {options.url});
+    door->wallet_link_ = *link;
+    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
+  }
+  auto server = HttpServer::listen(*place, *service, limits_of(*place));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
   door->server_ = *std::move(server);
   const std::string address = options.place.substr(0, options.place.rfind(':'));
@@ -70,6 +100,7 @@ void PublicDoor::start() {
 // Nobody is answered any more once the server is gone.
 PublicDoor::~PublicDoor() {
   if (server_) server_->stop();
+  if (wallets_) wallets_->stop();
   explorer_.stop();
 }
 

@@ -95,6 +95,34 @@ Result<void> tamper_block(const TamperOptions& options) {
   return {};
 }
 
+// The hospital says that its first access was an hour later, and signs that for whoever asks.
+Result<void> tamper_log(const TamperOptions& options) {
+  TRY(const SecretBytes words, options.passphrase.read("the passphrase of the hospital's keys: "));
+  TRY(const MemberSecrets secrets, MemberFolder(options.directory).open(words));
+  TRY(const auto store, store::open_rocks_store(HospitalFolder(options.directory).records(), RecordContext::columns));
+  SystemRandom random;
+  SealedTables tables(*store, RecordContext::tables_column, secrets.table_key(), random);
+  roles::WriteSet step(tables);
+  auto entry = roles::AccessLog(step).entry(1);
+  if (!entry) return failure("nothing is in its log");
+  entry->time = entry->time + 3'600'000;
+  step.put(roles::log_entries, entry->number, *entry);
+  return tables.write(step);
+}
+
+// The hospital says that all records came to MED a moment later. Its blocks can be read as before.
+Result<void> tamper_chain(const TamperOptions& options) {
+  TRY(const auto store, store::open_rocks_store(HospitalFolder(options.directory).med().store(), MedStore::columns));
+  store::Batch batch;
+  TRY_VOID(store->for_each_from(MedStore::Columns::bodies, {}, [&](ByteView key, ByteView value) {
+    MedBody body = decode<MedBody>(value).value();
+    for (Bundle& bundle : body.bundles.items) bundle.closed = bundle.closed + 1;
+    batch.put(MedStore::Columns::bodies, key, encode(body));
+    return true;
+  }));
+  return store->write(batch);
+}
+
 CLI::App* add(CLI::App& attack, int& status, const std::string& name, const std::string& about,
               const std::shared_ptr<TamperOptions>& options, Result<void> (*run)(const TamperOptions&)) {
   auto* command = attack.add_subcommand(name, about);
@@ -118,4 +146,8 @@ void add_tampering(CLI::App& attack, int& status) {
   record->footer("Example: caduceus-lab attack tampered-record --dir h3 --record 3f…");
   add(attack, status, "tampered-block", "a block is changed on a hospital's disk", std::make_shared<TamperOptions>(), tamper_block)
       ->footer("Example: caduceus-lab attack tampered-block --dir h4");
+  add(attack, status, "tampered-log", "a hospital changes an entry of its access log", std::make_shared<TamperOptions>(), tamper_log)
+      ->footer("Example: caduceus-lab attack tampered-log --dir h1");
+  add(attack, status, "tampered-chain", "a hospital shows other blocks of MED", std::make_shared<TamperOptions>(), tamper_chain)
+      ->footer("Example: caduceus-lab attack tampered-chain --dir h1");
 }

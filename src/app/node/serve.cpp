@@ -5,6 +5,7 @@
 #include <csignal>
 
 #include "app/show.h"
+#include "host/runtime/door_sessions.h"
 #include "host/runtime/system_random.h"
 
 namespace caduceus {
@@ -18,7 +19,7 @@ Result<void> serve_until_stopped(boost::asio::io_context& loop, std::vector<Serv
   for (ServedPort& one : listeners) {
     all.push_back({one.name + "listen", say(language, Phrase::listens_on), one.options.listen});
     if (!one.options.admits) one.options.admits = [](const Caller& caller) { return caller && std::holds_alternative<Identity>(*caller); };
-    TRY(auto transport, start_tls_transport(loop, std::move(one.options), one.events, random));
+    TRY(auto transport, start_port(loop, std::move(one.options), one.events, random));
     all.push_back({one.name + "port", say(language, Phrase::its_port), transport->port()});
     transports.push_back(std::move(transport));
   }

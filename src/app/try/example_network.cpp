@@ -159,7 +159,8 @@ Result<void> ExampleNetwork::start() {
   TRY_VOID(once_each("init-", &ExampleNetwork::init));
   for (const std::string_view name : hospitals) {
     std::vector<std::string> command{"hospital", "serve", "--cpu-share", "25"};
-    if (name == hospitals.front()) append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door)});
+    if (name == hospitals.front())
+      append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door), "--door-url", "http://" + address(door)});
     TRY_VOID(serve(std::string(name), std::move(command)));
   }
   return once_each("register-", &ExampleNetwork::open_account);

@@ -58,9 +58,9 @@ namespace {
 // What the passphrase opens: the key of the stream that follows.
 using KeyBlob = Blob<1, 4096>;
 
-Bytes seal_backup(const Backup& backup, const SecretBytes& passphrase, Rng& rng) {
+Bytes seal_backup(const Backup& backup, const SecretBytes& passphrase, const Argon2Cost& cost, Rng& rng) {
   const SecretKey key(rng.bytes<32>());
-  const KeyBlob locked{seal_keystore(encode_secret(key), passphrase, Argon2Cost{}, rng)};
+  const KeyBlob locked{seal_keystore(encode_secret(key), passphrase, cost, rng)};
   Bytes all = encode(locked);
   const Bytes stream = seal_stream(key, locked.value, encode_secret(backup).expose(), rng);
   all.insert(all.end(), stream.begin(), stream.end());
@@ -206,7 +206,7 @@ Result<BackedUp> write_backup(const BackupSource& source, const SecretBytes& pas
   const std::filesystem::path place = std::filesystem::absolute(out).lexically_normal();
   TRY_VOID(check_place(place, source.folder, if_exists, language));
   TRY(const Backup backup, gather(source));
-  const Bytes sealed = seal_backup(backup, passphrase, rng);
+  const Bytes sealed = seal_backup(backup, passphrase, Argon2Cost{}, rng);
   TRY_VOID(write_durably(place, sealed, if_exists));
   const std::string text = place.string();
   const BackupNote note{{{text.begin(), text.end()}}, now, {source.agreements}};
@@ -225,10 +225,16 @@ Result<BackedUp> restore_backup(const BackupContents& contents, const std::files
   return BackedUp{backup->entries.items.size(), file.size()};
 }
 
-Result<Bytes> pack_backup(const BackupSource& source, const SecretBytes& own, const SecretBytes& passphrase, Rng& rng, Language language) {
+Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& content_of, const SecretKey& key, Rng& rng) {
+  constexpr Argon2Cost least{8, 1, 1};
+  const SecretBytes passphrase(ByteView(key.expose()));
   TRY(Backup backup, gather(source));
-  TRY_VOID(seal_keystores_anew(backup, own, passphrase, rng, language));
-  return seal_backup(backup, passphrase, rng);
+  for (BackupFile& file : backup.files.items) {
+    if (!file.name.value.ends_with(".keystore")) continue;
+    TRY(const SecretBytes content, content_of(file.name.value));
+    file.bytes.value = seal_keystore(content, passphrase, least, rng);
+  }
+  return seal_backup(backup, passphrase, least, rng);
 }
 
 Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, const SecretBytes& own,

@@ -50,10 +50,10 @@ using AfterRestore = std::function<Result<void>(const std::filesystem::path& fol
                                               const SecretBytes& passphrase, const std::filesystem::path& folder, Language language,
                                               const AfterRestore& adapt = {});
 
-// Makes the same backup as bytes, for another place than a file. `own` opens the folder's keystores; in the backup they
-// are under its passphrase, too.
-[[nodiscard]] Result<Bytes> pack_backup(const BackupSource& source, const SecretBytes& own, const SecretBytes& passphrase, Rng& rng,
-                                        Language language);
+// Makes the same backup as bytes, under a random key in place of a passphrase: nobody can guess it, so Argon2 has its
+// least cost. The folder's keystores are under that key, too; `content_of` gives what is in each, by the file's name.
+using KeystoreContent = std::function<Result<SecretBytes>(std::string_view name)>;
+[[nodiscard]] Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& content_of, const SecretKey& key, Rng& rng);
 // Restores such bytes as restore_backup() does. `own` opens the restored folder.
 [[nodiscard]] Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase,
                                              const SecretBytes& own, const std::filesystem::path& folder, Language language,

@@ -61,6 +61,15 @@ Result<HospitalConfig> HospitalFolder::config(Language language) const {
   return config;
 }
 
+Result<void> HospitalFolder::keep_wallet_link(const std::string& link) const {
+  return link == wallet_link() ? Result<void>() : write_durably(folder_ / "wallet-link", as_bytes(link), IfExists::replace);
+}
+
+std::string HospitalFolder::wallet_link() const {
+  const auto kept = read_whole(folder_ / "wallet-link", 4096);
+  return kept ? std::string(as_text(kept->expose())) : std::string();
+}
+
 Result<FileDescriptor> HospitalFolder::lock(Language language) const {
   FileDescriptor lock(::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!lock.is_open()) return system_failure("cannot open", folder_);

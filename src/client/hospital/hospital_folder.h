@@ -10,6 +10,7 @@
 //   DIR/backups.json                          on which disks its backups are (backup_disks.h)
 //   DIR/licences                              what it gave its doctors (kept_licences.h)
 //   DIR/restored                              there from a restore on, until the node's first start
+//   DIR/wallet-link                           where its door serves the wallet, as the node was last started
 #pragma once
 
 #include "client/hospital/hospital_blobs.h"
@@ -56,6 +57,10 @@ class HospitalFolder {
   [[nodiscard]] Result<Network> network(const sup::Genesis& genesis) const { return load_network(folder_ / "network.json", genesis); }
   // Reads DIR/hospital.json; what it does not say is as in HospitalConfig.
   [[nodiscard]] Result<HospitalConfig> config(Language language = language_of({})) const;
+
+  // Keep and return the link that invitations of patients begin with. Empty: the hospital serves no wallet.
+  [[nodiscard]] Result<void> keep_wallet_link(const std::string& link) const;
+  [[nodiscard]] std::string wallet_link() const;
 
   // Locks the folder for a backup, until the descriptor closes: the node has one DIR/checkpoint, and a backup that ends
   // clears up in --out. Nobody else locks the folder itself; the node locks its stores in it.

@@ -119,7 +119,12 @@ Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospita
   }
   const std::string text = invitation_text(invitation);
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, as_bytes(text + "\n"), IfExists::fail));
-  return report_of(input, given.identity, given.expires, text, speaker);
+  Report report = report_of(input, given.identity, given.expires, text, speaker);
+  if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
+    const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign
+    report.add({"link", "", link}).say(speaker.say(Phrase::door_invites, {link}));
+  }
+  return report;
 }
 
 namespace {

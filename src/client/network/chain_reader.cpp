@@ -1,6 +1,6 @@
 #include "client/network/chain_reader.h"
 
-#include "client/network/light_session.h"
+#include "client/network/node_folder.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -45,14 +45,6 @@ Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const
   TRY(Network network, load_network(folder / network_file, genesis));
   TRY(SupClient sup, SupClient::make(genesis, member.credentials(), network.sup_nodes()));
   return ChainReader(folder, std::move(genesis), std::move(network), std::move(member), SupReader(std::move(sup)));
-}
-
-Result<LightSession*> ChainReader::med() {
-  if (!med_) {
-    TRY(med_, LightSession::open(folder_, member_));
-    TRY_VOID(med_->sync());
-  }
-  return med_.get();
 }
 
 }  // namespace caduceus

@@ -3,6 +3,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
+#include "client/network/chain_reader.h"
 #include "client/network/med_peers.h"
 #include "host/store/rocks_store.h"
 
@@ -95,6 +96,14 @@ void LightSession::follow(std::function<void()> on_changed) {
     loop_.stop();
   });
   loop_.run();
+}
+
+Result<LightSession*> ChainReader::med() {
+  if (!med_) {
+    TRY(med_, LightSession::open(folder_, member_));
+    TRY_VOID(med_->sync());
+  }
+  return med_.get();
 }
 
 }  // namespace caduceus

@@ -9,7 +9,7 @@
 namespace caduceus {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using Json = nlohmann::json;
 
 constexpr std::size_t most_bytes = 1U << 20U;
 
@@ -88,7 +88,7 @@ Result<std::string> Network::records_of(const Identity& hospital) const {
 }
 
 Result<Network> parse_network(ByteView text, const sup::Genesis& genesis) {
-  return parse(Json::parse(text.begin(), text.end(), nullptr, false), genesis);
+  return parse(Json::parse(as_text(text), nullptr, false), genesis);
 }
 
 Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis) {

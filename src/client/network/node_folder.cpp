@@ -7,7 +7,7 @@
 namespace caduceus {
 
 Result<void> NodeFolder::make(const sup::Genesis& genesis, const NodeConfig& config, IfExists if_exists) const {
-  const nlohmann::ordered_json json{{"listen", config.listen}, {"nodes", config.nodes}};
+  const nlohmann::json json{{"listen", config.listen}, {"nodes", config.nodes}};
   const auto path = folder_ / "genesis";
   if (std::filesystem::exists(path)) {
     TRY(const sup::Genesis there, this->genesis());
@@ -27,7 +27,7 @@ Result<sup::Genesis> NodeFolder::genesis() const {
 Result<NodeConfig> NodeFolder::config() const {
   const auto path = folder_ / (chain_ + ".json");
   TRY(const SecretBytes bytes, read_whole(path, 1U << 20));
-  const auto json = nlohmann::json::parse(bytes.expose().begin(), bytes.expose().end(), nullptr, false);
+  const auto json = nlohmann::json::parse(as_text(bytes.expose()), nullptr, false);
   const auto wrong = failure(R"({0} is not of the form {"listen": "HOST:PORT", "nodes": ["h1=HOST:PORT", …]})", {path.string()});
   if (!json.is_object() || !json.contains("listen") || !json.contains("nodes") || !json["listen"].is_string()) return wrong;
   if (!json["nodes"].is_array() || !std::ranges::all_of(json["nodes"], [](const auto& node) { return node.is_string(); })) return wrong;

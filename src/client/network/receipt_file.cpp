@@ -6,7 +6,7 @@
 namespace caduceus {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using Json = nlohmann::json;
 using med::ReceiptPart;
 
 constexpr std::string_view kind = "receipt";
@@ -24,6 +24,25 @@ Json to_json(const med::WayUp& way) {
   for (const med::Sibling& one : way) all.push_back({{one.is_left ? "left" : "right", to_hex(one.hash)}});
   return all;
 }
+
+// ObjectText writes members in the order given. nlohmann's ordered_json would be a second copy of the library in the
+// wallet's module.
+class ObjectText {
+ public:
+  ObjectText& add(const char* key, const Json& value) { return add_text(key, value.dump(1)); }
+  ObjectText& add_text(const char* key, const std::string& value) {
+    text_.append(text_.empty() ? "{" : ",").append("\n \"").append(key).append("\": ");
+    for (const char one : value) {
+      text_ += one;
+      if (one == '\n') text_ += ' ';
+    }
+    return *this;
+  }
+  [[nodiscard]] std::string whole() const { return text_ + "\n}"; }
+
+ private:
+  std::string text_;
+};
 
 // Each value has one text: small letters.
 Checked<Bytes> bytes_of(const Json& text) {
@@ -133,21 +152,14 @@ class ReceiptParser {
 std::string receipt_text(const NetworkId& net, const med::Receipt& receipt) {
   Json above = Json::array();
   for (const MblockHeader& header : receipt.above) above.push_back(hex_of(header));
-  Json file{{"caduceus", kind},
-            {"version", format},
-            {"epoch", epoch},
-            {"network", to_hex(net)},
-            {"record", to_hex(receipt.record)},
-            {"salt", to_hex(receipt.salt)},
-            {"proof",
-             {{"terms", hex_of(receipt.terms)},
-              {"in_bundle", to_json(receipt.in_bundle)},
-              {"bundle", hex_of(receipt.bundle)},
-              {"in_block", to_json(receipt.in_block)}}},
-            {"block", hex_of(receipt.block)},
-            {"above", std::move(above)}};
-  if (receipt.anchor) file["anchor"] = hex_of(*receipt.anchor);
-  return file.dump(1) + "\n";
+  ObjectText proof, file;
+  proof.add("terms", hex_of(receipt.terms)).add("in_bundle", to_json(receipt.in_bundle));
+  proof.add("bundle", hex_of(receipt.bundle)).add("in_block", to_json(receipt.in_block));
+  file.add("caduceus", kind).add("version", format).add("epoch", epoch).add("network", to_hex(net));
+  file.add("record", to_hex(receipt.record)).add("salt", to_hex(receipt.salt)).add_text("proof", proof.whole());
+  file.add("block", hex_of(receipt.block)).add("above", above);
+  if (receipt.anchor) file.add("anchor", hex_of(*receipt.anchor));
+  return file.whole() + "\n";
 }
 
 CheckedReceipt parse_receipt(std::string_view text, const NetworkId& net) {

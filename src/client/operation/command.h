@@ -1,5 +1,5 @@
 // Describes what can be asked of the program: commands, their options, and the rules that these keep. The command line
-// (app/command_line.h) and a page's requests (http/api.h) are taken apart by this description; help, manual and types
+// (app/command_line.h) and a page's requests (json_input.h) are taken apart by this description; help, manual and types
 // are made from it.
 #pragma once
 

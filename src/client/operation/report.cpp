@@ -1,7 +1,6 @@
 #include "client/operation/report.h"
 
 #include <algorithm>
-#include <array>
 #include <ctime>
 #include <nlohmann/json.hpp>
 
@@ -20,7 +19,8 @@ ShownValue::ShownValue(bool value) : ShownValue(nlohmann::json(value)) {}
 ShownValue::ShownValue(int number) : ShownValue(nlohmann::json(number)) {}
 ShownValue::ShownValue(unsigned number) : ShownValue(nlohmann::json(number)) {}
 ShownValue::ShownValue(std::int64_t number) : ShownValue(nlohmann::json(number)) {}
-ShownValue::ShownValue(std::uint64_t number) : ShownValue(nlohmann::json(number)) {}
+ShownValue::ShownValue(unsigned long number) : ShownValue(nlohmann::json(number)) {}
+ShownValue::ShownValue(unsigned long long number) : ShownValue(nlohmann::json(number)) {}
 ShownValue::ShownValue(Time time) : ShownValue(time.value()) { text_ = to_text(time); }
 ShownValue::ShownValue(const std::optional<Time>& time) : ShownValue(time ? nlohmann::json(time->value()) : nlohmann::json()) {
   if (time) text_ = to_text(*time);
@@ -59,15 +59,22 @@ std::vector<std::string> to_lines(const std::vector<Shown>& all) {
   return lines;
 }
 
+nlohmann::json page_answer(const Report& report) {
+  return {{"report", to_json(report.shown)}, {"lines", to_lines(report.shown)}, {"troubles", report.troubles}, {"missing", report.missing}};
+}
+
 std::string json_line(const nlohmann::json& json) { return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
 
 std::string to_text(Time time) {
   const auto seconds = static_cast<std::time_t>(time.value() / 1000);
   std::tm utc{};
   if (gmtime_r(&seconds, &utc) == nullptr) return std::to_string(time.value()) + " ms since 1970";
-  std::array<char, 64> text{};
-  const std::size_t size = std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &utc);
-  return {text.data(), size};
+  // strftime() would bring locales and time zones into the wallet's module.
+  std::string text = std::to_string(1900 + utc.tm_year);
+  const char* before = "-- ::";
+  for (const int part : {utc.tm_mon + 1, utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec})
+    text += *before++ + std::to_string(100 + part).substr(1);
+  return text + " UTC";
 }
 
 }  // namespace caduceus

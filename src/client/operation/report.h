@@ -28,7 +28,8 @@ class ShownValue {
   ShownValue(int number);
   ShownValue(unsigned number);
   ShownValue(std::int64_t number);
-  ShownValue(std::uint64_t number);
+  ShownValue(unsigned long number);  // one of these two is std::uint64_t, and one std::size_t
+  ShownValue(unsigned long long number);
   // Milliseconds since 1970 for programs, a date for people.
   ShownValue(Time time);
   // Null without a time.
@@ -77,6 +78,8 @@ struct Report {
 [[nodiscard]] nlohmann::json to_json(const std::vector<Shown>& all);
 // Returns the lines for people, with aligned values.
 [[nodiscard]] std::vector<std::string> to_lines(const std::vector<Shown>& all);
+// Returns all of a report, as a page gets it.
+[[nodiscard]] nlohmann::json page_answer(const Report& report);
 // Returns the value on one line. What is no UTF-8, as others' texts may be, becomes U+FFFD.
 [[nodiscard]] std::string json_line(const nlohmann::json& json);
 

@@ -223,7 +223,7 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
     const std::size_t missing = pat::count_outside_index(wallet.step());
     if (told != missing) wallet.tell(wallet.say(Phrase::index_is_written, {std::to_string(missing)}));
     told = missing;
-    wallet.chains().leave_med();
+    wallet.med().leave();
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
   }
 }

@@ -6,6 +6,7 @@
 #include "client/patient/record_download.h"
 #include "client/patient/record_words.h"
 #include "core/base/shown_text.h"
+#include "host/store/part_file.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -25,6 +26,15 @@ struct ReadInput {
     command.add_option("--out", out, "a new file; with --all, a folder").required().makes_file();
   }
 };
+
+// Writes a new file, which appears once its hash is that of the record's tx_mr.
+Result<void> download_own(Wallet& wallet, const pat::HeldRecord& record, const std::filesystem::path& out) {
+  if (std::filesystem::exists(out)) return wallet.fail(Phrase::file_is_there, {out.string()});
+  PartFile file(out);
+  TRY_VOID(receive_own(wallet, record, [&](ByteView bytes) { return file.add(bytes); }));
+  TRY_VOID(file.become(""));
+  return {};
+}
 
 // Writes a record's bytes to a new file: out of the wallet, or from the hospital if they were too long for a letter.
 Result<void> save(Wallet& wallet, const pat::HeldRecord& record, const std::filesystem::path& out) {

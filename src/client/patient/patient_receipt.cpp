@@ -1,13 +1,9 @@
 // caduceus patient receipt: one file that shows anybody that a record of hers is unchanged (docs/protocol.md §5,
 // Receipts).
-#include "client/network/light_session.h"
-#include "client/network/med_peers.h"
 #include "client/network/receipt_file.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_content.h"
-#include "core/med/request.h"
 #include "core/sup/commit_search.h"
-#include "host/med/med_service.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -25,19 +21,6 @@ struct ReceiptInput {
   }
 };
 
-// Asks a node of MED for SUP's certificate over a block soon above this height: nodes keep one for every stretch.
-Result<CommitProof> ask_certificate(Wallet& wallet, Height height) {
-  constexpr std::chrono::seconds patience{30};
-  const Height most((height.value() / MedStore::anchor_stretch + 2) * MedStore::anchor_stretch - 1);
-  TRY(std::vector<PeerAddress> nodes, med_addresses(wallet.genesis(), wallet.chains().network().med_nodes()));
-  NodeClient client(wallet.chains().member().credentials(), std::move(nodes), most_med_frame);
-  TRY(const auto answer, client.ask<med::ClientResponse>(med::ClientRequest{0, med::Question(med::AskAnchor{most})}, patience));
-  const auto* const reply = std::get_if<med::Reply>(&answer.response);
-  const auto* const proof = reply == nullptr ? nullptr : std::get_if<CommitProof>(reply);
-  if (proof == nullptr) return wallet.refused(Phrase::receipt_not_made, Reject::reply_kind);
-  return *proof;
-}
-
 // Finds the certificate of the Sblock that confirmed the block: it makes the shortest receipt. Hospitals may not keep
 // SUP's blocks of that time any more, or have none above the newest one yet.
 Result<CommitProof> find_certificate(Wallet& wallet, const MblockHeader& block) {
@@ -51,19 +34,7 @@ Result<CommitProof> find_certificate(Wallet& wallet, const MblockHeader& block) 
     TRY(const auto proof, sup::prove_commit(anchoring->height, wallet.genesis().commit_depth, header_at));
     if (proof) return *proof;
   }
-  return ask_certificate(wallet, block.height);
-}
-
-// Adds what shows that the block is final. Errors: the nodes do not show it.
-Result<void> add_confirmation(Wallet& wallet, const LightNode& node, med::Receipt& receipt) {
-  TRY(receipt.anchor, find_certificate(wallet, receipt.block));
-  const Height anchored = receipt.anchor->block.roots.anchor_height;
-  for (Height height = receipt.block.height + 1; height <= anchored; ++height) {
-    const auto header = node.header_at(height);
-    if (!header) return wallet.refused(Phrase::receipt_not_made, Reject::record_not_on_chain);
-    receipt.above.push_back(*header);
-  }
-  return {};
+  return wallet.med().certificate_above(block.height);
 }
 
 Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
@@ -76,13 +47,15 @@ Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
     return wallet.fail(Phrase::too_long_for_receipt, {name, std::to_string(longest_in_receipt >> 20U)});
   }
   TRY(RecordContent content, content_of(wallet, name));
-  TRY(LightSession* const session, wallet.chains().med());
   const TransactionHash htxm = record.htxm();
-  const auto found = session->find({&htxm, 1}).front();
+  TRY(const auto found, wallet.med().find(htxm));
   if (!found) return wallet.refused(Phrase::receipt_not_made, Reject::record_not_on_chain);
 
   med::Receipt made = med::make_receipt(std::move(content.bytes), record.notice.salt, found->proof, found->header);
-  if (found->is_final) TRY_VOID(add_confirmation(wallet, session->node(), made));
+  if (found->is_final) {
+    TRY(made.anchor, find_certificate(wallet, made.block));
+    TRY(made.above, wallet.med().headers(made.block, *made.anchor));
+  }
   const auto standing = check_receipt(wallet.genesis(), made);
   if (!standing) return wallet.refused(Phrase::receipt_not_made, standing.error().reason);
   TRY_VOID(write_durably(input.out, as_bytes(receipt_text(wallet.net(), made)), IfExists::fail));

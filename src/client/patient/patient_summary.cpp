@@ -8,7 +8,6 @@
 #include "client/patient/record_words.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/patient_index.h"
-#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -29,7 +28,7 @@ struct SummaryInput : ListInput {
 json bundle_in(const roles::WriteSet& step, const pat::HeldRecord& record) {
   if (!record.notice.media_type.value.starts_with("application/fhir+json")) return nullptr;
   const auto bytes = step.get(pat::record_bytes, record.htxm());
-  json parsed = bytes ? json::parse(bytes->value.begin(), bytes->value.end(), nullptr, false) : json();
+  json parsed = bytes ? json::parse(as_text(bytes->value), nullptr, false) : json();
   const bool is_bundle = parsed.is_object() && parsed.value("resourceType", json()) == "Bundle";
   return is_bundle ? std::move(parsed) : json();
 }
@@ -46,18 +45,6 @@ void say_list(const Wallet& wallet, Phrase title, const std::vector<SummaryEntry
   for (const SummaryEntry& one : entries) rows.push_back({"", one_line(one.date.substr(0, 10)), one.record, one_line(one.text)});
   if (rows.empty()) rows.push_back({"", wallet.say(Phrase::none_found)});
   report.say_in_columns(rows);
-}
-
-// Writes the document, and says what in it no program reads.
-Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found, const std::filesystem::path& out,
-                            Report& report) {
-  const fhir::Ips made = document_of(wallet, step, found);
-  TRY_VOID(write_durably(out, as_bytes(made.text), IfExists::fail));
-  report.add({"ips", wallet.say(Phrase::file), out.string()});
-  for (const fhir::SummaryLine& one : made.in_words) {
-    report.troubles.push_back(wallet.say(Phrase::summary_in_words, {one_line(one.text), to_string(found.records[one.source].name())}));
-  }
-  return {};
 }
 
 Result<Report> summary(Wallet& wallet, const SummaryInput& input) {

@@ -1,6 +1,7 @@
 #include "client/patient/patient_summary_document.h"
 
-#include "client/operation/report.h"
+#include "core/base/shown_text.h"
+#include "host/fhir/ips.h"
 
 namespace caduceus {
 namespace {
@@ -24,8 +25,6 @@ fhir::IpsWords words_of(const Wallet& wallet) {
           .others = wallet.say(Phrase::summary_others)};
 }
 
-}  // namespace
-
 fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& summary) {
   const auto bundle = [&](std::size_t source) {
     const auto bytes = step.get(roles::patient::record_bytes, summary.records[source].htxm());
@@ -41,11 +40,25 @@ fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const Patient
   return fhir::ips_of({summary.lines, bundle, record, std::move(others), words_of(wallet), instant_of(wall_clock())}, wallet.rng());
 }
 
-RecordContent summary_content(Wallet& wallet) {
+}  // namespace
+
+Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found, const std::filesystem::path& out,
+                            Report& report) {
+  const fhir::Ips made = document_of(wallet, step, found);
+  TRY_VOID(write_durably(out, as_bytes(made.text), IfExists::fail));
+  report.add({"ips", wallet.say(Phrase::file), out.string()});
+  for (const fhir::SummaryLine& one : made.in_words) {
+    report.troubles.push_back(wallet.say(Phrase::summary_in_words, {one_line(one.text), to_string(found.records[one.source].name())}));
+  }
+  return {};
+}
+
+Result<RecordContent> summary_content(Wallet& wallet) {
   const roles::WriteSet step = wallet.step();
   const fhir::Ips made = document_of(wallet, step, summary_of(step));
   const std::string day = to_text(wall_clock()).substr(0, 10);
-  return {"application/fhir+json", day + " " + wallet.say(Phrase::summary_title) + ".json", {made.text.begin(), made.text.end()}};
+  return RecordContent{
+      "application/fhir+json", day + " " + wallet.say(Phrase::summary_title) + ".json", {made.text.begin(), made.text.end()}};
 }
 
 }  // namespace caduceus

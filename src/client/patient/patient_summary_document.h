@@ -3,17 +3,19 @@
 #pragma once
 
 #include "client/operation/record_content.h"
+#include "client/operation/report.h"
 #include "client/patient/patient_summary.h"
 #include "client/patient/wallet.h"
-#include "host/fhir/ips.h"
 
 namespace caduceus {
 
-// Makes the document, in the wallet's language. REQUIRES: the summary was made of the same step.
-[[nodiscard]] fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& summary);
+// Writes the document in the wallet's language, and says what in it no program reads. REQUIRES: the summary was made of
+// the same step.
+[[nodiscard]] Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found,
+                                          const std::filesystem::path& out, Report& report);
 
 // Under this name a page gets the document as it is now. It lies in no file.
 inline constexpr std::string_view summary_document = "summary";
-[[nodiscard]] RecordContent summary_content(Wallet& wallet);
+[[nodiscard]] Result<RecordContent> summary_content(Wallet& wallet);
 
 }  // namespace caduceus

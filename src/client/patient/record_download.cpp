@@ -1,7 +1,6 @@
 #include "client/patient/record_download.h"
 
 #include "core/crypto/record_body.h"
-#include "host/store/part_file.h"
 
 namespace caduceus {
 
@@ -31,14 +30,6 @@ Result<void> receive_own(Wallet& wallet, const pat::HeldRecord& record, const st
   }
   if (!opener.finished()) return wallet.refused(Phrase::no_bytes, Reject::stream_truncated);
   if (opener.emr_hash() != record.notice.terms.record) return wallet.refused(Phrase::no_bytes, Reject::record_hash);
-  return {};
-}
-
-Result<void> download_own(Wallet& wallet, const pat::HeldRecord& record, const std::filesystem::path& out) {
-  if (std::filesystem::exists(out)) return wallet.fail(Phrase::file_is_there, {out.string()});
-  PartFile file(out);
-  TRY_VOID(receive_own(wallet, record, [&](ByteView bytes) { return file.add(bytes); }));
-  TRY_VOID(file.become(""));
   return {};
 }
 

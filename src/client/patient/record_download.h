@@ -12,8 +12,4 @@ namespace caduceus {
 [[nodiscard]] Result<void> receive_own(Wallet& wallet, const roles::patient::HeldRecord& record,
                                        const std::function<Result<void>(ByteView)>& take);
 
-// Writes a new file, which appears once its hash is that of the record's tx_mr. Errors: the file is there already; as
-// receive_own().
-[[nodiscard]] Result<void> download_own(Wallet& wallet, const roles::patient::HeldRecord& record, const std::filesystem::path& out);
-
 }  // namespace caduceus

@@ -40,9 +40,12 @@ std::size_t room_for_entries(const Wallet& wallet) {
 Result<SealedBackup> make_backup(Wallet& wallet, const BackupKeys& keys, std::uint64_t number, std::vector<std::string>& troubles) {
   const pat::BackedUpTables tables(wallet.tables(), room_for_entries(wallet));
   if (tables.left_out() > 0) troubles.push_back(wallet.say(Phrase::recovery_no_room, {std::to_string(tables.left_out())}));
-  const SecretBytes passphrase(ByteView(keys.passphrase.expose()));
-  TRY(const Bytes content,
-      pack_backup({wallet_contents, wallet.folder(), tables, {}}, wallet.passphrase(), passphrase, wallet.rng(), wallet.language()));
+  const auto keystore = [&](std::string_view file) -> Result<SecretBytes> {
+    if (file == "member.keystore") return encode_secret(wallet.chains().member());
+    TRY(const PatientAccount* const account, wallet.account());
+    return encode_secret(*account);
+  };
+  TRY(const Bytes content, pack_backup({wallet_contents, wallet.folder(), tables, {}}, keystore, keys.passphrase, wallet.rng()));
   auto backup = roles::seal_backup(keys, number, content, wallet.rng());
   if (!backup) return wallet.refused(Phrase::recovery_not_sealed, backup.error());
   return *std::move(backup);
@@ -88,6 +91,8 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
   TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, step, pat::stays, wallet.language()));
   pat::Recovery recovery = *pat::recovery_of(step);
   recovery.number = newer.number;
+  recovery.essentials = {};  // a backup of what both have is due
+  recovery.to_tell.items = pat::visited(step);  // the other copy may have taken her letters
   step.put(pat::recoveries, pat::only, recovery);
   return wallet.commit(step);
 }
@@ -244,6 +249,15 @@ void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles) {
   add_trouble(wallet, troubles, ask_for_records(wallet, troubles));
   if (recovery->is_due(pat::essentials_of(wallet.tables()), wanted_places(wallet), wall_clock()))
     add_trouble(wallet, troubles, renew(wallet, troubles));
+}
+
+Result<void> catch_up(Wallet& wallet) {
+  const auto recovery = pat::recovery_of(wallet.step());
+  if (!recovery) return {};
+  TRY(const roles::Card card, wallet.card());
+  const BackupKeys keys = BackupKeys::of(recovery->code);
+  const auto newer = newer_at(wallet, card.relay, keys, recovery->number + 1);
+  return newer ? take_over(wallet, keys, *newer) : Result<void>();
 }
 
 void add_recovery(std::vector<Operation<Wallet>>& table) {

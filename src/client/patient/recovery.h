@@ -21,4 +21,8 @@ struct RecoveryStanding {
 // nothing for who has no code. What is to be tried again is a trouble.
 void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles);
 
+// Takes over what another copy of the wallet has left since, as the program on a computer does when she enrols her eye
+// there. Errors: that copy has replaced the code.
+[[nodiscard]] Result<void> catch_up(Wallet& wallet);
+
 }  // namespace caduceus

@@ -2,14 +2,14 @@
 // her hospitals.
 //
 //   DIR/member.keystore, account.keystore   her keys (member.h)
-//   DIR/genesis, network.json, light/       what she trusts, and whom she asks (chain_reader.h)
+//   DIR/genesis, network.json, anchor       what she trusts, and whom she asks (chain_reader.h, med_reader.h)
 //   DIR/rocksdb/                            what she keeps, sealed by a key of hers (host/runtime/sealed_tables.h)
 //   DIR/card                                what she hands to hospitals and doctors (core/roles/card.h)
 //   DIR/received/                           what operations made for a page, until it is saved elsewhere
 //   DIR/last-backup                         where the newest backup lies, and what it has (member_backup.h)
 #pragma once
 
-#include "client/network/chain_reader.h"
+#include "client/network/med_reader.h"
 #include "client/network/records_client.h"
 #include "client/operation/session.h"
 #include "core/roles/patient/patient_grants.h"
@@ -28,7 +28,7 @@ class Wallet final : public Session {
 
   [[nodiscard]] Result<void> enter() override;
   void leave() override {
-    chains_.leave_med();  // it has a store in the folder, too
+    med_.leave();
     tables_.reset();
   }
 
@@ -38,6 +38,7 @@ class Wallet final : public Session {
   [[nodiscard]] const NetworkId& net() const { return net_; }
   [[nodiscard]] const roles::patient::PatientSelf& self() const { return self_; }
   [[nodiscard]] ChainReader& chains() { return chains_; }
+  [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
   [[nodiscard]] Rng& rng() { return random_; }
   [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
@@ -66,6 +67,7 @@ class Wallet final : public Session {
   SecretBytes passphrase_;
   SystemRandom random_;
   ChainReader chains_;
+  MedReader med_{folder_, chains_};
   NetworkId net_;
   roles::patient::PatientSelf self_;
   RecordsClient hospitals_;

@@ -1,41 +1,27 @@
 #include "client/patient/wallet_on_med.h"
 
-#include "client/network/light_session.h"
-#include "client/network/med_peers.h"
 #include "core/med/emr_index.h"
-#include "core/med/request.h"
 #include "core/roles/patient/patient_index.h"
-#include "host/med/med_service.h"
 
 namespace caduceus {
 
 namespace pat = roles::patient;
 
 Result<void> look_at_records(Wallet& wallet) {
-  std::vector<pat::RecordName> names;
-  std::vector<TransactionHash> hashes;
-  for (const pat::HeldRecord& record : pat::records_of(wallet.step())) {
-    if (record.on_med && record.on_med->is_final) continue;
-    names.push_back(record.name());
-    hashes.push_back(record.htxm());
-  }
-  if (names.empty()) return {};
-  TRY(LightSession* const med, wallet.chains().med());
-  const auto found = med->find(hashes);
   roles::WriteSet step = wallet.step();
-  for (std::size_t i = 0; i < names.size(); ++i) {
+  for (const pat::HeldRecord& record : pat::records_of(step)) {
+    if (record.on_med && record.on_med->is_final) continue;
+    TRY(const auto found, wallet.med().find(record.htxm()));
     std::optional<pat::OnMed> now;
-    if (found[i]) now = pat::OnMed{mblock_hash(found[i]->header), found[i]->header.height, found[i]->is_final};
-    pat::seen_on_med(step, names[i], now);
+    if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};
+    pat::seen_on_med(step, record.name(), now);
   }
-  return wallet.commit(step);
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
 }
 
 Result<std::uint64_t> next_call(Wallet& wallet) {
   TRY(const PatientAccount* const account, wallet.account());
-  TRY(LightSession* const med, wallet.chains().med());
-  TRY(const auto answer, med->wait_for(med->node().look_up(med::StateKey::calls(account->terms.account))));
-  const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+  TRY(const auto value, wallet.med().state(med::StateKey::calls(account->terms.account)));
   std::uint64_t next = 0;
   if (value) {
     const auto number = decode<std::uint64_t>(*value);
@@ -49,12 +35,9 @@ Result<std::uint64_t> next_call(Wallet& wallet) {
 }
 
 Result<void> submit_calls(Wallet& wallet) {
-  TRY(std::vector<PeerAddress> nodes, med_addresses(wallet.genesis(), wallet.chains().network().med_nodes()));
-  NodeClient client(wallet.chains().member().credentials(), std::move(nodes), most_med_frame);
   for (const med::SignedCall& call : pat::calls_to_submit(wallet.step())) {
-    TRY(const auto answer, client.ask<med::ClientResponse>(med::ClientRequest{0, med::Submit{call}}, std::chrono::seconds(30)));
-    const auto* const refusal = std::get_if<Refusal>(&answer.response);
-    if (refusal == nullptr) continue;
+    TRY(const auto refusal, wallet.med().submit(call));
+    if (!refusal) continue;
     const std::string& reason = refusal->reason.value;
     // The call waits there, is in a block already, or has no room yet.
     const bool is_known = reason == name(Reject::pool_known) || reason == name(Reject::call_number) || reason == name(Reject::pool_share);
@@ -70,9 +53,7 @@ Result<void> look_at_calls(Wallet& wallet) {
 }
 
 Result<std::optional<Bytes>> stored_on_med(Wallet& wallet, const Bytes& key) {
-  TRY(LightSession* const med, wallet.chains().med());
-  TRY(const auto answer, med->wait_for(med->node().look_up(med::StateKey::storage(med::emr_index_name, key))));
-  return std::get<std::optional<Bytes>>(answer.proven);
+  return wallet.med().state(med::StateKey::storage(med::emr_index_name, key));
 }
 
 }  // namespace caduceus

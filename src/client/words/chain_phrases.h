@@ -46,6 +46,10 @@
   X(receipt_fails, "This receipt shows nothing: {0}", "此凭证不能证明任何内容：{0}")                                                           \
   /* The public door. */                                                                                                                       \
   X(door_is_open, "both chains for everybody", "向所有人公开的两条链")                                                                         \
+  X(door_has_wallet, "the wallet for patients' phones", "患者手机上的钱包")                                                                    \
+  X(door_invites, "On a phone she needs only this link: {0}", "在手机上只需打开此链接：{0}")                                                   \
+  X(door_wants_url, "\"{0}\" is no address for phones: write https://h1.example, without a path",                                              \
+    "“{0}”不是可供手机访问的地址：请写成 https://h1.example，不带路径")                                                                        \
   X(door_cannot_open, "the door {0} cannot be opened: {1}", "无法开放 {0}：{1}")                                                               \
   X(door_wants_place, "\"{0}\" is no address of this computer: write 127.0.0.1:8080, 0.0.0.0:443 or [::]:443",                                 \
     "“{0}”不是本机地址：请写 127.0.0.1:8080、0.0.0.0:443 或 [::]:443")                                                                         \

@@ -54,8 +54,11 @@ TEST(failure_words, are_there_for_all_that_people_can_meet) {
   for (const auto& entry : fs::recursive_directory_iterator(fs::path(sources) / "client")) {
     if (entry.is_regular_file() && !entry.path().string().ends_with("_test.cpp")) files.push_back(entry.path());
   }
+  for (const auto& entry : fs::directory_iterator(fs::path(sources) / "browser")) {
+    if (entry.path().extension() == ".cpp") files.push_back(entry.path());
+  }
   for (const char* const of_host : {"store/durable_file.cpp", "store/part_file.cpp", "store/passphrase.cpp", "store/private_file.cpp",
-                                    "store/public_file.h", "store/store.cpp", "net/client.cpp", "runtime/sealed_tables.cpp"}) {
+                                    "store/public_file.h", "store/store.cpp", "net/client.cpp", "runtime/folder_lock.cpp"}) {
     files.push_back(fs::path(sources) / "host" / of_host);
   }
   std::size_t count = 0;

@@ -41,8 +41,8 @@
   X(start_visit_instead,                                                                                                                       \
     "you have started before, in {0}, and need no other invitation. {1} gets to know you by: caduceus patient visit --dir {0} --hospital {1}", \
     "您此前已在 {0} 开始使用，无需新的邀请码。要到 {1} 就诊，请运行：caduceus patient visit --dir {0} --hospital {1}")                         \
-  X(start_hospital_silent, "{0} does not say how to reach the others. Try the same command again later: it goes on from here.\n{1}",           \
-    "{0} 未能告知其他各方的地址。请稍后重试同一命令：会从此处继续。\n{1}")                                                                     \
+  X(start_hospital_silent, "{0} does not say how to reach the others. Try again later: it goes on from here.\n{1}",                            \
+    "{0} 未能告知其他各方的地址。请稍后重试：会从此处继续。\n{1}")                                                                             \
   X(start_bad_genesis, "what the hospital says of its network", "医院所述的网络信息")                                                          \
   X(start_other_network, "ALARM: {0} is in another network than your invitation names. Do not go on, and ask its desk",                        \
     "警报：{0} 所在的网络与邀请码不符。请停止操作，并向该院服务台询问")

@@ -13,6 +13,9 @@ constexpr std::string_view wrong_keys = "the keys that came with it do not belon
 constexpr std::string_view wrong_keys_zh = "其中的密钥彼此不符：请联系注册机构";
 constexpr std::string_view no_contact = "the first contact with the other side went wrong: start it again";
 constexpr std::string_view no_contact_zh = "与对方的首次联系未能完成：请重新开始";
+constexpr std::string_view meddled =
+    "somebody on the way has meddled with the connection, and it was ended: try again, and tell the hospital if it stays so";
+constexpr std::string_view meddled_zh = "连接在途中遭到篡改，已被中止：请重试；若仍如此，请告知医院";
 constexpr std::string_view clock_off = "the computer's clock is wrong: set it, then try again";
 constexpr std::string_view clock_off_zh = "电脑的时间不准：请校准后重试";
 constexpr std::string_view write_again = "the doctor's signature does not fit these records: write them again";
@@ -170,6 +173,16 @@ constexpr auto words = std::to_array<RefusalWords>({
     // Requests and consent.
     {"request_unknown", "there is no such request, or it was answered already: look at the list of requests",
      "没有此请求，或已经答复过：请查看请求列表"},
+    {"session_server", meddled, meddled_zh},
+    {"session_signature", meddled, meddled_zh},
+    {"session_mixed", meddled, meddled_zh},
+    {"session_reflected", meddled, meddled_zh},
+    {"session_replayed", meddled, meddled_zh},
+    {"session_reordered", meddled, meddled_zh},
+    {"session_version", "this page and the hospital are of different versions: load the page anew",
+     "本页面与医院的版本不一致：请重新加载页面"},
+    {"session_certificate", "one side could not show who it is: check the date of this phone, then ask the hospital",
+     "有一方无法证明身份：请检查手机日期，然后联系医院"},
     {"grant_unknown", "there is no such grant: look for its number in the list of grants", "没有此授权：请在授权列表中查找编号"},
     {"policy_parties", "a patient gives a grant to a doctor, for one hospital: check whom you named",
      "授权由患者发给医生，针对一家医院：请核对所填的人和医院"},

@@ -22,7 +22,7 @@ Chain restored(const MedParameters& parameters, const MblockHeader& genesis, con
 
 }  // namespace
 
-Result run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng) {
+JobResult run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng) {
   if (auto* proof = std::get_if<CommitProof>(&job.what)) {
     const auto good = caduceus::verify(sup.net, sup.committee, sup.commit_depth, *proof);
     return {job.peer, VerifiedCommit{good ? Checked<CommitProof>(std::move(*proof)) : tl::unexpected(good.error())}};
@@ -30,7 +30,7 @@ Result run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng) 
   if (auto* body = std::get_if<BodyJob>(&job.what)) {
     return {job.peer, VerifiedBody{body->block, verifier.verify(body->transactions, std::move(body->body), rng)}};
   }
-  const auto item = [&](auto&& one, const ItemId& id) -> Result {
+  const auto item = [&](auto&& one, const ItemId& id) -> JobResult {
     auto verified = verifier.verify(std::forward<decltype(one)>(one), rng);
     return {job.peer,
             VerifiedItem{id, std::move(verified).map([](auto&& good) { return SignedItem(std::forward<decltype(good)>(good)); })}};
@@ -83,7 +83,7 @@ void Node::receive(Peer peer, Message message, Time wall) {
   std::visit([&](auto&& one) { on(peer, std::forward<decltype(one)>(one)); }, std::move(message));
 }
 
-void Node::verified(Result result) {
+void Node::verified(JobResult result) {
   std::visit([&](auto&& one) { done(result.peer, std::forward<decltype(one)>(one)); }, std::move(result.what));
 }
 

@@ -67,11 +67,11 @@ struct VerifiedItem {
 struct VerifiedCommit {
   Checked<CommitProof> proof;
 };
-struct Result {
+struct JobResult {
   Peer peer;
   std::variant<VerifiedBody, VerifiedItem, VerifiedCommit> what;
 };
-[[nodiscard]] Result run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng);
+[[nodiscard]] JobResult run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng);
 
 struct Send {
   Peer peer;
@@ -131,7 +131,7 @@ class Node {
   void connected(Peer peer);
   void disconnected(Peer peer);
   void receive(Peer peer, Message message, Time wall);
-  void verified(Result result);
+  void verified(JobResult result);
   // Notes that an executed block's state is on disk, for Chain::set_stored().
   void stored(const MblockHash& block, State state) { chain_.set_stored(block, std::move(state)); }
   // Takes SUP's newest committed block. Its anchor binds, blocks that are mined here name it, and peers are told. One

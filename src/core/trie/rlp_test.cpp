@@ -110,7 +110,7 @@ TEST(rlp, integers) {
   EXPECT_EQ(to_hex(rlp_integer(15)), "0f");
   EXPECT_EQ(to_hex(rlp_integer(1024)), "0400");
   EXPECT_EQ(to_hex(rlp_integer(UINT64_MAX)), "ffffffffffffffff");
-  for (const std::uint64_t number : {0UL, 1UL, 255UL, 256UL, 1UL << 40U, UINT64_MAX})
+  for (const std::uint64_t number : {0ULL, 1ULL, 255ULL, 256ULL, 1ULL << 40U, ~0ULL})
     EXPECT_EQ(integer_of_rlp(rlp_integer(number)), number);
   EXPECT_THAT(integer_of_rlp(Bytes{0}), refused_as(Reject::not_canonical));
   EXPECT_THAT(integer_of_rlp(Bytes{0, 1}), refused_as(Reject::not_canonical));

@@ -180,7 +180,7 @@ void MedNode::verify(med::Job job) {
   const std::size_t size = from == connections_.end() ? 0 : size_of(job);  // a peer that is gone is not paused
   const PeerId peer = from == connections_.end() ? PeerId() : from->second;
   work(peer, size, [this, job = std::make_shared<med::Job>(std::move(job))](Worker& own) -> Then {
-    auto result = std::make_shared<med::Result>(med::run(std::move(*job), own.verifier, terms_.sup(), own.random));
+    auto result = std::make_shared<med::JobResult>(med::run(std::move(*job), own.verifier, terms_.sup(), own.random));
     return [this, result = std::move(result)] {
       node_->verified(std::move(*result));
       clock_.flush_soon();

@@ -5,6 +5,7 @@
 #include <map>
 #include <string_view>
 
+#include "core/med/anchored_client.h"
 #include "core/med/node.h"
 #include "host/runtime/trie_nodes.h"
 
@@ -21,7 +22,7 @@ class MedStore final : public med::Archive {
   };
   // Of this many blocks, a stretch, the store keeps the certificate of the highest anchor, under the stretch's number.
   // A light client takes many stretches in one step (LightClient::anchor_step).
-  static constexpr std::uint64_t anchor_stretch = 1000;
+  static constexpr std::uint64_t anchor_stretch = med::AnchoredClient::stretch;
   static Bytes anchor_key(Height anchor) { return encode(anchor.value() / anchor_stretch); }
   static constexpr std::string_view net_key = "net";  // stands in `meta`
   // OpenRecord is a record of the column `open`. Its number is its key, too, so that a changed key is noticed.

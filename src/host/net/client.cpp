@@ -110,12 +110,12 @@ struct Client::State {
     }
   }
 
-  Result<void> connect(std::chrono::milliseconds timeout);
+  Result<void> connect(bool is_door, std::chrono::milliseconds timeout);
   Result<void> connect(const addrinfo* list, Purpose purpose, Clock::time_point deadline);
   Result<void> check_server(const ExpectedServer& expected);
 };
 
-Result<void> Client::State::connect(std::chrono::milliseconds timeout) {
+Result<void> Client::State::connect(bool is_door, std::chrono::milliseconds timeout) {
   const auto parsed = parse_address(address);
   if (!parsed) return failure("\"{0}\" is no address: write host:port", {address});
   addrinfo hints{};
@@ -125,6 +125,7 @@ Result<void> Client::State::connect(std::chrono::milliseconds timeout) {
   if (error != 0) return cannot(::gai_strerror(error));
   const AddressList list(found);
   const auto deadline = Clock::now() + timeout;
+  if (is_door) return connect(found, Purpose::door, deadline);
   const auto newest = connect(found, Purpose::client, deadline);
   if (newest || !session || !session->is_purpose_refused()) return newest;
   // The program there is of release 0.1.0. It may close the next connections unread, if they are less than 50 ms apart
@@ -181,7 +182,7 @@ Result<Client> Client::connect(const ClientOptions& options, std::chrono::millis
   TRY(TlsContext context,
       is_nameless ? TlsContext::make_nameless(options.authority) : TlsContext::make(options.self ? &*options.self : nullptr));
   auto state = std::make_unique<State>(options.address, std::move(context), options.answer_limit);
-  TRY_VOID(state->connect(timeout));
+  TRY_VOID(state->connect(options.is_door, timeout));
   TRY_VOID(state->check_server(options.server));
   return Client(std::move(state));
 }

@@ -21,6 +21,7 @@ struct ClientOptions {
   ExpectedServer server;  // a Subject needs credentials, or an authority (CHECK)
   std::size_t answer_limit = 5 << 20;  // bytes
   Bytes authority{};  // the PKG's certificate, for a client that does not say who it is
+  bool is_door = false;  // a hospital that passes browsers' frames on, and asks nothing itself
 };
 
 // Client is one connection, used for one call after the other by one thread.

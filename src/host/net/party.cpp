@@ -13,7 +13,20 @@ std::string ban_name(const Caller& who, const std::string& address) {
   return member != nullptr && member->role == Role::patient ? logged_name(*member) : certificate_name(*who);
 }
 
-std::string ban_name(const Party& party) { return ban_name(party.who, party.connection ? party.connection->remote() : ""); }
+std::string ban_name(const Party& party) {
+  return (party.is_door ? "the door of " : "") + ban_name(party.who, party.connection ? party.connection->remote() : "");
+}
+
+Result<Party> admit_client(const TlsTransportOptions& options, TlsConnection& connection, const Caller& who) {
+  const TransportLimits& limits = options.limits;
+  const bool is_door = connection.session().purpose() == Purpose::door;
+  Party client{FrameQueue(is_door ? limits.peer_queue : limits.client_queue), who, connection.shared_from_this()};
+  client.is_door = is_door;
+  const auto* const member = who ? std::get_if<Identity>(&*who) : nullptr;
+  const bool may_be_door = options.door_frame > 0 && member != nullptr && member->role == Role::hospital;
+  if (limits.clients > 0 && (is_door ? may_be_door : options.admits && options.admits(who))) return client;
+  return failure((who ? ban_name(client) : "a client without a certificate") + " is not served here");
+}
 
 std::string network_of(const Party* party) {
   return party != nullptr && party->connection ? caller_network(party->connection->remote()) : "";

@@ -19,6 +19,7 @@ struct Party {
   std::shared_ptr<TlsConnection> connection{};  // established, or null
   bool queued = false;                          // stands in the list of those to be flushed
   std::uint64_t answers = 0;                    // counts the frames that a client was sent
+  bool is_door = false;
 };
 
 struct ConfiguredPeer : Party {
@@ -31,6 +32,9 @@ struct ConfiguredPeer : Party {
 // The name by which bans know somebody, and logs.
 std::string ban_name(const Caller& who, const std::string& address);
 std::string ban_name(const Party& party);
+
+// Makes the party of a client that has just connected. Failure: such a client is not served.
+Result<Party> admit_client(const TlsTransportOptions& options, TlsConnection& connection, const Caller& who);
 
 // Returns the network that somebody calls from (caller_network.h). Empty: nobody is there.
 std::string network_of(const Party* party);

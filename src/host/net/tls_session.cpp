@@ -14,11 +14,12 @@ namespace caduceus {
 namespace {
 
 // These are the purposes' names as ALPN has them, each with its length before it.
-constexpr std::array<std::string_view, 4> protocols{
+constexpr std::array<std::string_view, 5> protocols{
     "\x0f" "caduceus-peer/2",
     "\x0f" "caduceus-peer/1",
     "\x11" "caduceus-client/2",
-    "\x11" "caduceus-client/1"};
+    "\x11" "caduceus-client/1",
+    "\x0f" "caduceus-door/1"};
 constexpr std::size_t read_at_once = 64 << 10;
 
 TlsSession* session_of(BIO* bio) { return static_cast<TlsSession*>(BIO_get_data(bio)); }

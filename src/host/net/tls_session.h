@@ -15,8 +15,9 @@
 namespace caduceus {
 
 // Purpose says what a connection is for. Both ends must mean the same, and the handshake agrees on it (ALPN). peer_1
-// and client_1 are for when one of the two programs is of release 0.1.0, and knows no newer messages.
-enum class Purpose : std::uint8_t { peer, peer_1, client, client_1 };
+// and client_1 are for when one of the two programs is of release 0.1.0, and knows no newer messages. A door
+// is a hospital that passes browsers' frames on.
+enum class Purpose : std::uint8_t { peer, peer_1, client, client_1, door };
 
 // TlsContext has key, certificate and trust, ready for many sessions.
 class TlsContext {

@@ -41,6 +41,7 @@ class Implementation final : public TlsTransport, public TlsConnection::Owner {
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void stop() override;
   [[nodiscard]] std::uint16_t port() const override { return listener_ ? listener_->port() : std::uint16_t{0}; }
+  [[nodiscard]] bool is_door(PeerId client) override { return find(client) != nullptr && find(client)->is_door; }
 
  private:
   void on_established(TlsConnection& connection) override;
@@ -175,16 +176,15 @@ void Implementation::tick() {
 }
 
 Result<PeerId> Implementation::place_client(TlsConnection& connection, const Caller& who) {
-  const std::string name = ban_name(who, connection.remote());
+  TRY(Party client, admit_client(options_, connection, who));
+  const std::string name = ban_name(client);
   if (bans_.has(name, Clock::now())) return failure(name + " is banned");
-  const bool is_admitted = options_.limits.clients > 0 && options_.admits && options_.admits(who);
-  if (!is_admitted) return failure((who ? name : "a client without a certificate") + " is not served here");
   const auto same = std::ranges::count_if(clients_, [&](const auto& entry) { return ban_name(entry.second) == name; });
   if (std::cmp_greater_equal(same, options_.limits.client_connections)) return failure(name + " has too many connections");
   make_room(name);
   const PeerId id(++next_client_);
-  const auto [entry, added] = clients_.try_emplace(id.value(), Party{FrameQueue(options_.limits.client_queue), who});
-  connection.open(id, options_.limits.client_frame, entry->second.queue);
+  Party& placed = clients_.emplace(id.value(), std::move(client)).first->second;
+  connection.open(id, placed.is_door ? options_.door_frame : options_.limits.client_frame, placed.queue);
   return id;
 }
 

@@ -42,12 +42,15 @@ struct TlsTransportOptions {
   TransportLimits limits;
   TlsTimes times;
   bool is_client = false;  // a client of its peers, which do not know it: it dials them all
+  std::size_t door_frame = 0;  // bytes of the longest frame from a hospital's door; 0: no door is let in
 };
 
 class TlsTransport : public Transport {
  public:
   // Returns the port on which the transport listens, or 0 if it does not.
   [[nodiscard]] virtual std::uint16_t port() const = 0;
+  // Says whether a client is a hospital's door. Its connections and bans are counted apart from the hospital's own.
+  [[nodiscard]] virtual bool is_door(PeerId /*client*/) { return false; }
 };
 
 // Listens, and begins to dial. `random` is for redialling. REQUIRES: `loop`, `events` and `random` outlive the

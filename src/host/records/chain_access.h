@@ -30,7 +30,7 @@ class ChainAccess {
   // Returns the state after SUP's newest committed block here.
   [[nodiscard]] virtual const sup::SupState& sup() const = 0;
   [[nodiscard]] virtual Heights heights() const = 0;
-  // Submits as SUP's clients do (core/sup/query.h): `then` gets Committed once it is on disk here, or why not.
+  // Submits as SUP's clients do (core/sup/query.h): `then` gets Committed once a quorum has it on disk, or why not.
   virtual void submit(SupTransaction transaction, std::function<void(const sup::Reply&)> then) = 0;
 
   // Returns a patient's account on MED, which takes a tenth of a second to compute. Any thread may call it.

@@ -1,11 +1,6 @@
 #include "host/runtime/sealed_tables.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <thread>
 
 #include "core/crypto/aead.h"
 #include "host/runtime/halt.h"
@@ -94,22 +89,6 @@ Result<void> SealedTables::write(const roles::WriteSet& step) {
   TRY_VOID(store_.write(commit(step)));
   written(committed_);
   return {};
-}
-
-Result<FileDescriptor> lock_folder(const std::filesystem::path& folder, std::chrono::milliseconds patience) {
-  TRY_VOID(make_folder(folder));
-  const auto path = folder / "lock";
-  FileDescriptor lock(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
-  if (!lock.is_open()) return system_failure("cannot open", path);
-  const auto until = std::chrono::steady_clock::now() + patience;
-  while (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
-    if (errno != EWOULDBLOCK && errno != EINTR) return system_failure("cannot lock", path);
-    if (std::chrono::steady_clock::now() >= until) {
-      return failure("{0} is in use by another caduceus: wait until it ends, or stop it (its serve, if one runs)", {folder.string()});
-    }
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  }
-  return lock;
 }
 
 Result<std::unique_ptr<TableFolder>> TableFolder::open(const std::filesystem::path& folder, SecretKey key, Rng& rng,

@@ -6,7 +6,7 @@ import { long, markup } from './person.mjs';
 
 export { desk, doctor, patient };
 
-const examples = JSON.parse(readFileSync(new URL('../../../src/app/try/records.en.json', import.meta.url), 'utf8'));
+export const examples = JSON.parse(readFileSync(new URL('../../../src/app/try/records.en.json', import.meta.url), 'utf8'));
 
 export class Town extends DevnetWithPages {
   file(name, text) {

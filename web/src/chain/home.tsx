@@ -24,6 +24,12 @@ export function Home() {
         <p>{say("not_here_1")}</p>
         <p>{say("not_here_2")}</p>
       </Details>
+      <Details summary={say("wallet")}>
+        <p>{say("wallet_hash")}</p>
+        <p>
+          <code>{WALLET_HASH}</code>
+        </p>
+      </Details>
     </Page>
   );
 }

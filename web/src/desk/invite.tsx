@@ -58,24 +58,19 @@ function HandOver({ of, name, role, next }: HandOverInput) {
   const [isCopied, setCopied] = useState(false);
   const file = `${plainName(of.identity)}.invitation`;
   const copy = async () => {
-    await navigator.clipboard.writeText(of.invitation);
+    await navigator.clipboard.writeText(of.link ?? of.invitation);
     setCopied(true);
   };
-  const isLink = /^https?:\/\/\S+$/.test(of.invitation);
   return (
     <Page title={say("invitation_for", { name })} lead={say("works_once", { time: formatTime(of.expires) })}>
       <div class="invitation">
         <Guard instead={<Notice>{say("no_qr")}</Notice>}>
-          <Qr text={of.invitation} />
+          <Qr text={of.link ?? of.invitation} />
         </Guard>
         <div>
+          {of.link && <p>{say("opens_on_phone")}</p>}
           <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
           {role === "doctor" && <p>{say("opens_in_house")}</p>}
-          {isLink && (
-            <p>
-              <a href={of.invitation}>{say("as_link")}</a>
-            </p>
-          )}
           <div class="actions">
             <Button kind="main" icon="download" onPress={() => save(new Blob([of.invitation], { type: "text/plain" }), file)}>
               {say("save_file")}

@@ -58,7 +58,7 @@ export type Dispute = {
 
 export type LogEntry = { number: number; time: number; patient: string; doctor: string; records: string[]; sentence: string };
 
-export type Invitation = { invitation: string; identity: string; expires: number };
+export type Invitation = { invitation: string; link?: string; identity: string; expires: number };
 
 export type DeskOperations = {
   status: { input: object; report: Status };

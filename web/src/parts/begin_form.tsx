@@ -9,13 +9,15 @@ import { ScanButton } from "./scan_button.tsx";
 
 interface Input {
   by: "invitation" | "code";
+  given?: string; // the text, if it came with the link: it is shown only once it has failed
   below?: (text: string) => ComponentChildren; // what else has to be asked, with this text
   beside?: ComponentChildren; // other buttons
   onSend: (text: string, passphrase: string) => Promise<void>;
 }
 
-export function BeginForm({ by, below, beside, onSend }: Input) {
-  const [text, setText] = useState("");
+export function BeginForm({ by, given = "", below, beside, onSend }: Input) {
+  const [text, setText] = useState(given);
+  const [isShown, setShown] = useState(!given);
   const [passphrase, setPassphrase] = useState("");
   const [repeated, setRepeated] = useState("");
   const reading = useWork();
@@ -26,16 +28,20 @@ export function BeginForm({ by, below, beside, onSend }: Input) {
   };
   const send = async () => {
     if (passphrase !== repeated) throw new Error(say("passphrases_differ"));
-    await onSend(text, passphrase);
+    await onSend(text, passphrase).finally(() => setShown(true));
   };
   return (
     <Form send={say(by === "code" ? "recover" : "begin")} onSend={send} beside={beside}>
-      <TextField label={say(by)} hint={say(`${by}_hint`)} required rows={3} isSecret value={text} onValue={setText} />
-      <div class="actions">
-        <ScanButton onCode={setText}>{say("scan")}</ScanButton>
-      </div>
-      <FileField label={say("file")} onFiles={([file]) => file && reading.run(() => read(file))} />
-      <WorkNews of={reading} />
+      {isShown && (
+        <>
+          <TextField label={say(by)} hint={say(`${by}_hint`)} required rows={3} isSecret value={text} onValue={setText} />
+          <div class="actions">
+            <ScanButton onCode={setText}>{say("scan")}</ScanButton>
+          </div>
+          <FileField label={say("file")} onFiles={([file]) => file && reading.run(() => read(file))} />
+          <WorkNews of={reading} />
+        </>
+      )}
       {below?.(text)}
       <NewPassphrase passphrase={passphrase} setPassphrase={setPassphrase} repeated={repeated} setRepeated={setRepeated} />
       <p class="hint">{say("begin_takes")}</p>

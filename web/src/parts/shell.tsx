@@ -22,9 +22,10 @@ export interface Place {
 interface ShellInput {
   places: readonly Place[]; // the first one is the first screen
   who?: ComponentChildren; // whose folder is open
+  news?: ComponentChildren; // stands above every page
 }
 
-export function Shell({ places, who }: ShellInput) {
+export function Shell({ places, who, news }: ShellInput) {
   const [first = places[0]!.path, ...rest] = usePath();
   const connection = useConnection();
   const here = places.find((place) => place.path === first);
@@ -54,6 +55,7 @@ export function Shell({ places, who }: ShellInput) {
         ))}
       </nav>
       <main id="main" tabIndex={-1}>
+        {news}
         {connection === "gone" && <Notice tone="warning">{say("gone")}</Notice>}
         {connection === "locked" ? (
           <Page title={say("locked")}>
@@ -90,13 +92,18 @@ function skip(event: Event): void {
 }
 
 // Draws a face into the document, anew when another language is chosen.
-export function start(face: () => ComponentChildren): void {
+export function draw(face: () => ComponentChildren): void {
   const Face = face;
-  const draw = () => {
+  const again = () => {
     document.documentElement.lang = locale();
     render(<Face />, document.getElementById("face")!);
   };
-  onLanguage(draw);
+  onLanguage(again);
+  again();
+}
+
+// Draws a face whose program tells it the news.
+export function start(face: () => ComponentChildren): void {
   startEvents();
-  draw();
+  draw(face);
 }

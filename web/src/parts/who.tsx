@@ -2,7 +2,7 @@
 // so anywhere.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { me } from "../api.ts";
+import { inBrowser, me } from "../api.ts";
 import { isThere, leave, onSigned } from "../house/calls.ts";
 import { useConnection } from "../live.ts";
 import { say } from "../words/common.ts";
@@ -12,6 +12,7 @@ export function Who({ children }: { children?: ComponentChildren }) {
   const [name, setName] = useState(""); // by which he signed in; empty: he did not have to
   const connection = useConnection();
   useEffect(() => {
+    if (inBrowser) return;
     me().then(
       (one) => one.house && setName(one.name),
       () => {}, // the page says that nothing answers

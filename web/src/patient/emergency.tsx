@@ -1,6 +1,6 @@
 // What happens if she is unconscious, and what happened when she was.
 import { useState } from "preact/hooks";
-import { upload } from "../api.ts";
+import { inBrowser, upload } from "../api.ts";
 import { Button, Card, Dialog, FileField, Form, List, Loading, Notice, Page, Tick, Troubles } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard } from "./access_card.tsx";
@@ -30,7 +30,9 @@ export function EmergencyPage() {
 function Standing({ of: status, onChange }: { of: Status; onChange: () => Promise<void> }) {
   const [isScanning, setScanning] = useState(false);
   const missing = status.not_in_index;
-  const scan = (
+  const scan = inBrowser ? (
+    <p>{say("scan_elsewhere")}</p>
+  ) : (
     <Button kind={status.has_biometrics ? "usual" : "main"} onPress={() => setScanning(true)}>
       {say(status.has_biometrics ? "set_up_again" : "set_up")}
     </Button>
@@ -39,14 +41,14 @@ function Standing({ of: status, onChange }: { of: Status; onChange: () => Promis
     <>
       {!status.has_biometrics && (
         <Notice tone="warning" title={say("would_see_nothing")}>
-          <p>{say("needs_scan")}</p>
+          {!inBrowser && <p>{say("needs_scan")}</p>}
           {scan}
         </Notice>
       )}
       {status.has_biometrics && missing > 0 && (
         <Notice tone="warning" title={say("not_found_yet", { n: missing })}>
           <p>{say("not_found_yet_why")}</p>
-          <Button onPress={() => call("publish", {}).then(onChange)}>{say("add_now")}</Button>
+          <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>
         </Notice>
       )}
       {status.has_biometrics && (

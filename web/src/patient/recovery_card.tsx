@@ -1,7 +1,9 @@
 // The code that brings everything back if this device is lost. It is shown when she asks for it, and stays on no page.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { inBrowser } from "../api.ts";
 import { formatList, formatTime } from "../format.ts";
-import { Button, Card, Details, Notice, Qr } from "../parts/index.ts";
+import { Button, Card, Details, Qr, Troubles } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/patient.ts";
 import { call, type Recovery, type Status } from "./operations.ts";
@@ -20,8 +22,23 @@ export function RecoveryCard({ of: status, onChange }: Input) {
     setTroubles(answer.troubles);
     await onChange();
   };
+  const below = (
+    <>
+      <Troubles of={{ troubles }} />
+      <Details summary={say("recovery_seen")}>
+        <p>{say("recovery_seen_why")}</p>
+        <Button kind="danger" onPress={() => show({ new: true })}>
+          {say("recovery_replace")}
+        </Button>
+      </Details>
+    </>
+  );
   if (recovery)
-    return <Shown of={recovery} troubles={troubles} onHide={() => setRecovery(undefined)} onReplace={() => show({ new: true })} />;
+    return (
+      <RecoveryPaper of={recovery} below={below}>
+        <Button onPress={() => setRecovery(undefined)}>{say("recovery_hide")}</Button>
+      </RecoveryPaper>
+    );
   return (
     <Card
       title={say("recovery_title")}
@@ -39,14 +56,13 @@ export function RecoveryCard({ of: status, onChange }: Input) {
   );
 }
 
-interface ShownInput {
+interface PaperInput {
   of: Recovery;
-  troubles: readonly string[];
-  onHide: () => void;
-  onReplace: () => Promise<void>;
+  children: ComponentChildren; // buttons beside the one that prints
+  below?: ComponentChildren;
 }
 
-function Shown({ of: recovery, troubles, onHide, onReplace }: ShownInput) {
+export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
   const addresses = recovery.qr.match(/\S+:\d+/g) ?? [];
   return (
     <section class="year on-paper">
@@ -60,27 +76,17 @@ function Shown({ of: recovery, troubles, onHide, onReplace }: ShownInput) {
             <code>{recovery.code}</code>
           </p>
           {addresses.length > 0 && <p>{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
-          <p class="hint">{say("recovery_use")}</p>
+          <p class="hint">{inBrowser ? say("recovery_use_at", { link: `${location.origin}/wallet` }) : say("recovery_use")}</p>
         </div>
       </div>
-      {troubles.map((trouble) => (
-        <Notice key={trouble} tone="warning">
-          {trouble}
-        </Notice>
-      ))}
       {recovery.places.length > 0 && <p class="quiet">{say("recovery_places", { names: formatList(recovery.places) })}</p>}
       <div class="actions">
         <Button kind="main" icon="print" onPress={() => print()}>
           {sayCommon("print")}
         </Button>
-        <Button onPress={onHide}>{say("recovery_hide")}</Button>
+        {children}
       </div>
-      <Details summary={say("recovery_seen")}>
-        <p>{say("recovery_seen_why")}</p>
-        <Button kind="danger" onPress={onReplace}>
-          {say("recovery_replace")}
-        </Button>
-      </Details>
+      {below}
     </section>
   );
 }

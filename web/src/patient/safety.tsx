@@ -1,8 +1,9 @@
 // What keeps her from losing her records.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { contentAddress } from "../api.ts";
 import { formatAge, formatList, formatTime } from "../format.ts";
-import { Button, Card, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { Download } from "../parts/content_link.tsx";
+import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
 import { call, isSafe, type Status, useReport } from "./operations.ts";
 import { RecoveryCard } from "./recovery_card.tsx";
@@ -15,13 +16,14 @@ interface Input {
 // Each card is one way to lose nothing.
 const cards = [RecoveryCard, BackupCard, NewsCard];
 
-export function SafetyPage() {
+export function SafetyPage({ more }: { more?: ComponentChildren }) {
   const { report: status, again, error } = useReport("status", { offline: true });
   return (
     <Page title={say("safety_title")}>
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
       {status && cards.map((One, i) => <One key={i} of={status} onChange={again} />)}
+      {more}
     </Page>
   );
 }
@@ -61,10 +63,9 @@ function BackupCard({ of: status, onChange }: Input) {
       {made && (
         <Notice tone="good">
           <p>{say("backup_made")}</p>
-          <a class="button main" href={contentAddress(made, { download: true })} download={made}>
-            <Icon name="download" />
+          <Download kind="main" what={made}>
             {say("backup_save")}
-          </a>
+          </Download>
         </Notice>
       )}
     </Card>

@@ -1,5 +1,5 @@
 // One page that she can hand to a new doctor.
-import { content } from "../api.ts";
+import { content, inBrowser } from "../api.ts";
 import { formatDate, formatDay } from "../format.ts";
 import { Button, Details, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
@@ -28,9 +28,11 @@ export function SummaryPage() {
           <Button kind="main" icon="print" onPress={() => print()}>
             {sayCommon("print")}
           </Button>
-          <Button icon="download" onPress={saveDocument}>
-            {say("save_ips")}
-          </Button>
+          {!inBrowser && (
+            <Button icon="download" onPress={saveDocument}>
+              {say("save_ips")}
+            </Button>
+          )}
         </>
       }
     >
@@ -38,7 +40,7 @@ export function SummaryPage() {
       <OwnNameField />
       <Troubles of={{ error }} />
       {report ? <SummaryView of={report} isWhole /> : !error && <Loading />}
-      <p class="quiet no-print">{say("save_ips_why")}</p>
+      <p class="quiet no-print">{say(inBrowser ? "save_ips_elsewhere" : "save_ips_why")}</p>
     </Page>
   );
 }

@@ -2,8 +2,9 @@
 // file's path.
 import type { ComponentChildren } from "preact";
 import { useCallback, useEffect, useState } from "preact/hooks";
-import { content, contentAddress } from "../api.ts";
-import { Button, Icon, Loading, Notice } from "../parts/index.ts";
+import { content } from "../api.ts";
+import { Download, useContentAddress } from "../parts/content_link.tsx";
+import { Button, Loading, Notice } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/records.ts";
 import { type FileText, readText } from "./file_text.ts";
@@ -35,19 +36,12 @@ function typeByEnding(what: string): string {
 
 export function RecordContent({ what, title, mediaType = typeByEnding(what) }: Input) {
   const type = mediaType.split(";")[0]!.trim().toLowerCase();
+  if (isPdf(type) || isPicture(type)) return <Drawn key={what} what={what} title={title} mediaType={type} />;
   return (
     <div class="content">
-      {viewOf(type, what, title)}
+      {viewOf(type, what)}
       <div class="actions">
-        {(isPdf(type) || isPicture(type)) && (
-          <a class="button" href={contentAddress(what)} target="_blank" rel="noreferrer">
-            {say("open_alone")}
-          </a>
-        )}
-        <a class="button" href={contentAddress(what, { download: true })} download>
-          <Icon name="download" />
-          {sayCommon("download")}
-        </a>
+        <Download what={what}>{sayCommon("download")}</Download>
       </div>
     </div>
   );
@@ -56,25 +50,45 @@ export function RecordContent({ what, title, mediaType = typeByEnding(what) }: I
 const isPdf = (type: string) => type === "application/pdf";
 const isPicture = (type: string) => /^image\/(png|jpeg|gif|webp)$/.test(type);
 
-function viewOf(type: string, what: string, title: string) {
-  if (isPicture(type)) return <Picture what={what} title={title} />;
-  if (isPdf(type) && navigator.pdfViewerEnabled) return <iframe src={`${contentAddress(what)}#navpanes=0&view=FitH`} title={title} />;
+function viewOf(type: string, what: string) {
   if (type === "application/fhir+json") return <Fetched what={what} read={readVisit} show={(visit) => <VisitView of={visit} />} />;
   if (type.startsWith("text/") && type !== "text/html") return <TextFile what={what} />;
-  return isPdf(type) ? null : <p>{say("not_shown")}</p>;
+  return <p>{say("not_shown")}</p>;
 }
 
 const readVisit = async (response: Response) => visitOf(await response.json());
 
-function Picture({ what, title }: { what: string; title: string }) {
-  const [error, setError] = useState("");
+// Shows what the browser draws by itself: a picture or a PDF.
+function Drawn({ what, title, mediaType }: Required<Input>) {
+  const [fault, setError] = useState("");
+  const { address, error = fault } = useContentAddress(what);
   // A picture's address does not say why it failed: the same request does.
   const explain = () =>
     content(what).then(
       () => setError(say("picture_fault")),
       (reason: Error) => setError(reason.message),
     );
-  return error ? <Notice tone="warning">{error}</Notice> : <img src={contentAddress(what)} alt={title} onError={explain} />;
+  return (
+    <div class="content">
+      {error ? (
+        <Notice tone="warning">{error}</Notice>
+      ) : !address ? (
+        <Loading />
+      ) : isPicture(mediaType) ? (
+        <img src={address} alt={title} onError={explain} />
+      ) : (
+        navigator.pdfViewerEnabled && <iframe src={`${address}#navpanes=0&view=FitH`} title={title} />
+      )}
+      <div class="actions">
+        {address && (
+          <a class="button" href={address} target="_blank" rel="noreferrer">
+            {say("open_alone")}
+          </a>
+        )}
+        <Download what={what}>{sayCommon("download")}</Download>
+      </div>
+    </div>
+  );
 }
 
 interface FetchedInput<Value> {

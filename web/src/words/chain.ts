@@ -64,6 +64,11 @@ export const { say, tell, table } = wordsOf({
   read: ["Times records were read", "查看病历"],
 
   // What is not here.
+  wallet: ["The wallet in patients' browsers", "患者浏览器中的钱包"],
+  wallet_hash: [
+    "Its module has this SHA-256. Whoever builds this version gets the same: caduceus --version --json.",
+    "其模块的 SHA-256 如下。任何人构建此版本都会得到相同的值：caduceus --version --json。",
+  ],
   not_here: ["What nobody can see here", "这里看不到什么"],
   not_here_1: ["No record, and no name of a patient. A record's fingerprint is mixed with a secret, so nobody can guess its content and compare.", "没有病历，也没有患者姓名。病历指纹混有密值，无法通过猜测内容来比对。"],
   not_here_2: ["Not how many records a patient has: hospitals mix those of all patients.", "也看不出某位患者有多少份病历：医院会将所有患者的记录混在一起。"],

@@ -73,7 +73,7 @@ export const { say, tell, table } = wordsOf({
     "If you sign in to this page by name, so does he: he opens the invitation on the sign-in page.",
     "如果您以姓名登录本页面，对方也可以：请其在登录页面使用邀请码。",
   ],
-  as_link: ["Open as a link", "以链接打开"],
+  opens_on_phone: ["She points her phone's camera at the picture. There is nothing to install.", "患者用手机相机扫码即可，无需安装。"],
   save_file: ["Save as a file", "保存为文件"],
   copy: ["Copy as text", "复制文字"],
   copied: ["Copied", "已复制"],

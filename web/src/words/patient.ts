@@ -161,6 +161,7 @@ export const { say, tell, table } = wordsOf({
     "根据医生写入病历的内容整理，可能不完整。交给他人之前请先核对。",
   ],
   save_ips: ["Save as a file (IPS)", "保存为文件（IPS）"],
+  save_ips_elsewhere: ["The program on a computer also makes a file of this for other hospitals.", "电脑上的程序还可将其生成文件，供其他医院使用。"],
   save_ips_why: [
     "The file is for a doctor elsewhere, also in another country: hospitals' programs read it. It has the records behind these lines.",
     "该文件供其他地方（包括国外）的医生使用，医院的程序可以读取；其中包含这些条目所依据的病历。",
@@ -272,6 +273,10 @@ export const { say, tell, table } = wordsOf({
   ],
   would_see: ["What a doctor would see first", "医生首先会看到"],
   would_see_nothing: ["Now a doctor would find nothing", "目前医生什么也找不到"],
+  scan_elsewhere: [
+    "Your eye or finger cannot be enrolled in a browser. The program on a computer does that: it takes your recovery code.",
+    "浏览器中无法登记眼睛或手指。请使用电脑上的程序办理，凭恢复码即可进入。",
+  ],
   needs_scan: [
     "Your eye or finger has to be scanned once, at a hospital's desk. You get a file there: choose it here.",
     "您需要先在医院服务台扫描一次眼睛或手指，并取得一个文件，然后在这里选择它。",
@@ -328,6 +333,7 @@ export const { say, tell, table } = wordsOf({
     "请打印或抄写，并与护照等证件放在一起。得到它的人就能打开您的病历。",
   ],
   recovery_head: ["Caduceus recovery code", "Caduceus 恢复码"],
+  recovery_use_at: ["On the new phone: {link}, and on its page “I have a recovery code”.", "在新手机上打开 {link}，并在页面上选择“我有恢复码”。"],
   recovery_use: [
     "On the new computer: caduceus patient serve --dir my-records, and on its page “I have a recovery code”.",
     "在新电脑上运行 caduceus patient serve --dir my-records，并在页面上选择“我有恢复码”。",

@@ -64,7 +64,7 @@ std::vector<Text<1, 64>> entry_keywords(const RecordNotice& notice, const std::v
     return true;
   };
   add(date_and_title(notice));
-  std::ranges::all_of(words, add);
+  static_cast<void>(std::ranges::all_of(words, add));
   return all;
 }
 

@@ -1,4 +1,4 @@
-#include "http/api.h"
+#include "client/operation/json_input.h"
 
 #include <algorithm>
 #include <limits>
@@ -30,7 +30,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 // Fills the variable of one option.
 class Value {
  public:
-  Value(const OptionDescription& option, const json& value, Language language, const PageFiles& files)
+  Value(const OptionDescription& option, const json& value, Language language, const InputFiles& files)
       : option_(option), value_(value), language_(language), files_(files) {}
 
   Result<void> fill() const {
@@ -114,7 +114,7 @@ class Value {
   const OptionDescription& option_;
   const json& value_;
   Language language_;
-  const PageFiles& files_;
+  const InputFiles& files_;
 };
 
 // Input is what came in a request. Its texts are wiped: one may be a PIN, of which only the option keeps a copy.
@@ -147,7 +147,7 @@ Result<void> refuse_unknown(const std::string& key, const std::list<OptionDescri
 
 }  // namespace
 
-Result<void> fill_input(const Command& command, const std::string& body, Language language, const PageFiles& files) {
+Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files) {
   const std::list<OptionDescription>& options = command.description().options;
   const Input input(body);
   const json& object = input.object;

@@ -1,0 +1,137 @@
+// Is the wallet in a browser: one function, call(name, json), over the table of operations that the command line and
+// `caduceus patient serve` have, and the ways into a wallet.
+#include <nlohmann/json.hpp>
+
+#include "browser/folder.h"
+#include "browser/worker.h"
+#include "client/operation/json_input.h"
+#include "client/patient/patient_operations.h"
+#include "client/patient/patient_start.h"
+#include "client/patient/record_content.h"
+#include "client/patient/record_download.h"
+#include "client/patient/recovered_wallet.h"
+#include "client/patient/recovery.h"
+
+namespace caduceus::browser {
+namespace {
+
+using worker::Gift;
+
+// The invitation lies here until she has begun, so that a tab that was closed goes on without it. Then the other file is
+// there until she has written down her recovery code.
+constexpr std::string_view invitation_file = "/wallet/invitation", code_due_file = "/wallet/code-due";
+
+std::unique_ptr<Wallet> wallet;
+
+void tell(const std::string& how_far) { worker::give(Gift::progress, as_bytes(how_far)); }
+
+void erase(const std::filesystem::path& file) {
+  std::error_code none;
+  std::filesystem::remove(file, none);
+}
+
+class Files final : public InputFiles {
+ public:
+  std::optional<std::filesystem::path> sent(std::string_view id) const override { return made(id); }
+  std::optional<std::filesystem::path> made(std::string_view name) const override {
+    if (name.empty() || name.find('/') != std::string_view::npos) return std::nullopt;
+    return std::string(received).append(name);
+  }
+};
+
+std::string begun_invitation() { return std::string(as_text(read_whole(invitation_file, SIZE_MAX).value_or(SecretBytes()).expose())); }
+bool has_keys() { return exists(MemberFolder(folder).keystore()); }
+
+Report standing() {
+  return {
+      {"invitation", "", begun_invitation()}, {"has_keys", "", has_keys()}, {"is_code_due", "", std::filesystem::exists(code_due_file)}};
+}
+
+Result<Report> open(SecretBytes passphrase, Language language) {
+  TRY(wallet, Wallet::open(folder, std::move(passphrase), language));
+  wallet->on_progress(tell);
+  return standing();
+}
+
+Result<Report> start(std::string_view text, SecretBytes passphrase, Language language) {
+  const Speaker speaker(language, tell);
+  const auto invitation = read_invitation(text);
+  if (!invitation) return speaker.refuse(Phrase::the_invitation, invitation.error());
+  if (invitation->newcomer.role != Role::patient) return speaker.fail(Phrase::not_a_patient, {to_string(invitation->newcomer)});
+  if (const std::string given = invitation_text(*invitation); !has_keys() && given != begun_invitation()) {
+    clear_folder();
+    TRY_VOID(write_durably(invitation_file, as_bytes(given), IfExists::replace));
+  }
+  TRY_VOID(start_patient(*invitation, folder, SecretBytes(passphrase.expose()), speaker));
+  TRY_VOID(write_durably(code_due_file, {}, IfExists::replace));
+  erase(invitation_file);
+  return open(std::move(passphrase), language);
+}
+
+Result<Report> recover(ByteView text, SecretBytes passphrase, Language language) {
+  const auto when_found = [&]() -> Result<SecretBytes> {
+    clear_folder();  // has no keys, but perhaps a part of an earlier attempt
+    return SecretBytes(passphrase.expose());
+  };
+  TRY_VOID(recover_wallet(roles::read_recovery_text(text), folder, {language, tell, when_found}));
+  return open(std::move(passphrase), language);
+}
+
+// A record that lies at its hospital goes to the page piece by piece, however long it is.
+Result<Report> content(const std::string& what) {
+  const auto hand_over = [](ByteView piece) -> Result<void> { return worker::give(Gift::content, piece), Result<void>(); };
+  RecordContent found;
+  if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes) {
+    found = {record->notice.media_type.value, file_name_of(*record), {}};
+    TRY_VOID(receive_own(*wallet, *record, hand_over));
+  } else {
+    TRY(found, content_of(*wallet, what));
+    TRY_VOID(hand_over(found.bytes));
+  }
+  return Report{{"media_type", "", found.media_type}, {"file_name", "", found.file_name}};
+}
+
+Result<Report> operate(std::string_view name, const std::string& input) {
+  static std::vector<Operation<Wallet>> table;
+  if (table.empty()) {
+    for (const auto add : {add_status, add_visits, add_sync, add_records, add_receipts, add_summary, add_requests, add_granting, add_grants,
+                           add_accesses, add_disputes, add_backup, add_recovery}) {
+      add(table);
+    }
+  }
+  const auto found = std::ranges::find(table, name, &Operation<Wallet>::name);
+  if (found == table.end()) return failure("the wallet in a browser cannot do this: the program on a computer can");
+  const Command command;
+  const auto run = found->begin(command);
+  TRY_VOID(fill_input(command, input, wallet->language(), Files()));
+  auto done = run(*wallet);
+  wallet->med().leave();
+  return done;
+}
+
+Result<Report> call(std::string_view name, ByteView input, SecretBytes passphrase, Language language) {
+  if (name == "standing") return standing();
+  if (name == "start") return start(as_text(input), std::move(passphrase), language);
+  if (name == "recover") return recover(input, std::move(passphrase), language);
+  if (name == "open") return open(std::move(passphrase), language);
+  CHECK(wallet);
+  wallet->speak(language);
+  if (name == "code-written") return erase(code_due_file), standing();
+  if (name == "catch-up") return catch_up(*wallet).map(standing);
+  if (name == "content") return content(std::string(as_text(input)));
+  if (name != "upload") return operate(name, std::string(as_text(input)));
+  TRY_VOID(write_durably(*Files().sent("upload"), input, IfExists::replace));
+  return Report{{"file", "", "upload"}};
+}
+
+}  // namespace
+
+// The worker has the three texts ready in this order. Only the ways in have a passphrase, and it stands in no JSON.
+__attribute__((export_name("call"))) void exported_call(std::size_t name_size, std::size_t input_size, std::size_t passphrase_size,
+                                                        Language language) {
+  const SecretBytes name = worker::take(name_size), input = worker::take(input_size);
+  const auto done = call(as_text(name.expose()), input.expose(), worker::take(passphrase_size), language);
+  worker::give(Gift::answer, as_bytes(json_line(done ? page_answer(*done) : nlohmann::json{{"error", in_words(language, done.error())}})));
+}
+
+}  // namespace caduceus::browser

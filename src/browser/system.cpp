@@ -1,0 +1,34 @@
+// Gives the client randomness and a way to stop, and says what a browser's wallet leaves to the program on a computer.
+#include <wasi/api.h>
+
+#include "browser/worker.h"
+#include "client/patient/patient_summary_document.h"
+#include "host/fhir/bundle.h"
+#include "host/runtime/halt.h"
+
+namespace caduceus {
+
+void SystemRandom::fill(ByteSpan out) { CHECK(__wasi_random_get(out.data(), out.size()) == 0); }
+
+void halt(const std::string& why) {
+  worker::give(worker::Gift::last_words, as_bytes(why));
+  std::abort();
+}
+
+void check_failed(const char* /*what*/, const char* file, int line) { halt(std::string(file) + ":" + std::to_string(line)); }
+
+// These need FHIR's schema, which is larger than the whole module. An entry of the emergency index has its writer's
+// keywords, date and title all the same.
+Result<RecordContent> summary_content(Wallet& /*wallet*/) {
+  return failure("the wallet in a browser cannot do this: the program on a computer can");
+}
+Result<void> write_document(Wallet& wallet, const roles::WriteSet&, const PatientSummary&, const std::filesystem::path&, Report&) {
+  return tl::unexpected(summary_content(wallet).error());
+}
+Checked<fhir::ImportedBundle> fhir::import_bundle(ByteView, const Progress&) { return reject(Reject::fhir_resource); }
+
+}  // namespace caduceus
+
+// libc++ would print these words, which takes all of stdio.
+extern "C" void abort_message(const char* format, ...) { caduceus::halt(format); }
+void std::__libcpp_verbose_abort(const char* format, ...) { caduceus::halt(format); }

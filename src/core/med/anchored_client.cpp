@@ -1,0 +1,116 @@
+#include "core/med/anchored_client.h"
+
+#include "core/med/pow.h"
+
+namespace caduceus::med {
+namespace {
+
+tl::unexpected<Failure> lied(Reject reason) { return tl::unexpected(Failure::of(reason)); }
+tl::unexpected<Failure> lacks() { return failure("it does not have that, or keeps it back"); }
+
+// Returns nothing if the node does not hold what it is asked for.
+template <class T>
+Result<std::optional<T>> reply_to(const AnchoredClient::Ask& ask, const Question& question) {
+  TRY(Response response, ask(question));
+  auto* const reply = std::get_if<Reply>(&response);
+  if (auto* const wanted = std::get_if<T>(reply)) return std::move(*wanted);
+  if (std::get_if<NotHeld>(reply) != nullptr || std::holds_alternative<Refusal>(response)) return std::nullopt;
+  return lied(Reject::reply_kind);
+}
+
+}  // namespace
+
+AnchoredClient::AnchoredClient(const LightClient::Trust& trust, const MblockHeader& known)
+    : trust_(trust), known_(known), anchor_{mblock_hash(known), known.height} {}
+
+Result<std::optional<CommitProof>> AnchoredClient::certificate(const Ask& ask, Height most) {
+  TRY(auto proof, reply_to<CommitProof>(ask, AskAnchor{most}));
+  if (!proof || proof == verified_) return proof;
+  if (const auto holds = verify(trust_.net, trust_.committee, trust_.commit_depth, *proof); !holds) return lied(holds.error());
+  return verified_ = std::move(proof);
+}
+
+Result<std::optional<CommitProof>> AnchoredClient::certificate_above(const Ask& ask, Height height) {
+  return certificate(ask, Height((height.value() / stretch + 2) * stretch - 1));
+}
+
+Result<void> AnchoredClient::advance(const Ask& ask) {
+  TRY(const auto proof, certificate(ask, Height(UINT64_MAX)));
+  if (proof && Block::anchored_by(*proof).height > anchor_.height) anchor_ = Block::anchored_by(*proof);
+  return {};
+}
+
+Result<std::vector<MblockHeader>> AnchoredClient::headers(const Ask& ask, Block from, const Block& to) {
+  if (to.height > from.height + HeaderTree::most_headers) return lacks();
+  std::vector<MblockHeader> all;
+  while (from.height < to.height) {
+    TRY(const auto list, reply_to<HeaderList>(ask, AskHeaders{{{from.hash}}}));
+    if (!list) return lacks();
+    for (const MblockHeader& header : list->headers.items) {
+      if (from.height == to.height) break;
+      if (header.previous != from.hash || header.height != from.height + 1) return lied(Reject::mblock_parent);
+      from = {mblock_hash(header), header.height};
+      all.push_back(header);
+    }
+    if (from.height < to.height && list->headers.items.size() < HeaderList::most) return lacks();
+  }
+  // A node that has not heard of the anchor yet may be on another branch.
+  if (from.hash != to.hash) return lacks();
+  return all;
+}
+
+// REQUIRES: the block is not above the anchor.
+Result<void> AnchoredClient::prove_final(const Ask& ask, const Block& block) {
+  final_[anchor_.height] = anchor_.hash;
+  if (const auto there = final_.find(block.height); there != final_.end()) {
+    return there->second == block.hash ? Result<void>() : lied(Reject::mblock_below_root);
+  }
+  Block above = anchor_;
+  if (block.height + 2 * stretch < above.height) {
+    TRY(const auto proof, certificate_above(ask, block.height));
+    if (proof && Block::anchored_by(*proof).height >= block.height) above = Block::anchored_by(*proof);
+  }
+  TRY(const auto between, headers(ask, block, above));
+  if (final_.size() > 10 * stretch) final_.clear();
+  for (const MblockHeader& header : between) final_[Height(header.height.value() - 1)] = header.previous;
+  return {};
+}
+
+Result<std::optional<Place>> AnchoredClient::find(const Ask& ask, const TransactionHash& htxm) {
+  TRY(Response response, ask(AskPlace{htxm}));
+  if (std::holds_alternative<Refusal>(response)) return std::nullopt;
+  auto* const place = std::get_if<Place>(&response);
+  if (place == nullptr) return lied(Reject::reply_kind);
+  const MblockHeader& header = place->header;
+  const Block block{mblock_hash(header), header.height};
+  if (header.target > trust_.parameters.easiest_target || !meets_target(block.hash, header.target)) return lied(Reject::mblock_work);
+  if (const auto holds = verify(header.transactions, htxm, place->proof); !holds) return lied(holds.error());
+  if (place->is_final && block.height > anchor_.height) TRY_VOID(advance(ask));
+  place->is_final = place->is_final && block.height <= anchor_.height;
+  if (place->is_final) TRY_VOID(prove_final(ask, block));
+  return std::move(*place);
+}
+
+Result<std::optional<Bytes>> AnchoredClient::state(const Ask& ask, const Bytes& key) {
+  // A node keeps no state from before its anchor, and the anchor may move at any time.
+  std::optional<TrieProof> proof;
+  for (int round = 0; round < 3 && !proof; ++round) {
+    if (round > 0) TRY_VOID(advance(ask));
+    TRY(proof, reply_to<TrieProof>(ask, AskState{anchor_.hash, {key}}));
+  }
+  if (!proof) return lacks();
+  if (known_.height < anchor_.height) {
+    Block from{mblock_hash(known_), known_.height};
+    if (from.height + 2 * stretch < anchor_.height) {
+      TRY(const auto below, certificate(ask, Height(anchor_.height.value() - 1)));
+      if (below && Block::anchored_by(*below).height < anchor_.height) from = Block::anchored_by(*below);
+    }
+    TRY(const auto between, headers(ask, from, anchor_));
+    known_ = between.back();
+  }
+  auto value = verify(known_.state, key, *proof);
+  if (!value) return lied(value.error());
+  return *std::move(value);
+}
+
+}  // namespace caduceus::med

@@ -1,0 +1,54 @@
+// Reads MED from SUP's certified anchor backwards (docs/protocol.md §9, "A wallet's client"). It loads no history: a
+// block is final if hashes lead from it up to a certified anchor, and that takes two stretches of headers at most, however
+// long the chain is. It asks one node at a time, and believes none.
+#pragma once
+
+#include <functional>
+
+#include "core/med/light_client.h"
+#include "core/med/request.h"
+
+namespace caduceus::med {
+
+class AnchoredClient {
+ public:
+  static constexpr std::uint64_t stretch = 1000;  // blocks for which a node keeps one certificate
+
+  // Ask returns one node's response. A member's failure is that of Ask, or says that the node lacks something; or it has
+  // a `reason`, and then the node lied.
+  using Ask = std::function<Result<Response>(const Request&)>;
+
+  // `known` is the newest header that was final before, or the first one. No node takes the client back behind it.
+  AnchoredClient(const LightClient::Trust& trust, const MblockHeader& known);
+
+  // Moves on to the node's newest anchor, if that is newer.
+  [[nodiscard]] Result<void> advance(const Ask& ask);
+  // Finds a record's block. Its `is_final` is proved; of another block only the work is. Nothing: the node shows none.
+  [[nodiscard]] Result<std::optional<Place>> find(const Ask& ask, const TransactionHash& htxm);
+  // Reads what stands under a key after the newest anchor.
+  [[nodiscard]] Result<std::optional<Bytes>> state(const Ask& ask, const Bytes& key);
+  // Returns the newest anchor whose state was read.
+  [[nodiscard]] const MblockHeader& known() const { return known_; }
+
+  struct Block {
+    MblockHash hash{};
+    Height height;
+    static Block anchored_by(const CommitProof& proof) { return {proof.block.roots.anchor, proof.block.roots.anchor_height}; }
+  };
+  // Returns the headers above one block up to another one, lowest first.
+  [[nodiscard]] static Result<std::vector<MblockHeader>> headers(const Ask& ask, Block from, const Block& to);
+  // Returns the certificate of an anchor soon above this height, or of the newest one. Nothing: there is none yet.
+  [[nodiscard]] Result<std::optional<CommitProof>> certificate_above(const Ask& ask, Height height);
+
+ private:
+  [[nodiscard]] Result<std::optional<CommitProof>> certificate(const Ask& ask, Height most);
+  [[nodiscard]] Result<void> prove_final(const Ask& ask, const Block& block);
+
+  LightClient::Trust trust_;
+  MblockHeader known_;
+  Block anchor_;
+  std::optional<CommitProof> verified_;  // the last certificate that held
+  std::map<Height, MblockHash> final_;   // of the last stretches that were loaded: records come in company
+};
+
+}  // namespace caduceus::med

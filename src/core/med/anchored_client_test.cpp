@@ -1,0 +1,91 @@
+#include "core/med/anchored_client.h"
+
+#include <gtest/gtest.h>
+
+#include "test/med_light.h"
+
+namespace caduceus::med {
+namespace {
+
+// A chain of 6,003 blocks has a record in block 5, and a certificate for every stretch up to block 6,000.
+class anchored_client : public testing::Test {
+ protected:
+  anchored_client() {
+    const RecordGroup group{{Role::doctor, {"dr-lee"}, 1}, {Epoch(1), 0}, {{{Bytes32{1}, Time(1000)}}}};
+    body.bundles.items = {{{Role::hospital, {"h1"}, 1}, Time(2000), {Epoch(1), 0}, {{group}}}};
+    miner.state = node.state.root();
+    node.chain = {miner.genesis};
+    while (node.chain.size() <= 6003) node.chain.push_back(node.chain.size() == 5 ? with_record(4) : miner.mine(node.chain.back()));
+    for (std::size_t at = 1000; at <= 6000; at += 1000) node.anchors.push_back(hospitals.anchor(net, node.chain[at], Height(at)));
+    place = {node.chain[5], 0, true, prove_record(body, 0, 0)};
+    htxm = hash_of(place.proof.terms);
+  }
+  MblockHeader with_record(std::size_t parent, std::uint64_t later = 1000) {
+    MblockHeader draft = miner.draft(node.chain[parent], later);
+    draft.transactions = transaction_tree(body).root();
+    return MedMiner::work_on(draft);
+  }
+  std::string found() {
+    const auto shown = client.find(ask, htxm);
+    if (!shown) return shown.error().reason.empty() ? "not shown" : shown.error().reason;
+    return (*shown)->is_final ? "final" : "in a block";
+  }
+
+  static constexpr NetworkId net{7};
+  MedMiner miner = MedMiner::easy();
+  TestCommittee hospitals;
+  const LightClient::Trust trust{net, hospitals.committee(), 3, miner.parameters, miner.genesis};
+  AnchoredClient client{trust, miner.genesis};
+  TestNode node;
+  MedBody body;
+  Place place;
+  TransactionHash htxm{};
+  std::size_t loaded = 0;  // headers
+  const AnchoredClient::Ask ask = [this](const Request& request) -> Result<Response> {
+    if (std::holds_alternative<AskPlace>(request)) return place;
+    const Reply reply = node.reply(std::get<Question>(request));
+    if (const auto* const list = std::get_if<HeaderList>(&reply)) loaded += list->headers.items.size();
+    return reply;
+  };
+};
+
+TEST_F(anchored_client, an_old_record_and_the_newest_state_take_one_list_of_headers_each) {
+  EXPECT_EQ(found(), "final");
+  EXPECT_EQ(found(), "final");
+  EXPECT_EQ(loaded, HeaderList::most);
+  EXPECT_EQ(client.state(ask, {1}).value(), std::nullopt);
+  EXPECT_EQ(client.known(), node.chain[6000]);
+  EXPECT_EQ(loaded, HeaderList::most + 1003);
+}
+
+TEST_F(anchored_client, a_nodes_word_makes_nothing_final) {
+  place.header = with_record(6001);
+  EXPECT_EQ(found(), "in a block");
+  place.header = with_record(5999);
+  EXPECT_EQ(found(), "mblock_below_root");
+  place.header = node.chain[5] = with_record(4, 2000);
+  EXPECT_EQ(found(), "mblock_parent");
+  for (std::size_t at = 6; at <= 1000; ++at) node.chain[at] = miner.mine(node.chain[at - 1]);
+  EXPECT_EQ(found(), "not shown") << "a branch of its own does not lead to the anchor";
+}
+
+TEST_F(anchored_client, false_certificates_proofs_and_work_are_named) {
+  node.anchors.back() = TestCommittee(2).anchor(net, node.chain[6000], Height(6000));
+  EXPECT_EQ(found(), "multi_signature_invalid");
+  place.header = node.chain[6];
+  EXPECT_EQ(found(), "merkle_root");
+  place.header.target = {};
+  EXPECT_EQ(found(), "mblock_work");
+}
+
+TEST_F(anchored_client, no_node_takes_it_back_to_an_older_state) {
+  AnchoredClient returned(trust, node.chain[6000]);
+  node.anchors.pop_back();
+  node.chain.resize(5500);
+  ASSERT_TRUE(returned.advance(ask));
+  EXPECT_FALSE(returned.state(ask, {1}));
+  EXPECT_EQ(returned.known().height, Height(6000));
+}
+
+}  // namespace
+}  // namespace caduceus::med

@@ -1,0 +1,78 @@
+#include "explorer/wallet_door.h"
+
+#include <nlohmann/json.hpp>
+
+#include "core/crypto/hash.h"
+#include "host/net/caller_network.h"
+#include "http/page_responses.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::string_view wallet_root = "/wallet", relay_path = "/wallet/relay";
+// A waiting room may be behind one address, and a wallet that is recovered asks for all its records.
+constexpr RateLimits::Rate wallets_rate{3000, 150};
+constexpr double costs_frame = 1, costs_hello = 5, costs_file = 10;
+constexpr std::string_view wallets_policy =
+    "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' blob:; frame-src blob:; object-src 'none'; " "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+bool is_wallets(const HttpRequest& request) { return request.path == wallet_root || request.path.starts_with("/wallet/"); }
+std::string_view browser_of(const HttpRequest& request) { return asker_of(request.from, request.header("x-forwarded-for")); }
+
+HttpResponse turned_away(const HttpRequest& request, unsigned status, Phrase why, std::initializer_list<std::string> with = {}) {
+  return secured(problem(status, say(asked_language(request, Language::english), why, with)));
+}
+
+}  // namespace
+
+WalletDoor::WalletDoor(Setting setting, HttpService& others, Rng& rng)
+    : setting_(std::move(setting)), others_(others), limits_(16'384, wallets_rate, rng), salt_(rng.bytes<32>()) {}
+
+tl::expected<std::uint64_t, HttpResponse> WalletDoor::admit(HttpRequest& request) {
+  if (!is_wallets(request)) return others_.admit(request);
+  const bool is_frame = request.path == relay_path;
+  if (!limits_.take(browser_of(request), is_frame ? costs_frame : costs_file, RateLimits::Moment::clock::now())) {
+    return tl::unexpected(turned_away(request, 429, Phrase::chain_too_many));
+  }
+  if (is_frame ? request.method != "POST" : !request.only_looks()) {
+    return tl::unexpected(turned_away(request, 405, Phrase::page_wrong_method, {request.path, is_frame ? "POST" : "GET"}));
+  }
+  return is_frame ? door::most_request : 0;
+}
+
+void WalletDoor::serve(HttpRequest request, std::function<void(HttpResponse)> answer) {
+  if (!is_wallets(request)) return others_.serve(std::move(request), std::move(answer));
+  if (request.path == relay_path) return pass_on(request, answer);
+  if (request.path == wallet_root) return answer(secured({303, {{"Location", "/wallet/"}}, {}, {}, false}));
+  if (request.path == "/wallet/hospital.json") return answer(secured(json_response({{"records", setting_.records}})));
+  request.path.erase(0, wallet_root.size());
+  HttpResponse response = asset_response("wallet", request, asked_language(request, Language::english));
+  response.headers.emplace_back("Content-Security-Policy", wallets_policy);
+  answer(secured(std::move(response)));
+}
+
+void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
+  const auto server = setting_.servers.find(request.argument("to").value_or(""));
+  if (server == setting_.servers.end()) return answer(turned_away(request, 404, Phrase::page_unknown_request, {request.path}));
+  const auto frame = decode<door::Request>(as_bytes(request.body));
+  if (!frame) return answer(turned_away(request, 400, Phrase::page_malformed));
+  if (std::holds_alternative<door::Hello>(*frame) && !limits_.take(browser_of(request), costs_hello, RateLimits::Moment::clock::now())) {
+    return answer(turned_away(request, 429, Phrase::chain_too_many));
+  }
+
+  const auto& [name, where] = *server;
+  if (!relays_.contains(name)) {
+    const TlsCredentials& own = setting_.hospital;
+    TlsCredentials self{SecretBytes(own.key.expose()), own.certificate, own.authority};
+    relays_.emplace(name, ClientOptions{where.address, std::move(self), where.subject, door::most_answer, {}, true});
+  }
+  ByteArray<8> network;
+  std::copy_n(hash({salt_, as_bytes(caller_network(std::string(browser_of(request))))}).begin(), network.size(), network.begin());
+  const auto then = [answer](std::optional<Bytes> came) {
+    const unsigned status = came ? 200 : 503;
+    answer(secured(HttpResponse::of(status, "application/octet-stream", std::move(came).value_or(Bytes()))));
+  };
+  if (!relays_.at(name).pass(network, encode(*frame), then)) answer(turned_away(request, 429, Phrase::page_too_much));
+}
+
+}  // namespace caduceus

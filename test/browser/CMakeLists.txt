@@ -1,0 +1,20 @@
+# Core's vectors and unit tests, linked to the objects that the module is made of. src/browser/CMakeLists.txt adds this
+# folder. Left out are RapidCheck's tests, which catch exceptions, and those of what the module does not have.
+set(googletest /usr/src/googletest)
+add_executable(tests system.cpp ${root}/test/vectors.cpp ${root}/test/attacks/bad_points.cpp ${root}/src/core/base/check.cpp
+  ${googletest}/googletest/src/gtest-all.cc ${googletest}/googlemock/src/gmock-all.cc ${googletest}/googletest/src/gtest_main.cc)
+target_include_directories(tests SYSTEM PRIVATE ${googletest}/googletest ${googletest}/googletest/include ${googletest}/googlemock
+  ${googletest}/googlemock/include)
+target_compile_options(tests PRIVATE -O0 -fno-lto -fno-whole-program-vtables -fno-virtual-function-elimination -fexceptions
+  -fignore-exceptions -w -UJSON_NO_IO)
+target_compile_definitions(tests PRIVATE _WASI_EMULATED_SIGNAL GTEST_HAS_EXCEPTIONS=0 GTEST_HAS_STREAM_REDIRECTION=0 GTEST_HAS_POSIX_RE=0
+  EXPECT_DEATH=EXPECT_DEATH_IF_SUPPORTED CADUCEUS_VECTORS="/vectors")
+target_link_libraries(tests PRIVATE core wasi-emulated-signal)
+target_link_options(tests PRIVATE LINKER:${few_inlined})
+
+wallet_sources(tests core/crypto group_test keccak_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
+  vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_index_key_test vectors_registration_test vectors_sealing_test)
+wallet_sources(tests core base/identity_test base/rng_test crypto/record_body_test door/session_test chain/bls_committee_test)
+wallet_sources(tests core/trie merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test)
+wallet_sources(tests core/roles access_log_test letter_test recovery_code_test sealed_backup_test patient/patient_access_list_test
+  patient/patient_index_keywords_test patient/patient_letters_test patient/patient_test)

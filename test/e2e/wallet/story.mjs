@@ -1,0 +1,116 @@
+// From a clerk's QR code to a granted record, and what else she does with her phone.
+import { createHash, randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
+import { run } from '../../../tools/devnet/process.mjs';
+import decodeQr from '../../../web/node_modules/qr/decode.js';
+import { Person } from '../pages/person.mjs';
+import { doctor, examples } from '../pages/town.mjs';
+import { Tab } from './tab.mjs';
+import { until } from './town.mjs';
+
+// Returns what a camera reads on the clerk's screen.
+async function invitation(net, { phone, wrong }) {
+  const clerk = new Person(await phone.newPage(), wrong, new URL(net.linkOf('h1')).origin);
+  await clerk.page.goto(net.linkOf('h1'));
+  await clerk.follow('Patients');
+  await clerk.follow('Invite a patient');
+  await clerk.fill('Her name', 'Rosa Marin');
+  await clerk.press('Make the invitation');
+  await clerk.sees('nothing to install');
+  const photo = await clerk.page.locator('.invitation .qr').screenshot();
+  const { data, ...size } = await clerk.page.evaluate(async (bytes) => {
+    const picture = await createImageBitmap(new Blob([Uint8Array.from(bytes)])), { width, height } = picture;
+    const canvas = new OffscreenCanvas(width, height).getContext('2d');
+    canvas.drawImage(picture, 0, 0);
+    return { width, height, data: canvas.getImageData(0, 0, width, height).data.join() };
+  }, [...photo]);
+  await clerk.page.close();
+  return { photo, link: decodeQr({ ...size, data: Uint8Array.from(data.split(','), Number) }) };
+}
+
+export async function begin(net, her) {
+  const { photo, link } = await invitation(net, her);
+  const she = (her.tab = await Tab.open(net, her.phone, her.wrong, link));
+  await she.look();
+  await she.choosePassphrase('Begin here');
+  await she.sees('One thing first');
+  await she.look();
+  Object.assign(her, { photo, code: await she.writeCodeDown(), card: await she.showCard() });
+  expect(!she.page.url().includes('#'), 'the invitation stays in the history');
+  await she.page.evaluate(() => navigator.serviceWorker.ready);
+  her.figures['first load, bytes'] = net.seen.filter(({ url }) => !url.includes('relay')).reduce((sum, { size }) => sum + size, 0);
+  const { installabilityErrors } = await she.tools.send('Page.getInstallabilityErrors');
+  expect(installabilityErrors.length === 0, JSON.stringify(installabilityErrors));
+
+  const { wallet_sha256: hash } = await net.call('--version');
+  const served = await (await fetch(net.origin + net.seen.find(({ url }) => url.endsWith('.wasm')).url)).arrayBuffer();
+  expect(createHash('sha256').update(Buffer.from(served)).digest('hex') === hash, 'the program names another module than it serves');
+}
+
+export async function consent(net, { tab: she, card, figures }) {
+  await net.write(card, 'First check-up.txt', 'All is well.\n');
+  await net.ask(card, 'a second opinion');
+  await she.answer('First check-up');
+  await she.sees('You can take it back at any time.');
+  figures['a grant with its network, ms'] = (await she.lastCall('grant')).ms;
+  const grant = await until('he has the grant', async () => (await net.grantsFor('a second opinion'))[0]);
+  for (const into of ['read', 'read again']) await net.fetch(grant, into);
+  expect(readdirSync(net.path('read')).some((name) => readFileSync(net.path('read', name), 'utf8') === 'All is well.\n'), 'he has not read it');
+  await she.to('Who read');
+  await she.sees('read 1 record');
+  await she.to('Sharing');
+  await she.press('Take back');
+  await she.sees('can no longer read it.');
+  expectRefusal(await net.fetch(grant, 'too late'), 'grant_revoked');
+}
+
+export async function openRecord(she, title) {
+  await she.to('Records');
+  await she.follow(title);
+}
+
+export async function records(net, her) {
+  const { tab: she, card } = her;
+  const visit = examples.records.find((one) => one.patient === 'rosa' && JSON.stringify(one.bundle).includes('Penicillin'));
+  const scan = randomBytes(70 << 20); // more than a page on a computer shows, and than the module has memory
+  await net.of('dr-lee', 'doctor', 'write', '--patient', card, net.file('visit.json', JSON.stringify(visit.bundle)), net.file('A long scan.bin', scan),
+    net.file('A picture.png', her.photo), net.file('A short scan.bin', randomBytes(3 << 20)));
+  await openRecord(she, 'A picture');
+  await she.page.waitForFunction(() => document.querySelector('.content img')?.naturalWidth > 0);
+  await openRecord(she, 'A long scan');
+  expect(readFileSync((await she.saves(() => she.press('Download'))).path).equals(scan), 'another scan came');
+  her.figures['70 MiB, ms'] = (await she.lastCall('content')).ms;
+  await she.page.goto(`${net.origin}/wallet/#/records/summary`);
+  await she.sees('Penicillin');
+
+  await until('all records are confirmed', async () => (await she.lastCall('sync')).report?.anchored === (await she.lastCall('records')).report.records.length);
+  await openRecord(she, 'First check-up');
+  const receipt = await she.saves(() => she.press('receipt'));
+  const checked = await run(net.program, ['verify', receipt.path, '--genesis', net.path('genesis'), '--json']);
+  expect(checked.json?.standing === 'confirmed', JSON.stringify(checked));
+}
+
+// Her eye is enrolled on a computer, by her recovery code. Her phone keeps the index from then on.
+export async function emergency(net, { tab: she, card, code }) {
+  await she.to('Emergency');
+  await she.sees('cannot be enrolled in a browser');
+  const [first, second] = await net.scan();
+  await net.of('computer', 'patient', 'recover', '--code-file', net.file('code', code), '--at', net.network.hospitals.h2.records);
+  await net.of('computer', 'patient', 'biometrics', 'enrol', '--scan', first, '--holder', 'h2');
+  await she.reopen();
+  await she.to('Emergency');
+  await she.sees('Emergency access is set up.');
+  await she.seesNoMore('would not be found yet');
+  const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', second, '--reason', '1');
+  expect(JSON.stringify(opened).includes('First check-up'), JSON.stringify(opened));
+  await she.press('This was not right');
+  await she.fill('Your words', 'I was awake.');
+  await she.press('Send to the hospital');
+  await she.sees('has not answered yet');
+  expect(JSON.stringify(await net.of('h4', 'hospital', 'disputes')).includes('I was awake.'), 'his hospital has no dispute');
+  await she.to('Safety');
+  await she.press('Make a backup now');
+  await net.of('restored', 'patient', 'restore', '--from', (await she.saves(() => she.press('Save the file'))).path);
+  await she.look();
+}

@@ -1,0 +1,80 @@
+// Runs one instance of the wallet's module, and does what it asks for (src/browser/worker.h).
+import type { Log } from "./log.ts";
+import { Fault, type Outcome } from "./messages.ts";
+
+interface Exports {
+  memory: WebAssembly.Memory;
+  _initialize(): void;
+  call(nameSize: number, inputSize: number, passphraseSize: number, language: number): void;
+}
+
+const decoder = new TextDecoder();
+
+// Returns the answer's bytes, or a status. It blocks, as the same code does on a computer.
+function post(to: string, frame: Uint8Array<ArrayBuffer>, patience: number): Uint8Array | number {
+  const request = new XMLHttpRequest();
+  request.open("POST", `relay?to=${encodeURIComponent(to)}`, false);
+  request.responseType = "arraybuffer";
+  request.timeout = 4 * patience; // a phone's line is slower than a hospital's
+  try {
+    request.send(frame);
+  } catch {
+    return 0;
+  }
+  return request.status === 200 ? new Uint8Array(request.response as ArrayBuffer) : request.status;
+}
+
+// Returns the module's one function. After that has thrown, the instance is of no use.
+export function instantiate(module: WebAssembly.Module, log: Log, tell: (progress: string) => void) {
+  const ready: Uint8Array[] = []; // for the module to take
+  let pieces: Blob[] = []; // the browser keeps them, on its disk if need be
+  let answer = "";
+  const view = (at: number, size?: number) => new Uint8Array(exports.memory.buffer, at, size);
+  const offer = (bytes?: Uint8Array) => (bytes?.length ? (ready.push(bytes), bytes.length) : 0);
+  const gifts: ((bytes: Uint8Array<ArrayBuffer>) => unknown)[] = [
+    (bytes) => log.append(bytes),
+    (bytes) => log.rewrite(bytes),
+    (bytes) => tell(decoder.decode(bytes)),
+    (bytes) => pieces.push(new Blob([bytes])),
+    (bytes) => (answer = decoder.decode(bytes)),
+    (bytes) => {
+      throw new Fault("stopped", decoder.decode(bytes));
+    },
+  ];
+  const worker = {
+    take: (into: number) => view(into).set(ready.shift()!),
+    give: (what: number, at: number, size: number) => gifts[what]!(view(at, size)),
+    read_log: () => offer(log.read()),
+    post(to: number, toSize: number, frame: number, size: number, patience: number) {
+      const came = post(decoder.decode(view(to, toSize)), view(frame, size).slice(), patience);
+      return typeof came === "number" ? -came : offer(came);
+    },
+  };
+  const noFile = () => 8;
+  const wasi_snapshot_preview1 = {
+    random_get(at: number, size: number) {
+      for (let done = 0; done < size; done += 65_536) crypto.getRandomValues(view(at + done, Math.min(65_536, size - done)));
+      return 0;
+    },
+    clock_time_get(clock: number, _precision: bigint, at: number) {
+      const milliseconds = clock === 0 ? Date.now() : Math.floor(performance.now());
+      new DataView(exports.memory.buffer).setBigUint64(at, BigInt(milliseconds) * 1_000_000n, true);
+      return 0;
+    },
+    fd_close: noFile,
+    fd_seek: noFile,
+    fd_write: noFile,
+  };
+  const exports = new WebAssembly.Instance(module, { worker, wasi_snapshot_preview1 }).exports as unknown as Exports;
+  exports._initialize();
+
+  return (name: string, input: Uint8Array, passphrase: Uint8Array, isChinese: boolean): Outcome => {
+    ready.push(new TextEncoder().encode(name), input, passphrase);
+    exports.call(ready[0]!.length, input.length, passphrase.length, Number(isChinese));
+    const outcome = JSON.parse(answer) as Outcome;
+    // A record is genuine only once all of it has come.
+    if ("report" in outcome && pieces.length > 0) outcome.content = new Blob(pieces);
+    [pieces, answer] = [[], ""];
+    return outcome;
+  };
+}

@@ -1,0 +1,26 @@
+// The service worker: keeps the files of one version, so that the wallet opens without a network. A newer version is
+// loaded beside it, and takes over when no page is open any more, or when she says so.
+interface Lasting {
+  request: Request;
+  waitUntil(work: Promise<unknown>): void;
+  respondWith(response: Promise<Response>): void;
+}
+declare const self: { addEventListener(name: string, hear: (event: Lasting) => void): void; skipWaiting(): void };
+declare const FILES: string[], VERSION: string; // build.mjs gives them
+
+async function forgetOthers(): Promise<void> {
+  const all = await caches.keys(); // the oldest first
+  for (const name of all.slice(0, all.indexOf(VERSION))) await caches.delete(name);
+}
+
+self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll(FILES))));
+self.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
+self.addEventListener("message", () => self.skipWaiting());
+self.addEventListener("fetch", (event) => {
+  const { request } = event;
+  if (request.method !== "GET") return;
+  const kept = caches.match(request, { cacheName: VERSION, ignoreSearch: true, ignoreVary: true });
+  event.respondWith(kept.then((response) => response ?? fetch(request)));
+});
+
+export {};
