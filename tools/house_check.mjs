@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 const longest = 400, long = 300;
 
 // What each folder may include beside itself.
-const core = ['base', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles'];
+const core = ['base', 'crypto', 'trie', 'chain', 'threshold', 'med', 'sup', 'roles'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
 const host = ['store', 'net', 'fhir', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
@@ -19,7 +19,7 @@ const person = [...runtime, 'fhir', 'host/med', 'roles/patient', 'roles/doctor',
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
-  base: [], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'],
+  base: [], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   store: ['base'], net: ['base'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
