@@ -1,5 +1,5 @@
 caduceus_library(threshold
-  HEADERS dealing.h issuing.h products.h proof.h shared_secret.h
-  SOURCES dealing.cpp issuing.cpp products.cpp proof.cpp shared_secret.cpp
+  HEADERS comparison.h dealing.h guess.h issuing.h matching_slot.h products.h proof.h shared_secret.h vault_holder.h
+  SOURCES comparison.cpp dealing.cpp guess.cpp issuing.cpp matching_slot.cpp products.cpp proof.cpp shared_secret.cpp vault_holder.cpp
   USES crypto
   PRIVATE_USES chain)

@@ -1,0 +1,90 @@
+#include "core/threshold/matching_slot.h"
+
+#include "core/crypto/aead.h"
+
+namespace caduceus::threshold {
+namespace {
+
+constexpr std::string_view slot_purpose = "matching-slot";
+
+unsigned bit_of(const TemplateBits& bits, std::size_t i) { return unsigned{bits[i / 8]} >> i % 8 & 1U; }
+
+bool can_be_enrolled(const TemplateBits& usable) { return positions_of({&usable, 1}).size() >= Template::least_usable; }
+
+SecretKey capsule_key(const G1& capsule, const G1& agreed) {
+  return derive_key(KeyHash::h6, slot_purpose, {encode_secret(agreed).expose(), capsule.encode()});
+}
+
+}  // namespace
+
+std::vector<std::size_t> positions_of(std::span<const TemplateBits> masks) {
+  std::vector<std::size_t> positions;
+  for (std::size_t i = 0; i < masks.size() * Template::bits; ++i) {
+    if (bit_of(masks[i / Template::bits], i % Template::bits) != 0) positions.push_back(i);
+  }
+  return positions;
+}
+
+unsigned bit_at(std::span<const Template> scans, std::size_t position) {
+  return bit_of(scans[position / Template::bits].value.expose(), position % Template::bits);
+}
+
+Checked<void> MatchingSlot::check() const {
+  if (version != 3) return reject(Reject::keyslot_version);
+  if (!std::ranges::all_of(usable.items, can_be_enrolled)) return reject(Reject::template_unusable);
+  if (u.items.size() != positions_of(usable.items).size() || w.items.size() != u.items.size()) return reject(Reject::scan_positions);
+  return {};
+}
+
+Bytes32 MatchingSlot::id(const Identity& patient) const {
+  return digest(slot_purpose, patient, version, holders_key, usable, u, w, capsule, sealed);
+}
+
+Checked<MatchingSlot> make_slot(const G1& ppub, const SigningKey& patient, const G1& holders_key, const VaultKey& vault,
+                                std::span<const Template> scans, Rng& rng) {
+  CHECK(!scans.empty() && scans.size() <= most_templates);
+  MatchingSlot slot;
+  slot.holders_key = holders_key;
+  for (const Template& scan : scans) {
+    if (!can_be_enrolled(scan.usable)) return reject(Reject::template_unusable);
+    slot.usable.items.push_back(scan.usable);
+  }
+  const std::vector<std::size_t> positions = positions_of(slot.usable.items);
+  const SecretScalars logarithms = random_scalars(positions.size() + 1, rng);
+  const FixedBase generator(G1::generator());
+  const FixedBase key(holders_key);
+  for (std::size_t i = 0; i < positions.size(); ++i) {
+    slot.u.items.push_back(EncodedG1::of(published(generator.times(logarithms[i]))));
+    slot.w.items.push_back(EncodedG1::of(published(key.times(logarithms[i]) + negated_if(bit_at(scans, positions[i]), G1::generator()))));
+  }
+  slot.capsule = published(generator.times(logarithms.back()));
+  const Secret<G1> agreed(key.times(logarithms.back()));
+  std::ranges::copy(seal(capsule_key(slot.capsule, agreed.expose()), encode(patient.identity), vault.expose(), rng), slot.sealed.begin());
+  declassify(slot.sealed);
+
+  const Bytes32 id = slot.id(patient.identity);
+  slot.proof = prove_logarithms(id, logarithms, rng);
+  const Signature signature = sign(ppub, patient, slot_purpose, encode(std::pair(id, slot.proof)), rng);
+  slot.signature = {signature.public_point, published(signature.challenge), published(signature.response)};
+  return slot;
+}
+
+Checked<VaultKey> LoadedSlot::unseal(const G1& point) const {
+  TRY(const SecretBytes bytes, open(capsule_key(capsule, point), encode(patient), sealed));
+  return decode<VaultKey>(bytes.expose());
+}
+
+Checked<LoadedSlot> load_slot(const G1& ppub, const VerificationKey& patient, const MatchingSlot& slot) {
+  TRY_VOID(slot.check());
+  const Bytes32 id = slot.id(patient.identity);
+  TRY_VOID(verify(ppub, patient, slot_purpose, encode(std::pair(id, slot.proof)), slot.signature));
+  TRY(std::vector<G1> u, decode_points(slot.u.items));
+  u.push_back(slot.capsule);
+  TRY_VOID(verify_logarithms(id, u, slot.proof, Reject::possession_invalid));
+  u.pop_back();
+  TRY(std::vector<G1> w, decode_points(slot.w.items));
+  return LoadedSlot{hash({encode(slot)}), patient.identity, slot.holders_key, slot.usable,
+                    std::move(u),         std::move(w),     slot.capsule,     slot.sealed};
+}
+
+}  // namespace caduceus::threshold
