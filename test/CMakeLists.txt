@@ -3,6 +3,12 @@ add_library(sup_world STATIC sup_world.cpp)
 target_link_libraries(sup_world PUBLIC chain caduceus_flags)
 target_include_directories(sup_world PUBLIC ${CMAKE_SOURCE_DIR})
 
+# Honest runs of the protocols with shared secrets.
+add_library(threshold_world STATIC threshold_world.cpp)
+target_link_libraries(threshold_world PUBLIC threshold caduceus_flags)
+target_include_directories(threshold_world PUBLIC ${CMAKE_SOURCE_DIR})
+target_compile_options(threshold_world PRIVATE ${test_optimisation})
+
 # The one file that knows where they are: what else is compiled is the same in every checkout, and ccache sees that.
 add_library(vectors STATIC vectors.cpp)
 target_link_libraries(vectors PUBLIC base GTest::gtest nlohmann_json::nlohmann_json)

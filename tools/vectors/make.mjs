@@ -20,13 +20,14 @@ import index_key from './sets/index_key.mjs';
 import registration from './sets/registration.mjs';
 import rfc9380 from './sets/rfc9380.mjs';
 import sealing from './sets/sealing.mjs';
+import threshold from './sets/threshold.mjs';
 import tries from './sets/tries.mjs';
 import vault from './sets/vault.mjs';
 
 // In this order: what a set relies on has been checked by those before it.
 const sets = {
   rfc9380, hashes, encodings, registration, certificateless, aggregate, bls_qc, sealing, first_visit, grant, vault,
-  emergency, tries, asert, index_key,
+  emergency, tries, asert, index_key, threshold,
 };
 
 /** Bytes, scalars and points become lower-case hex; numbers stay numbers. */

@@ -3,3 +3,8 @@ caduceus_library(threshold
   SOURCES comparison.cpp dealing.cpp guess.cpp issuing.cpp matching_slot.cpp products.cpp proof.cpp shared_secret.cpp vault_holder.cpp
   USES crypto
   PRIVATE_USES chain)
+
+caduceus_test(threshold
+  TOGETHER costs_test.cpp dealing_test.cpp issuing_test.cpp matching_attacks_test.cpp matching_test.cpp proof_test.cpp stepped_test.cpp
+           vectors_threshold_test.cpp
+  USES threshold threshold_world chain nlohmann_json::nlohmann_json)

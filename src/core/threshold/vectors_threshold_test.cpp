@@ -1,0 +1,57 @@
+// Compares every message of docs/protocol.md §12 and §13 with the one that @noble/curves makes from the same draws.
+#include "test/threshold_world.h"
+#include "test/vectors.h"
+
+namespace caduceus::threshold {
+namespace {
+
+// CountingRng fills each draw from SHA-256 of the next numbers.
+class CountingRng final : public Rng {
+ public:
+  void fill(ByteSpan out) override {
+    for (std::size_t at = 0; at < out.size(); at += 32)
+      std::copy_n(sha256(big_endian(next_++)).begin(), std::min<std::size_t>(32, out.size() - at), &out[at]);
+  }
+
+ private:
+  std::uint32_t next_ = 0;
+};
+
+TEST(threshold_vectors, every_message) {
+  CountingRng rng;
+  const Vaulted ann(1, 1536, rng);
+  const Dealt anew(&ann.holders, {2, 3}, 2, 3, rng);
+  const Compared opened(anew, {1, 3}, ann.loaded, ann.guess(100, rng), rng);
+  const std::map<std::string, Bytes> made{
+      {"authority_deal", encode(ann.world.dealt[0].deals[0])},
+      {"admission", encode(ann.newcomer.admission)},
+      {"nonce_commitments", encode(ann.newcomer.quorum)},
+      {"key_part", encode(ann.newcomer.parts[1])},
+      {"partial_key", encode(ann.patient.keys.signing.partial.expose())},
+      {"account_signature", encode(ann.patient.account_signature)},
+      {"fresh_deal", encode(ann.holders.deals[2])},
+      {"slot", encode(ann.slot)},
+      {"deal_terms", encode(anew.terms)},
+      {"deal_anew", encode(anew.deals[0])},
+      {"shared_secret", encode(anew.secret)},
+      {"guess", encode(opened.request.guess)},
+      {"opening_request", encode(opened.request)},
+      {"blindings", encode(opened.blindings)},
+      {"opening_part", encode(opened.parts[1])},
+      {"vault_key", encode(opened.outcome.value().expose())},
+      {"complaint", encode(make_complaint(anew.deals[0], anew.keys[1], rng))},
+      {"share_receipt", encode(make_receipt(anew.terms, anew.of(3), rng))},
+      {"doctor_account_signature",
+       encode(Newcomer(ann.world, the_doctor, hospital_at(1), {2, 4}, rng).finish(ann.world, rng).account_signature)},
+  };
+  const Json& expected = load_vectors("threshold").at("messages");
+  ASSERT_EQ(expected.size(), made.size());
+  for (const auto& [what, bytes] : made) {
+    const Json& given = expected.at(what);
+    const bool is_whole = given.contains("bytes");
+    EXPECT_EQ(is_whole ? to_hex(bytes) : to_hex(sha256(bytes)), text_at(given, is_whole ? "bytes" : "sha256")) << what;
+  }
+}
+
+}  // namespace
+}  // namespace caduceus::threshold

@@ -1,0 +1,68 @@
+// docs/protocol.md §12 and §13: the authority hands over, a patient enrols, the vault's key is dealt anew, and a doctor
+// opens her slot.
+
+import { concat, encode, identity, toInteger, u32 } from '../protocol/encoding.mjs';
+import { modR } from '../protocol/group.mjs';
+import { sha256 } from '../protocol/hash.mjs';
+import { compare, makeGuess, makeSlot } from '../protocol/matching.mjs';
+import { registrationRequest } from '../protocol/registration.mjs';
+import { complaint, dealRound, issue, point, range, receipt, shareOf, sharing } from '../protocol/shared_secrets.mjs';
+
+function countingRandom() {
+  let next = 0;
+  const bytes = (length) => concat(...range(Math.ceil(length / 32)).map(() => sha256(u32(next++)))).subarray(0, length);
+  const scalar = () => modR(toInteger(bytes(48)));
+  return { bytes, scalar, scalars: (count) => range(count).map(scalar) };
+}
+
+const shown = (bytes) => (bytes.length <= 1024 ? { bytes } : { length: bytes.length, sha256: sha256(bytes) });
+
+export default function threshold() {
+  const random = countingRandom();
+  const net = Buffer.alloc(32).fill(7, 0, 1);
+  const hospitals = range(4).map((i) => identity('hospital', `h${i + 1}`));
+  const doctor = identity('doctor', 'dr-lee');
+  const secrets = random.scalars(4).map((whole, name) => dealRound(net, sharing(name, 0, 1, [whole]), [1], 2, hospitals, random));
+  const Ppub = point(shareOf(secrets[0], 0));
+  const enrol = (who, account, quorum) => {
+    const secret_value = random.scalar();
+    const request = registrationRequest(who, secret_value, random.bytes(32), Ppub);
+    return { secret_value, ...issue(net, secrets, request, account, quorum, random) };
+  };
+  const ann = enrol(identity('patient', 'ann'), identity('pn-med', '0a11'), [1, 3]);
+  const fresh = dealRound(net, null, [1, 2, 4], 2, hospitals, random);
+  const [vaultKey, template] = [random.bytes(32), random.bytes(256)];
+  const signs = range(1536).map((i) => ((template[i >> 3] >> (i & 7)) & 1 ? -1n : 1n));
+  const slot = makeSlot(ann, Ppub, shareOf(fresh, 0), vaultKey, signs, random);
+  const anew = dealRound(net, fresh, [2, 3], 2, hospitals.slice(0, 3), random);
+  const wrong = 100;
+  const guess = makeGuess(slot, doctor, signs.slice(0, 1024).map((s, i) => (i < wrong ? -s : s)), random);
+  const { blindings, parts, candidate } = compare(anew, [1, 3], slot, guess, random);
+  const messages = {
+    authority_deal: secrets[0].deals[0],
+    admission: ann.admission,
+    nonce_commitments: ann.commitments,
+    key_part: ann.parts[1],
+    partial_key: ann.partial,
+    account_signature: ann.signature,
+    fresh_deal: fresh.deals[2],
+    slot,
+    deal_terms: anew.terms,
+    deal_anew: anew.deals[0],
+    shared_secret: anew,
+    guess,
+    opening_request: concat(guess.bytes, guess.proof),
+    blindings,
+    opening_part: parts[1],
+    vault_key: slot.unseal(candidate(wrong)),
+    complaint: complaint(anew.deals[0], 2, anew.keys[1], random),
+    share_receipt: receipt(anew, 3, random),
+    doctor_account_signature: enrol(doctor, hospitals[0], [2, 4]).signature,
+  };
+  return {
+    about:
+      'Shared secrets and the vault by matching. Each random draw is cut from SHA-256 of the next u32 numbers, from 0; ' +
+      'a scalar is 48 bytes, reduced. Of a message above 1,024 bytes only length and SHA-256 are given.',
+    messages: Object.fromEntries(Object.entries(messages).map(([what, value]) => [what, shown(encode(value))])),
+  };
+}
