@@ -4,7 +4,7 @@ add_compile_options(${test_optimisation})
 
 caduceus_units(fuzz_world_units fuzz_world med_chain.cpp med_light_world.cpp sharing_world.cpp snapshot_world.cpp sup_chain.cpp world.cpp)
 add_library(fuzz_world STATIC ${fuzz_world_units})
-target_link_libraries(fuzz_world PUBLIC med roles sup sup_world caduceus_flags)
+target_link_libraries(fuzz_world PUBLIC med roles sup sup_world threshold_world caduceus_flags)
 target_include_directories(fuzz_world PUBLIC ${CMAKE_SOURCE_DIR})
 
 add_library(fuzz_core_targets OBJECT target.cpp)
@@ -22,7 +22,8 @@ endif()
 
 # The seeds, a folder a target: what make_corpus writes, beside what corpus.tar.xz keeps.
 set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
-caduceus_units(seeds seeds make_corpus.cpp app_seeds.cpp fhir_seeds.cpp med_seeds.cpp sharing_seeds.cpp store_seeds.cpp sup_seeds.cpp)
+caduceus_units(seeds seeds make_corpus.cpp app_seeds.cpp fhir_seeds.cpp med_seeds.cpp sharing_seeds.cpp store_seeds.cpp sup_seeds.cpp
+  threshold_seeds.cpp)
 add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds} hospital_seeds.cpp roles_seeds.cpp)
 target_link_libraries(make_corpus PRIVATE fuzz_world hospital)
 add_custom_command(OUTPUT ${corpus}.made
@@ -65,6 +66,6 @@ caduceus_fuzz_targets(fuzz_core_targets 300
   med_message multi_signature notice open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
-  timeout_certificate verification_key wallet_letter)
+  timeout_certificate verification_key wallet_letter threshold_message)
 caduceus_fuzz_targets(fuzz 300
   authority_answer authority_request chain_snapshot enrolment_token member relay)

@@ -41,5 +41,6 @@ void add_roles(const Corpus& corpus);
 void add_fhir(const Corpus& corpus);
 void add_hospital(const Corpus& corpus);
 void add_store(const Corpus& corpus);
+void add_threshold(const Corpus& corpus);
 
 }  // namespace caduceus::fuzz

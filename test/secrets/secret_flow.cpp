@@ -180,6 +180,8 @@ void all(Rng& rng) {
   sealing_keys(rng);
   section("biometrics, keyslot, index");
   vault(user, rng);
+  section("shared secrets, vault by matching");
+  shared_secrets(rng);
 }
 
 }  // namespace

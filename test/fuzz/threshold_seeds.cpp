@@ -1,0 +1,28 @@
+#include "test/fuzz/corpus.h"
+#include "test/fuzz/threshold_run.h"
+
+namespace caduceus::fuzz {
+
+void add_threshold(const Corpus& corpus) {
+  threshold::HonestRun run;
+  const auto add = [&](std::string_view name, const threshold::AnyMessage& message) {
+    corpus.add_value("threshold_message", message, name);
+  };
+  add("valid_terms", run.anew.terms);
+  add("valid_deal", run.anew.deals[0]);
+  add("valid_complaint", run.complaint);
+  add("valid_receipt", run.receipt);
+  add("valid_secret", run.anew.secret);
+  add("valid_share", std::move(run.anew.shares[0]));
+  add("valid_admission", run.ann.newcomer.admission);
+  add("valid_nonces", run.ann.newcomer.quorum);
+  add("valid_key_part", run.ann.newcomer.parts[0]);
+  add("valid_slot", run.ann.slot);
+  add("valid_request", run.opened.request);
+  add("valid_blindings", run.opened.blindings);
+  add("valid_opening_part", run.opened.parts[0]);
+  run.anew.terms.threshold = 4;
+  add("threshold_above_holders", run.anew.terms);
+}
+
+}  // namespace caduceus::fuzz
