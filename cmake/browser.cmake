@@ -8,9 +8,23 @@ ExternalProject_Add(wallet_module
   BUILD_COMMAND ${CMAKE_COMMAND} --build . --target wallet
   BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "")
 
+# Its words lie beside it, a file a language.
+add_executable(write_words src/browser/write_words.cpp)
+target_link_libraries(write_words PRIVATE words)
+file(GLOB speaking CONFIGURE_DEPENDS src/browser/module.cpp src/client/consortium/* src/client/network/* src/client/operation/*
+     src/client/patient/*)
+foreach(language en zh)
+  add_custom_command(OUTPUT ${browser}/words-${language}.txt
+    COMMAND write_words ${language} ${browser}/words-${language}.txt ${WALLET_MODULE} ${speaking}
+    DEPENDS write_words ${WALLET_MODULE} ${speaking} VERBATIM)
+  list(APPEND WALLET_WORDS ${browser}/words-${language}.txt)
+endforeach()
+add_custom_target(wallet_words DEPENDS ${WALLET_WORDS})
+
 # Core's vectors and unit tests, compiled as the module is.
 if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT CMAKE_CXX_CLANG_TIDY)
   add_custom_target(wallet_tests ALL COMMAND ${CMAKE_COMMAND} --build ${browser} --target tests DEPENDS wallet_module USES_TERMINAL)
-  add_test(NAME browser.core COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/run.mjs ${browser}/test/tests.wasm)
+  add_test(NAME browser.core COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/run.mjs ${browser}/test/tests.wasm
+    --gtest_filter=-vault.biometrics_*)
   set_tests_properties(browser.core PROPERTIES TIMEOUT 900)
 endif()

@@ -83,14 +83,18 @@ const workerOf = async (name, values) => (await build({ ...bundled, entryPoints:
 // Adds to its face what makes the wallet an application of a phone. What it loads at once is kept for times without a network.
 async function buildWallet(module, values) {
   const WALLET_MODULE = `wallet-${values.WALLET_HASH.slice(0, 16)}.wasm`;
-  const worker = await workerOf("worker", { WALLET_MODULE });
+  const beside = (name) => readFile(path.join(path.dirname(module), name));
+  const [en, zh] = await Promise.all(["words-en.txt", "words-zh.txt"].map(beside));
+  const WALLET_WORDS = { en: `en-${sha256(en).slice(0, 16)}.txt`, zh: `zh-${sha256(zh).slice(0, 16)}.txt` };
+  const worker = await workerOf("worker", { WALLET_MODULE, WALLET_WORDS });
   const WALLET_WORKER = `worker-${sha256(worker).slice(0, 16)}.js`;
   const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER });
   const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce];
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
   files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
-  files.set("offline.js", await workerOf("offline", { FILES, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
-  files.set("licences.txt", `${files.get("licences.txt")}\n\n${await readFile(path.join(path.dirname(module), "licences.txt"), "utf8")}`);
+  files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
+  files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
+  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh);
   return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
 }
 

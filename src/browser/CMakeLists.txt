@@ -15,34 +15,23 @@ add_compile_options(-Oz -flto -mbulk-memory -Wall -Wextra -Werror -Wno-missing-f
   "$<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions;-fno-rtti;-fno-c++-static-destructors;-fwhole-program-vtables;-fvirtual-function-elimination>")
 # A function with one caller is not inlined for that alone: short functions are much alike, and compress better.
 set(few_inlined -mllvm=-inline-threshold=-14980)
-add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fvisibility=hidden>)
+add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:-fvisibility=hidden;${few_inlined}>")
 add_compile_definitions(NDEBUG __FILE__=__FILE_NAME__ JSON_NO_IO _LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST)
 add_link_options(-flto LINKER:--stack-first,-z,stack-size=1048576,--max-memory=1073741824)
 add_subdirectory(port)
 
-# wallet_sources(TARGET FOLDER NAME…) compiles these sources of a folder of src together, and notes the phrases that they name.
-set(phrases Phrase::refused_in_words Phrase::bad_hex)  # headers name these
+# wallet_sources(TARGET FOLDER NAME…) compiles these sources of a folder of src together.
 function(wallet_sources target folder)
   list(TRANSFORM ARGN REPLACE ".+" "#include \"src/${folder}/\\0.cpp\"\n" OUTPUT_VARIABLE lines)
   string(JOIN "" text ${lines})
   string(MAKE_C_IDENTIFIER "${folder}_${ARGV2}" unit)
   file(CONFIGURE OUTPUT ${unit}.cpp CONTENT "${text}")
   target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${unit}.cpp)
-  if(folder MATCHES "^client|^browser")
-    foreach(name IN LISTS ARGN)
-      set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${root}/src/${folder}/${name}.cpp)
-      file(READ ${root}/src/${folder}/${name}.cpp text)
-      string(REGEX MATCHALL "Phrase::[a-z0-9_]+" named "${text}")
-      list(REMOVE_ITEM named Phrase::phrase)
-      list(APPEND phrases ${named})
-    endforeach()
-    set(phrases ${phrases} PARENT_SCOPE)
-  endif()
 endfunction()
 
 add_library(core STATIC)
 target_link_libraries(core PUBLIC port)
-wallet_sources(core core/base bytes codec declassify identity refusal reject result secret shown_text)
+wallet_sources(core core/base bytes codec declassify identity refusal result secret shown_text)
 wallet_sources(core core/base rng)
 wallet_sources(core core/crypto aead aggregate_equation aggregate_signature answer certificateless_signature emergency encryption_factors
   fuzzy_extractor grant group hash)
@@ -64,7 +53,7 @@ target_link_libraries(linked PRIVATE core)
 target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
 wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhir/visits)
 wallet_sources(linked host net/address net/certificate_name runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
-wallet_sources(linked client words/columns words/failure_words words/refusal_words words/refusals operation/command
+wallet_sources(linked client words/columns words/refusals operation/command
   operation/json_input operation/report)
 wallet_sources(linked client/consortium authority_client enrolling enrolment invitation member member_backup)
 wallet_sources(linked client/network chain_reader joining med_reader network_file node_client node_folder receipt_file records_client
@@ -74,11 +63,7 @@ wallet_sources(linked client/patient access_words asked_for backup_client chosen
 wallet_sources(linked client/patient patient_status patient_summary patient_sync patient_visit record_content record_download
   record_file_name record_words)
 wallet_sources(linked client/patient patient_grant recovered_wallet recovery wallet wallet_backup wallet_on_med)
-wallet_sources(linked browser connection folder module phrases system)
-
-list(REMOVE_DUPLICATES phrases)
-list(JOIN phrases ",\n" phrases)
-file(CONFIGURE OUTPUT include/named_phrases.inc CONTENT "${phrases}")
+wallet_sources(linked browser connection folder module system words)
 
 add_custom_command(OUTPUT wallet.wasm COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --strip-debug --strip-producers $<TARGET_FILE:linked> -o wallet.wasm
   DEPENDS linked VERBATIM)

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "browser/folder.h"
+#include "browser/words.h"
 #include "browser/worker.h"
 #include "client/operation/json_input.h"
 #include "client/patient/patient_operations.h"
@@ -110,7 +111,9 @@ Result<Report> operate(std::string_view name, const std::string& input) {
 }
 
 Result<Report> call(std::string_view name, ByteView input, SecretBytes passphrase, Language language) {
+  if (name == "words") return take_words(input), Report();
   if (name == "standing") return standing();
+  if (name == "prepare") return load<sup::Genesis>(std::string(folder) + "/genesis", "a genesis").map([](const auto&) { return Report(); });
   if (name == "start") return start(as_text(input), std::move(passphrase), language);
   if (name == "recover") return recover(input, std::move(passphrase), language);
   if (name == "open") return open(std::move(passphrase), language);

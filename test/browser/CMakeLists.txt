@@ -2,6 +2,7 @@
 # folder. Left out are RapidCheck's tests, which catch exceptions, and those of what the module does not have.
 set(googletest /usr/src/googletest)
 add_executable(tests system.cpp ${root}/test/vectors.cpp ${root}/test/attacks/bad_points.cpp ${root}/src/core/base/check.cpp
+  ${root}/src/core/base/reject.cpp
   ${googletest}/googletest/src/gtest-all.cc ${googletest}/googlemock/src/gmock-all.cc ${googletest}/googletest/src/gtest_main.cc)
 target_include_directories(tests SYSTEM PRIVATE ${googletest}/googletest ${googletest}/googletest/include ${googletest}/googlemock
   ${googletest}/googlemock/include)
@@ -10,7 +11,7 @@ target_compile_options(tests PRIVATE -O0 -fno-lto -fno-whole-program-vtables -fn
 target_compile_definitions(tests PRIVATE _WASI_EMULATED_SIGNAL GTEST_HAS_EXCEPTIONS=0 GTEST_HAS_STREAM_REDIRECTION=0 GTEST_HAS_POSIX_RE=0
   EXPECT_DEATH=EXPECT_DEATH_IF_SUPPORTED CADUCEUS_VECTORS="/vectors")
 target_link_libraries(tests PRIVATE core wasi-emulated-signal)
-target_link_options(tests PRIVATE LINKER:${few_inlined})
+target_link_options(tests PRIVATE LINKER:${few_inlined},--unresolved-symbols=ignore-all)  # one test wants libfec, and is not run
 
 wallet_sources(tests core/crypto group_test keccak_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
   vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_index_key_test vectors_registration_test vectors_sealing_test)

@@ -1,5 +1,5 @@
 // A face's own style is imported by its script, so that the build finds it.
 declare module "*.css";
 
-// build.mjs gives these: the files of the wallet's module and worker, and the module's SHA-256.
-declare const WALLET_MODULE: string, WALLET_WORKER: string, WALLET_HASH: string;
+// build.mjs gives these: the files of the wallet's module, worker and words, and the module's SHA-256.
+declare const WALLET_MODULE: string, WALLET_WORKER: string, WALLET_WORDS: { en: string; zh: string }, WALLET_HASH: string;

@@ -17,7 +17,7 @@ set(of_bearssl aead/gcm codec/dec32be codec/dec32le codec/enc32be codec/enc32le 
     symcipher/aes_ct64 symcipher/aes_ct64_ctr symcipher/aes_ct64_enc)
 set(of_sodium core/ed25519/ref10/ed25519_ref10 generichash/blake2b/ref/blake2b-compress-ref generichash/blake2b/ref/blake2b-ref
     generichash/blake2b/ref/generichash_blake2b hash/sha512/cp/hash_sha512_cp pwhash/argon2/argon2 pwhash/argon2/argon2-core
-    pwhash/argon2/argon2-fill-block-ref pwhash/argon2/blake2b-long scalarmult/curve25519/ref10/x25519_ref10
+    pwhash/argon2/argon2-fill-block-ssse3 pwhash/argon2/blake2b-long scalarmult/curve25519/ref10/x25519_ref10
     scalarmult/curve25519/scalarmult_curve25519 sign/ed25519/ref10/keypair sign/ed25519/ref10/open sign/ed25519/ref10/sign
     verify/sodium/verify)
 list(TRANSFORM of_bearssl REPLACE ".+" ${bearssl}/src/\\0.c)
@@ -30,7 +30,11 @@ target_include_directories(port SYSTEM PUBLIC . ${headers} ${bearssl}/inc ${blst
 target_compile_options(port PRIVATE $<$<COMPILE_LANGUAGE:C>:-w -fno-lto>)
 target_compile_definitions(port PRIVATE __BLST_NO_ASM__ __BLST_NO_CPUID__ BR_INT128=0 CONFIGURED=1 NATIVE_LITTLE_ENDIAN _GNU_SOURCE
                                         _WASI_EMULATED_SIGNAL)
-set_source_files_properties(${of_bearssl} ${sodium}/crypto_pwhash/argon2/argon2-fill-block-ref.c keccak.cpp PROPERTIES COMPILE_OPTIONS -O2)
+set_source_files_properties(${of_bearssl} keccak.cpp PROPERTIES COMPILE_OPTIONS -O2)
+# With vector instructions Argon2 takes 0.7 of the time. tmmintrin.h here has all that it wants of two headers.
+file(CONFIGURE OUTPUT ${headers}/emmintrin.h CONTENT "")
+set_source_files_properties(${sodium}/crypto_pwhash/argon2/argon2-fill-block-ssse3.c PROPERTIES COMPILE_OPTIONS "-O2;-msimd128"
+  COMPILE_DEFINITIONS "HAVE_EMMINTRIN_H;HAVE_TMMINTRIN_H;sse2_64_32_H;fill_segment_ssse3=fill_segment_ref")
 set_source_files_properties(${blst}/src/server.c PROPERTIES COMPILE_OPTIONS "-Os;-fno-builtin")
 # sodium.c has functions in place of these.
 set_source_files_properties(${sodium}/crypto_core/ed25519/ref10/ed25519_ref10.c ${sodium}/crypto_pwhash/argon2/argon2.c ${sodium}/sodium/utils.c

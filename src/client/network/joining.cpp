@@ -6,6 +6,7 @@
 #include "client/network/chain_reader.h"
 #include "client/network/records_client.h"
 #include "client/network/registering.h"
+#include "core/base/sort_by.h"
 
 namespace caduceus {
 namespace {
@@ -45,7 +46,7 @@ Result<KnownNetwork> ask_network(const StartInvitation& invitation, const Member
 // Returns SUP's nodes with the hospital's first: it lets nobody visit whose account it has not seen.
 std::vector<std::string> nodes_from(const Network& network, const Identity& hospital) {
   std::vector<std::string> nodes = network.sup_nodes();
-  std::ranges::stable_partition(nodes, [&](const std::string& node) { return node.starts_with(hospital.name.value + "="); });
+  sort_by(nodes, [&](const std::string& node) { return !node.starts_with(hospital.name.value + "="); });
   return nodes;
 }
 

@@ -2,6 +2,7 @@
 
 #include "client/patient/grant_words.h"
 #include "client/patient/numbered.h"
+#include "core/base/sort_by.h"
 
 namespace caduceus {
 
@@ -9,7 +10,7 @@ namespace pat = roles::patient;
 
 std::vector<pat::HeldQuestion> questions_in_order(const roles::WriteSet& step) {
   auto open = pat::open_questions(step);
-  std::ranges::stable_sort(open, {}, &pat::HeldQuestion::sent);
+  sort_by(open, &pat::HeldQuestion::sent);
   return open;
 }
 

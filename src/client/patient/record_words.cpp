@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/shown_text.h"
+#include "core/base/sort_by.h"
 #include "core/roles/patient/patient_index_keywords.h"
 #include "core/roles/patient/patient_notes.h"
 #include "host/fhir/visits.h"
@@ -23,7 +24,7 @@ std::string title_after_day(const roles::RecordNotice& notice) {
 void put_newest_first(std::vector<pat::HeldRecord>& records) {
   std::vector<std::tuple<std::string, Time, std::size_t>> order;
   for (const pat::HeldRecord& record : records) order.emplace_back(day_of(record.notice), record.notice.terms.written, order.size());
-  std::ranges::sort(order, std::greater());
+  sort_by(order, {}, std::greater());
   std::vector<pat::HeldRecord> sorted;
   for (const auto& [day, written, i] : order) sorted.push_back(std::move(records[i]));
   records = std::move(sorted);

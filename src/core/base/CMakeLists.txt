@@ -1,6 +1,6 @@
 # test/secrets links its own declassify() in place of this one, which therefore is an object by itself.
 caduceus_library(base
-  HEADERS bytes.h check.h codec.h encoded.h identity.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h tail.h
+  HEADERS bytes.h check.h codec.h encoded.h identity.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h sort_by.h tail.h
   SOURCES bytes.cpp check.cpp codec.cpp identity.cpp refusal.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
   SEPARATE declassify.cpp rng.cpp
   USES tl::expected)

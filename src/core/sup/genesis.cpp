@@ -7,15 +7,31 @@
 #include "core/sup/rules.h"
 
 namespace caduceus::sup {
+namespace {
+
+// Opening a folder decodes the same keys several times, and their pairings take a phone half a second. So a thread
+// remembers which ones were right; no outcome depends on that.
+Checked<void> check_once(const Bytes& keys, const auto& check) {
+  constexpr std::size_t most = 256;
+  thread_local std::set<Bytes> right;
+  if (right.contains(keys)) return {};
+  TRY_VOID(check());
+  if (right.size() < most) right.insert(keys);
+  return {};
+}
+
+}  // namespace
 
 Checked<void> Authority::check() const {
-  TRY_VOID(parameters.check());
-  return verify_possession(accounts, accounts_possession);
+  return check_once(encode(*this), [&]() -> Checked<void> {
+    TRY_VOID(parameters.check());
+    return verify_possession(accounts, accounts_possession);
+  });
 }
 
 Checked<void> Hospital::check() const {
   if (identity.role != Role::hospital) return reject(Reject::genesis_hospital);
-  return verify_possession(consensus, possession);
+  return check_once(encode(*this), [&] { return verify_possession(consensus, possession); });
 }
 
 Checked<void> Genesis::check() const {

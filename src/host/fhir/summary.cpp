@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/shown_text.h"
+#include "core/base/sort_by.h"
 #include "host/fhir/names.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/tables.h"
@@ -190,7 +191,7 @@ class Reader {
 
   // Lines with the same key are one, and those with an empty key none.
   static void put_in_order(std::vector<SummaryLine>& lines, const std::function<std::string(const SummaryLine&)>& key) {
-    std::ranges::stable_sort(lines, std::greater(), [](const SummaryLine& one) { return seconds_of(one.date); });
+    sort_by(lines, [](const SummaryLine& one) { return seconds_of(one.date); }, std::greater());
     std::set<std::string> seen{""};
     std::erase_if(lines, [&](const SummaryLine& one) { return !seen.insert(in_lower_case(key(one))).second; });
   }

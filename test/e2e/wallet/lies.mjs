@@ -37,7 +37,7 @@ function keysIn(folder, password) {
 }
 
 export async function curious(net, { tab: she, code }) {
-  const { secret, name } = keysIn(net.path('restored'), she.passphrase);
+  const { passphrase } = she, { secret, name } = keysIn(net.path('restored'), passphrase);
   expect(secret.length >= 16, `only ${secret.length} pieces of keys`);
   const { pid } = net.daemon('h1');
   process.kill(pid, 'SIGSTOP');
@@ -46,7 +46,9 @@ export async function curious(net, { tab: she, code }) {
     for (const [place, all] of Object.entries(places)) {
       let isNamed = false;
       for (const bytes of all) {
-        expect(![...secret, she.passphrase, code].some((one) => bytes.includes(one)), `${place}: a secret of hers`);
+        for (const [what, pieces] of Object.entries({ key: secret, passphrase: [passphrase], code: [code] })) {
+          expect(!pieces.some((one) => bytes.includes(one)), `${place}: her ${what}`);
+        }
         isNamed ||= bytes.includes(name);
       }
       expect(isNamed === (place !== 'received'), `${place}: her name is ${isNamed ? '' : 'not '}there`);

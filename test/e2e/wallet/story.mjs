@@ -1,6 +1,6 @@
 // From a clerk's QR code to a granted record, and what else she does with her phone.
 import { createHash, randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
@@ -111,6 +111,8 @@ export async function emergency(net, { tab: she, card, code }) {
   expect(JSON.stringify(await net.of('h4', 'hospital', 'disputes')).includes('I was awake.'), 'his hospital has no dispute');
   await she.to('Safety');
   await she.press('Make a backup now');
-  await net.of('restored', 'patient', 'restore', '--from', (await she.saves(() => she.press('Save the file'))).path);
+  const { path } = await she.saves(() => she.press('Save the file'));
+  writeFileSync(net.path('hers'), she.passphrase, { mode: 0o600 });
+  await net.call('patient', 'restore', '--dir', net.path('restored'), '--from', path, '--passphrase-file', net.path('hers'));
   await she.look();
 }

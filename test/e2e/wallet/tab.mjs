@@ -1,5 +1,4 @@
 // A patient at one tab of her phone's browser.
-import { readFileSync } from 'node:fs';
 import { openBrowser } from '../../../web/test/browser.mjs';
 import { Person } from '../pages/person.mjs';
 
@@ -28,7 +27,7 @@ export async function openPhone(net) {
 export class Tab extends Person {
   static async open(net, phone, wrong, link = `${net.origin}/wallet`) {
     const tab = new Tab(await phone.newPage(), wrong, net.origin);
-    Object.assign(tab, { net, passphrase: readFileSync(net.path('passphrase'), 'utf8').trim(), tools: await phone.newCDPSession(tab.page) });
+    Object.assign(tab, { net, passphrase: 'seven herons 七只苍鹭', tools: await phone.newCDPSession(tab.page) });
     tab.another = (to) => Tab.open(net, phone, wrong, to);
     await tab.page.goto(link);
     return tab;

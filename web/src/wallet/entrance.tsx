@@ -38,6 +38,9 @@ export function Entrance({ standing, invited, onOpen }: Input) {
     await enter("recover", `${code} ${((await here.json()) as { records: string }).records}`, passphrase);
   };
 
+  // The hospitals' keys are checked while she types. What is wrong with them is said when she opens.
+  useEffect(() => void ask("prepare").catch(() => {}), []);
+
   const begun = standing.invitation;
   if (standing.has_keys)
     return (

@@ -8,19 +8,29 @@ interface Lasting {
 declare const self: { addEventListener(name: string, hear: (event: Lasting) => void): void; skipWaiting(): void };
 declare const FILES: string[], VERSION: string; // build.mjs gives them
 
+const words = WALLET_WORDS[navigator.language.startsWith("zh") ? "zh" : "en"];
+
+// What is loaded when it is needed, such as the other language, is kept from then on. Its name has a hash.
+async function load(request: Request): Promise<Response> {
+  const response = await fetch(request);
+  const copy = response.ok && /-\w+\.\w+$/.test(request.url) && response.clone();
+  if (copy) caches.open(VERSION).then((cache) => cache.put(request, copy)).catch(() => {});
+  return response;
+}
+
 async function forgetOthers(): Promise<void> {
   const all = await caches.keys(); // the oldest first
   for (const name of all.slice(0, all.indexOf(VERSION))) await caches.delete(name);
 }
 
-self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll(FILES))));
+self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll([...FILES, words]))));
 self.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
 self.addEventListener("message", () => self.skipWaiting());
 self.addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET") return;
   const kept = caches.match(request, { cacheName: VERSION, ignoreSearch: true, ignoreVary: true });
-  event.respondWith(kept.then((response) => response ?? fetch(request)));
+  event.respondWith(kept.then((response) => response ?? load(request)));
 });
 
 export {};

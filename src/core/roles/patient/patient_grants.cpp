@@ -1,5 +1,7 @@
 #include "core/roles/patient/patient_grants.h"
 
+#include "core/base/sort_by.h"
+
 namespace caduceus::roles::patient {
 namespace {
 
@@ -37,7 +39,7 @@ Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& r
   Policy policy{rng.bytes<16>(), self.identity(), given.doctor,    given.hospital, {given.records},
                 not_before,      given.expires,   {given.purpose}, given.uses};
   auto& places = policy.records.items;
-  std::ranges::sort(places);
+  sort_by(places);
   places.erase(std::ranges::unique(places).begin(), places.end());
   return policy;
 }
@@ -102,7 +104,7 @@ std::vector<HeldGrant> grants_of(const WriteSet& step) {
     all.push_back(std::move(grant));
     return true;
   });
-  std::ranges::stable_sort(all, {}, &HeldGrant::made);
+  sort_by(all, &HeldGrant::made);
   return all;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/sort_by.h"
 #include "core/crypto/hash.h"
 #include "core/roles/patient/patient_grants.h"
 
@@ -91,7 +92,7 @@ bool stays(const WriteSet& step, TableId table, ByteView key) {
 
 std::vector<Identity> places_for_backup(std::vector<Identity> hospitals, const Identity& relay, const Bytes32& locator) {
   const auto order = [&](const Identity& one) { return std::pair(one != relay, hash({as_bytes("backup-place"), locator, encode(one)})); };
-  std::ranges::sort(hospitals, {}, order);
+  sort_by(hospitals, order);
   return hospitals;
 }
 
