@@ -135,9 +135,9 @@ SupReport SupCluster::run() {
   network_.set(on_the_way);
   splits_views_ = faults.partition && kernel_.happens(2);
   for (auto& node : nodes_) node->start();
-  // Twins say different things.
+  // Twins say different things, none of them large.
   for (auto& node : nodes_) {
-    if (!script_.rounds.empty()) node->pool(~node->number() >> 1U);
+    if (!script_.rounds.empty()) node->pool(CountingLedger::large - 1 - node->number());
   }
   kernel_.after(disturbance, [this] { disturb(); });
 
