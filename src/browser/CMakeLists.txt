@@ -10,6 +10,9 @@ set(CMAKE_EXECUTABLE_SUFFIX .wasm)
 find_program(CMAKE_CXX_COMPILER_LAUNCHER ccache)
 find_program(CMAKE_C_COMPILER_LAUNCHER ccache)
 find_program(WASM_OPT wasm-opt REQUIRED)
+find_program(WASM_DIS wasm-dis REQUIRED)
+find_program(WASM_AS wasm-as REQUIRED)
+find_program(NODE node REQUIRED)
 include_directories(${root}/src ${root})
 add_compile_options(-Oz -flto -mbulk-memory -Wall -Wextra -Werror -Wno-missing-field-initializers -Wno-builtin-macro-redefined
   "$<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions;-fno-rtti;-fno-c++-static-destructors;-fwhole-program-vtables;-fvirtual-function-elimination>")
@@ -50,7 +53,7 @@ wallet_sources(core core/roles/patient logged_access patient patient_access_list
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
-target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
+target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf)
 wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhir/visits)
 wallet_sources(linked host net/address net/certificate_name runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
 wallet_sources(linked client words/columns words/refusals operation/command
@@ -63,10 +66,15 @@ wallet_sources(linked client/patient access_words asked_for backup_client chosen
 wallet_sources(linked client/patient patient_status patient_summary patient_sync patient_visit record_content record_download
   record_file_name record_words)
 wallet_sources(linked client/patient patient_grant recovered_wallet recovery wallet wallet_backup wallet_on_med)
-wallet_sources(linked browser connection folder module system words)
+wallet_sources(linked browser connection folder module numbers system words)
 
-add_custom_command(OUTPUT wallet.wasm COMMAND ${WASM_OPT} -Oz -ocimfs 20 --low-memory-unused --strip-debug --strip-producers $<TARGET_FILE:linked> -o wallet.wasm
-  DEPENDS linked VERBATIM)
+add_custom_command(OUTPUT wallet.wasm
+  COMMAND ${WASM_OPT} -Oz -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
+          -o small.wasm
+  COMMAND ${WASM_DIS} small.wasm -o small.wat
+  COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs small.wat ordered.wat
+  COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ordered.wat -o wallet.wasm
+  DEPENDS linked order_functions.mjs VERBATIM)
 add_custom_target(wallet DEPENDS wallet.wasm)
 
 add_subdirectory(${root}/test/browser test)

@@ -11,11 +11,18 @@ export async function offline(net, { tab: she, card, figures }) {
     await she.page.reload();
     await she.unlock('another passphrase');
     await she.sees('not the passphrase');
-    await she.reopen();
-    for (const name of ['standing', 'open']) figures[`opened again: ${name}, ms`] = (await she.lastCall(name)).ms;
+    await she.page.reload();
+    const { end: isReady } = await she.lastCall('prepare'); // she types meanwhile
+    await she.unlock();
+    await she.sees('on the train');
+    const [{ end: asks }, opened, shown] = await Promise.all(['standing', 'open', 'accesses'].map((name) => she.firstCall(name)));
+    figures['opened again: until it asks for her passphrase, ms'] = asks;
+    figures['opened again: checks while she types, ms'] = isReady - asks;
+    figures['opened again: from her passphrase to her first page, ms'] = shown.end - (opened.end - opened.ms);
     await she.sees('is this phone online?');
     await she.answer('First check-up');
     await she.sees('You can take it back at any time.');
+    figures['a grant without a network, ms'] = (await she.lastCall('grant')).ms;
     await openRecord(she, 'First check-up');
     await she.sees('All is well.');
   });

@@ -40,6 +40,7 @@ export async function begin(net, her) {
   expect(!she.page.url().includes('#'), 'the invitation stays in the history');
   await she.page.evaluate(() => navigator.serviceWorker.ready);
   her.figures['first load, bytes'] = net.seen.filter(({ url }) => !url.includes('relay')).reduce((sum, { size }) => sum + size, 0);
+  expect(her.figures['first load, bytes'] <= 300_000, `the first load has ${her.figures['first load, bytes']} bytes`);
   const { installabilityErrors } = await she.tools.send('Page.getInstallabilityErrors');
   expect(installabilityErrors.length === 0, JSON.stringify(installabilityErrors));
 

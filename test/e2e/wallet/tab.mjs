@@ -2,13 +2,13 @@
 import { openBrowser } from '../../../web/test/browser.mjs';
 import { Person } from '../pages/person.mjs';
 
-// Notes in `calls` what the page asks its worker, what that answers, and how long it takes.
+// Notes in `calls` what the page asks its worker, what that answers, when, and how long it takes.
 function watchWorker() {
   globalThis.calls = [];
   globalThis.Worker = class extends Worker {
     constructor(address) {
       super(address);
-      this.addEventListener('message', ({ data }) => data.progress || calls.push({ ...data, content: null, name: this.name, ms: performance.now() - this.at }));
+      this.addEventListener('message', ({ data }) => data.progress || calls.push({ ...data, content: null, name: this.name, end: performance.now(), ms: performance.now() - this.at }));
     }
     postMessage(call) {
       Object.assign(this, { name: call.name, at: performance.now() });
@@ -34,6 +34,9 @@ export class Tab extends Person {
   }
 
   to(place) { return this.link(place, this.page.getByRole('navigation')).click(); }
+  async firstCall(name) {
+    return (await this.page.waitForFunction((wanted) => calls.find((one) => one.name === wanted), name)).jsonValue();
+  }
   async lastCall(name) {
     return (await this.page.waitForFunction((wanted) => calls.findLast((one) => one.name === wanted), name)).jsonValue();
   }
