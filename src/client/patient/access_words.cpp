@@ -90,7 +90,8 @@ std::string access_in_words(Language language, const roles::WriteSet& step, cons
   const std::string doctor = say(language, Phrase::doctor_of, {short_name(access.doctor), short_name(asker.employer)});
   std::string text = deed_in_words(language, step, access, doctor);
   const std::string next = language == Language::chinese ? "；" : "; ";
-  if (const ConcernWords* const concern = words_of(access.concern)) text += next + say(language, concern->phrase);
+  if (const ConcernWords* const concern = words_of(access.concern))
+    text += next + say(language, concern->phrase, {short_name(access.hospital)});
   if (access.is_disputed) text += next + say(language, Phrase::disputed);
   return text;
 }

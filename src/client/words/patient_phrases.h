@@ -40,13 +40,13 @@
   X(no_reason_known, "no reason is known", "原因未知")                                                                                    \
   X(concern_not_answered, "the hospitals' chain has the request; no hospital says yet that it gave anything out",                         \
     "医院共用的链上已有请求，但尚无医院表示提供过资料")                                                                                   \
-  X(concern_not_on_sup, "ALARM: a hospital answered, and the hospitals' chain has no such request",                                       \
-    "警报：医院已答复，但医院共用的链上没有该请求")                                                                                       \
-  X(concern_not_granted, "ALARM: a hospital answered by a grant that is not yours", "警报：医院依据并非您发出的授权作答")                 \
-  X(concern_after_revocation, "ALARM: a hospital answered after it had revoked the grant", "警报：医院在撤销授权之后仍作答")              \
-  X(concern_not_signed, "ALARM: the doctor did not sign what the hospital shows", "警报：医院出示的请求并非由该医生签名")                 \
-  X(concern_other_log, "the hospital showed another log before: it was restored from a backup, or hides something",                       \
-    "医院先前出示的是另一份日志：它曾由备份恢复，或有所隐瞒")                                                                             \
+  X(concern_not_on_sup, "ALARM: {0} answered, and the hospitals' chain has no such request",                                              \
+    "警报：{0} 已答复，但医院共用的链上没有该请求")                                                                                       \
+  X(concern_not_granted, "ALARM: {0} answered by a grant that is not yours", "警报：{0} 依据并非您发出的授权作答")                        \
+  X(concern_after_revocation, "ALARM: {0} answered after it had revoked the grant", "警报：{0} 在撤销授权之后仍作答")                     \
+  X(concern_not_signed, "ALARM: the doctor did not sign what {0} shows", "警报：{0} 出示的请求并非由该医生签名")                          \
+  X(concern_other_log, "{0} showed another log before: it was restored from a backup, or hides something",                                \
+    "{0} 先前出示的是另一份日志：它曾由备份恢复，或有所隐瞒")                                                                             \
   X(disputed, "disputed by you", "您已提出争议")                                                                                          \
   X(answered, "the hospital answered: {0}", "医院答复：{0}")                                                                              \
   X(log_refused, "what it shows of its access log was not taken", "医院出示的访问日志未被接受")                                           \
@@ -197,10 +197,10 @@
   X(you_revoked, "{0} can no longer read your records of {1}", "{0} 不能再查看您在 {1} 的病历")                                           \
   /* Refusals. */                                                                                                                         \
   /* Emergency index and accesses. */                                                                                                     \
-  X(concern_other_records, "ALARM: a hospital gave records that your grant does not name", "警报：医院提供了您的授权未包含的病历")        \
-  X(concern_not_in_force, "ALARM: a hospital answered before your grant began, or after it had ended",                                    \
-    "警报：医院在您的授权生效之前或到期之后作答")                                                                                         \
-  X(concern_too_many_uses, "ALARM: a hospital answered more often than you granted", "警报：医院作答次数超过授权次数")                    \
+  X(concern_other_records, "ALARM: {0} gave records that your grant does not name", "警报：{0} 提供了您的授权未包含的病历")               \
+  X(concern_not_in_force, "ALARM: {0} answered before your grant began, or after it had ended",                                           \
+    "警报：{0} 在您的授权生效之前或到期之后作答")                                                                                         \
+  X(concern_too_many_uses, "ALARM: {0} answered more often than you granted", "警报：{0} 作答次数超过授权次数")                           \
   X(for_reason, "reason {0} of the consortium's list", "原因：联盟列表第 {0} 项")                                                         \
   X(which_grant, "which grant? Give its number: caduceus patient grants shows them",                                                      \
     "哪个授权？请给出编号：caduceus patient grants 可查看")                                                                               \

@@ -109,7 +109,7 @@ export async function lying(net, { tab: she, code }) {
   await she.press('Erase it here');
   await she.confirm('Erase it here');
   await she.recover(code);
-  await she.sees(/h1: .*\(access_log\)/);
+  await she.sees('h1 showed you another log before.');
   await she.sees(/h1 showed a false chain.*\(merkle_root\)/);
   await openRecord(she, 'A short scan');
   await she.press('Download');

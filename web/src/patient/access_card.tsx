@@ -54,7 +54,9 @@ export function AccessCard({ of: access, dispute, onChange }: Input) {
         {formatTime(access.time)} · {whyOf(access)}
         {access.signed && <> · {say("signed")}</>}
       </p>
-      {access.concern && <Notice tone={isAlarm(access.concern) ? "bad" : "info"}>{say(access.concern)}</Notice>}
+      {access.concern && (
+        <Notice tone={isAlarm(access.concern) ? "bad" : "info"}>{tell(access.concern, { hospital: access.hospital })}</Notice>
+      )}
       {access.records.length > 0 && <Titles of={access} />}
       {dispute && <DisputeView of={dispute} />}
       {isDisputing && <DisputeDialog htxu={access.htxu!} onClose={() => setDisputing(false)} onSent={onChange} />}

@@ -64,30 +64,30 @@ export const { say, tell, table } = wordsOf({
   // What is wrong with an access.
   not_answered: ["No hospital says so far that it gave anything out for this request.", "目前没有医院表示曾就此请求提供过资料。"],
   not_on_sup: [
-    "A hospital gave records out, and the doctor's request was never registered, as it must be. Ask this hospital why.",
-    "有医院提供了病历，但医生的请求并未按规定登记。请向该医院询问原因。",
+    "{hospital} gave records out, and the doctor's request was never registered, as it must be. Ask it why.",
+    "{hospital} 提供了病历，但医生的请求并未按规定登记。请向该医院询问原因。",
   ],
-  not_granted: ["The hospital names a permission that you never gave. Ask it why.", "医院所依据的授权并不是您给出的。请向该医院询问原因。"],
+  not_granted: ["{hospital} names a permission that you never gave. Ask it why.", "{hospital} 所依据的授权并不是您给出的。请向该医院询问原因。"],
   after_revocation: [
-    "The hospital gave this out after you had taken the permission back. Ask it why.",
-    "您收回授权之后，医院仍提供了病历。请向该医院询问原因。",
+    "{hospital} gave this out after you had taken the permission back. Ask it why.",
+    "您收回授权之后，{hospital} 仍提供了病历。请向该医院询问原因。",
   ],
   not_signed: [
-    "The doctor did not sign what the hospital shows. Ask the hospital who read this.",
-    "医院出示的请求没有该医生的签名。请向该医院询问究竟是谁查看的。",
+    "The doctor did not sign what {hospital} shows. Ask it who read this.",
+    "{hospital} 出示的请求没有该医生的签名。请向该医院询问究竟是谁查看的。",
   ],
   other_log: [
-    "The hospital showed you another log before. It was restored from a backup, or it hides something: ask it.",
-    "该医院先前出示的日志与现在不同：可能是从备份恢复，也可能有所隐瞒。请向该医院询问。",
+    "{hospital} showed you another log before. It was restored from a backup, or it hides something: ask it.",
+    "{hospital} 先前出示的日志与现在不同：可能是从备份恢复，也可能有所隐瞒。请向该医院询问。",
   ],
-  other_records: ["The hospital gave out more than you had allowed. Ask it why.", "医院提供的病历超出了您的授权。请向该医院询问原因。"],
+  other_records: ["{hospital} gave out more than you had allowed. Ask it why.", "{hospital} 提供的病历超出了您的授权。请向该医院询问原因。"],
   not_in_force: [
-    "The hospital gave this out at a time that you had not allowed. Ask it why.",
-    "医院在授权时间之外提供了病历。请向该医院询问原因。",
+    "{hospital} gave this out at a time that you had not allowed. Ask it why.",
+    "{hospital} 在授权时间之外提供了病历。请向该医院询问原因。",
   ],
   too_many_uses: [
-    "The hospital gave this out more often than you had allowed. Ask it why.",
-    "医院提供病历的次数超过了您的授权。请向该医院询问原因。",
+    "{hospital} gave this out more often than you had allowed. Ask it why.",
+    "{hospital} 提供病历的次数超过了您的授权。请向该医院询问原因。",
   ],
 
   // Disputes.
