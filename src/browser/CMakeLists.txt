@@ -37,7 +37,7 @@ target_link_libraries(core PUBLIC port)
 wallet_sources(core core/base bytes codec declassify identity refusal result secret shown_text)
 wallet_sources(core core/base rng)
 wallet_sources(core core/crypto aead aggregate_equation aggregate_signature answer certificateless_signature emergency encryption_factors
-  fuzzy_extractor grant group hash)
+  fuzzy_extractor generator_table grant group hash)
 wallet_sources(core core/crypto hashed_identities index_key key_agreement keystore licence multi_signature one_time_string record_body
   registration request_proof)
 wallet_sources(core core/crypto scalar sealing_key slot_ledger stream_pieces vault)

@@ -8,7 +8,7 @@ caduceus_library(crypto
           hadamard_reed_solomon.h hash.h hashed_identities.h index_key.h keccak.h key_agreement.h keystore.h licence.h multi_signature.h one_time_string.h openssl_check.h record_body.h
           registration.h request_proof.h sealing_key.h slot_ledger.h stream_pieces.h vault.h
   SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp emergency.cpp encryption_factors.cpp
-          fuzzy_extractor.cpp grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp hashed_identities.cpp index_key.cpp keccak.cpp key_agreement.cpp keystore.cpp
+          fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp hashed_identities.cpp index_key.cpp keccak.cpp key_agreement.cpp keystore.cpp
           licence.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp record_body.cpp registration.cpp request_proof.cpp scalar.cpp sealing_key.cpp slot_ledger.cpp
           stream_pieces.cpp vault.cpp
   USES base

@@ -1,4 +1,4 @@
-// How group.cpp and scalar.cpp, and nobody else, get at blst.
+// How group.cpp, scalar.cpp and generator_table.cpp, and nobody else, get at blst.
 #pragma once
 
 #include <blst.h>
@@ -25,7 +25,6 @@ struct Ops<CurveG1> {
   static constexpr auto add = blst_p1_add_or_double;
   static constexpr auto add_affine = blst_p1_add_or_double_affine;
   static constexpr auto negate_if = blst_p1_cneg;
-  static constexpr auto multiply = blst_p1_mult;
   static constexpr auto is_identity = blst_p1_is_inf;
   static constexpr auto is_equal = blst_p1_is_equal;
   static constexpr auto compress = blst_p1_compress;
@@ -48,7 +47,6 @@ struct Ops<CurveG2> {
   static constexpr auto add = blst_p2_add_or_double;
   static constexpr auto add_affine = blst_p2_add_or_double_affine;
   static constexpr auto negate_if = blst_p2_cneg;
-  static constexpr auto multiply = blst_p2_mult;
   static constexpr auto is_identity = blst_p2_is_inf;
   static constexpr auto is_equal = blst_p2_is_equal;
   static constexpr auto compress = blst_p2_compress;

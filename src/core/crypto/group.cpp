@@ -5,8 +5,20 @@
 
 #include "core/base/check.h"
 #include "core/crypto/blst_access.h"
+#include "core/crypto/generator_table.h"
 
 namespace caduceus {
+namespace {
+
+// A secret point is P1 only by a negligible chance, so the answer is public.
+void multiply(blst_p1& point, const blst_scalar& number) {
+  const auto bytes = [](const blst_p1& one) { return ByteView(reinterpret_cast<const Byte*>(&one), sizeof one); };
+  if (declassify(equal_in_constant_time(bytes(point), bytes(*blst_p1_generator())))) return multiply_generator(point, number);
+  blst_p1_mult(&point, &point, number.b, 255);
+}
+void multiply(blst_p2& point, const blst_scalar& number) { blst_p2_mult(&point, &point, number.b, 255); }
+
+}  // namespace
 
 // ---- Points
 
@@ -48,7 +60,7 @@ template <class Curve>
 Point<Curve>& Point<Curve>::operator*=(const Scalar& scalar) {
   blst_scalar number;
   blst_scalar_from_fr(&number, Blst::of(scalar));
-  Ops<Curve>::multiply(Blst::of(*this), Blst::of(*this), number.b, 255);
+  multiply(*Blst::of(*this), number);
   wipe(&number, sizeof number);
   return *this;
 }

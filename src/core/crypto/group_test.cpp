@@ -140,5 +140,20 @@ TEST(pairing, g_hashes_to_the_value_of_the_specification) {
   EXPECT_EQ(to_hex(sha256(g.to_bytes())), "4bb3f049849e856bd6879346f3978c28b031a407701c01ebb19d74a35c645520");
 }
 
+// 2·P1 is multiplied by blst. The scalars have every digit at every place, and the longest carries.
+TEST(generator_table, gives_what_any_other_point_gives) {
+  const G1 twice = G1::generator() + G1::generator();
+  const Scalar half = Scalar(2).inverse();
+  const auto is_right = [&](const Scalar& k) { return k * G1::generator() == (k * half) * twice; };
+  for (std::uint64_t digit = 0; digit <= 33; ++digit) {
+    Scalar everywhere;
+    for (int place = 0; place < 51; ++place) everywhere = everywhere * Scalar(32) + Scalar(digit);
+    EXPECT_TRUE(is_right(Scalar(digit)) && is_right(Scalar() - Scalar(digit)) && is_right(everywhere)) << digit;
+  }
+  SeededRng rng(5);
+  for (int i = 0; i < 300; ++i) EXPECT_TRUE(is_right(Scalar::random(rng))) << i;
+  EXPECT_TRUE((Scalar() * G1::generator()).is_identity());
+}
+
 }  // namespace
 }  // namespace caduceus
