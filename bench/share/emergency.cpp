@@ -9,7 +9,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::size_t most_a_day = 10;  // openings of one patient's index (§7)
+constexpr std::size_t most_a_day = 10;  // openings by one doctor (R21)
 
 class Step {
  public:
@@ -46,8 +46,7 @@ Result<std::vector<Fields>> emergency_rows(Devnet& net, double seconds) {
   constexpr std::uint16_t reason = 1;
   Step opening(net.hospitals(), "emergency.open"), reading(net.hospitals(), "emergency.read");
   const auto end = Clock::now() + std::chrono::duration<double>(seconds);
-  const std::size_t most = most_a_day * net.patients().size();
-  for (std::size_t i = 0; i < most && (i < 2 || Clock::now() < end); ++i) {
+  for (std::size_t i = 0; i < most_a_day && (i < 2 || Clock::now() < end); ++i) {
     const auto& patient = *net.patients()[i % net.patients().size()];
     std::vector<Template> scans;
     scans.push_back(patient.scan(net.doctor().random()));

@@ -64,6 +64,29 @@ TEST_F(consent_attack, a_factor_that_is_not_of_this_b_is_refused) {
   EXPECT_THAT(s.check(request_of(policy, honest.request().t_b, honest.request().alpha_cb, b)), refused_as(Reject::request_signature));
 }
 
+// R6: without weights two requests would pass together that have each other's T_b.
+TEST_F(consent_attack, a_batch_holds_only_if_each_of_its_requests_does) {
+  const auto claim_of = [&](const GrantRequest& request) { return ConsentClaim::of(s.hospital_side.t1(), request); };
+  const Grant other = s.grant(s.policy({{1, 2}}));
+  const std::vector<ConsentClaim> valid{claim_of(honest.request()), claim_of(request_of(policy, b * grant.alpha)),
+                                        claim_of(request_of(other.policy, b * other.alpha))};
+  EXPECT_TRUE(are_consented(valid, s.rng));
+  for (std::size_t i = 0; i < valid.size(); ++i) {
+    const auto holds_with = [&](const auto& change) {
+      std::vector<ConsentClaim> claims = valid;
+      change(claims[i], claims[(i + 1) % claims.size()]);
+      return are_consented(claims, s.rng);
+    };
+    EXPECT_FALSE(holds_with([](ConsentClaim& one, ConsentClaim&) { one.alpha_cb += G2::generator(); })) << i;
+    EXPECT_FALSE(holds_with([](ConsentClaim& one, ConsentClaim&) { one.q += Scalar(1); })) << i;
+    EXPECT_FALSE(holds_with([](ConsentClaim& one, ConsentClaim&) { one.t1 = G1::generator(); })) << i;
+    EXPECT_FALSE(holds_with([](ConsentClaim& one, ConsentClaim& next) {
+      one.t_b += G1::generator();
+      next.t_b -= G1::generator();
+    })) << i;
+  }
+}
+
 // What the doctor would like the policy to say: α_C is of Q, and Q of every byte.
 TEST_F(consent_attack, a_policy_that_was_improved_by_the_doctor_is_refused) {
   std::vector<Policy> improved(6, policy);

@@ -119,7 +119,7 @@ class RecordsWorld : public testing::Test {
 
   [[nodiscard]] std::string records_port() const { return "127.0.0.1:" + std::to_string(running_->transport->port()); }
   // Of who speaks to the records port.
-  [[nodiscard]] roles::RecordResponse ask(const Identity& who, roles::RecordRequest request) {
+  [[nodiscard]] Client& client_of(const Identity& who) {
     auto client = clients_.find(who);
     if (client == clients_.end()) {
       const ClientOptions options{records_port(), consortium_.credentials(who), Subject(hospital().identity()),
@@ -128,8 +128,11 @@ class RecordsWorld : public testing::Test {
       EXPECT_TRUE(connected) << connected.error().message;
       client = clients_.emplace(who, *std::move(connected)).first;
     }
+    return client->second;
+  }
+  [[nodiscard]] roles::RecordResponse ask(const Identity& who, roles::RecordRequest request) {
     const auto frame = frame_of(Channel::request, roles::NumberedRequest{7, std::move(request)});
-    const auto answer = client->second.call(*frame, patience);
+    const auto answer = client_of(who).call(*frame, patience);
     EXPECT_TRUE(answer) << answer.error().message;
     auto response = decode<roles::NumberedResponse>(ByteView(*answer).subspan(1));
     EXPECT_TRUE(response && response->number == 7);

@@ -56,6 +56,25 @@ Checked<bool> is_consented(const G1& t1, const GrantRequest& request) {
 
 }  // namespace
 
+ConsentClaim ConsentClaim::of(const G1& t1, const GrantRequest& request) {
+  return {t1, consent(request.policy), request.alpha_cb, request.t_b};
+}
+
+// Checks Π e(zᵢ·α'ᵢ, α_CBᵢ) = e(Σ zᵢ·T_bᵢ, P2). Whoever learns a weight by the time that this takes has sent his claim already.
+bool are_consented(std::span<const ConsentClaim> claims, Rng& rng) {
+  constexpr std::size_t bits = 128;
+  std::vector<PairingFactor> factors;
+  std::vector<Term<CurveG1>> t_bs;
+  for (const ConsentClaim& claim : claims) {
+    const Scalar weight = Scalar::reduce(rng.bytes<bits / 8>());
+    const Term<CurveG1> alpha{weight, claim.t1 + claim.q * G1::generator()};
+    factors.push_back({public_sum_of_products(std::span(&alpha, 1), bits), claim.alpha_cb});
+    t_bs.push_back({weight, claim.t_b});
+  }
+  factors.push_back({G1() - public_sum_of_products<CurveG1>(t_bs, bits), G2::generator()});
+  return pairing_product(factors).is_one();
+}
+
 Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const GrantRequest& request) {
   return verify(ppub, doctor, statement_of(request, doctor.identity), request.proof);
 }
@@ -172,7 +191,7 @@ Checked<AcceptedRequest> AcceptedRequest::check(const G1& ppub, const Identity& 
   const Policy& policy = request.policy;
   TRY_VOID(check_without_visit(ppub, self, request, view));
   if (!first_visit.is_active() || first_visit.peer().identity != policy.patient) return reject(Reject::grant_not_for_us);
-  TRY(const bool has_consented, is_consented(first_visit.t1(), request));
+  TRY(const bool has_consented, view.consent_is_verified ? Checked<bool>(true) : is_consented(first_visit.t1(), request));
   if (!has_consented) return reject(Reject::grant_forged);
   // What the hospital remembers of the patient is told only to whom she gave the grant (R22).
   if (memory.revoked) return reject(Reject::grant_revoked);

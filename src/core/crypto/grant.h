@@ -136,7 +136,21 @@ struct HospitalView {
   VerificationKey licence_issuer;
   bool doctor_is_revoked = false;  // the revocation trie's word
   bool licence_is_verified = false;  // by this issuer's key, before: a doctor brings the same licence again and again
+  bool consent_is_verified = false;  // by are_consented(), under the T_1 of this patient's first visit
 };
+
+// ConsentClaim has the terms of e(T_1 + Q·P1, α_CB) = e(T_b, P2), which holds only for who was given the grant (R11).
+struct ConsentClaim {
+  G1 t1;
+  Scalar q;
+  G2 alpha_cb;
+  G1 t_b;
+
+  [[nodiscard]] static ConsentClaim of(const G1& t1, const GrantRequest& request);
+};
+
+// Says whether all claims hold, by one product under fresh weights of 128 bits (R6).
+[[nodiscard]] bool are_consented(std::span<const ConsentClaim> claims, Rng& rng);
 
 // A request that passed every check. It answers once what it asks to be remembered is on disk.
 class AcceptedRequest {

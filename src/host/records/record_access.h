@@ -47,6 +47,8 @@ class ConsentedAccess final : public RecordAccess {
   ConsentedAccess(RecordContext& context, GrantRequest request, HospitalView view, std::shared_ptr<const roles::Visit> visit,
                   roles::VerifiedLicences& licences);
 
+  // Spares check() the equation that are_consented() has found true for this request.
+  void consent_was_verified() { view_.consent_is_verified = true; }
   [[nodiscard]] Checked<void> check(Rng& random) override;
   [[nodiscard]] Checked<std::optional<roles::LogEntry>> record(roles::WriteSet& step, Time now) override;
   void persisted() override { accepted_->persisted(); }

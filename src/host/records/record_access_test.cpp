@@ -81,6 +81,29 @@ TEST_F(record_access, who_has_no_right_gets_one_answer) {
   EXPECT_EQ(log().size(), 0U);
 }
 
+// Requests that come at once have their consents checked together.
+TEST_F(record_access, a_forged_grant_among_many_is_refused_and_no_other) {
+  visit();
+  keep({text(1)});
+  constexpr std::uint64_t count = 8;
+  for (const std::uint64_t forged : {count, count - 2}) {
+    std::vector<Frame> frames;
+    for (std::uint64_t i = 0; i < count; ++i) {
+      Grant given = grant(policy({{1, 1}}), 1);
+      if (i == forged) given.alpha += G2::generator();
+      frames.push_back(frame_of(Channel::request, roles::NumberedRequest{i, sealed(request(given, {{1, 1}}).request())}));
+    }
+    Client& client = client_of(guest().identity());
+    for (const Frame& frame : frames) ASSERT_TRUE(client.send(*frame, patience));
+    for (std::uint64_t i = 0; i < count; ++i) {
+      const Bytes frame = client.receive(patience).value().value();
+      const auto answer = decode<roles::NumberedResponse>(ByteView(frame).subspan(1)).value();
+      EXPECT_EQ(reason(answer.response), answer.number == forged ? name_of(Reject::grant_forged) : "") << answer.number;
+    }
+  }
+  EXPECT_EQ(log().size(), 2 * count - 1);
+}
+
 // R21.
 TEST_F(record_access, nobody_locks_a_patients_index) {
   visit();

@@ -52,12 +52,11 @@ void RecordAnswers::on(RecordCall call, const roles::RetireTokens& retirement) {
 }
 
 Checked<RecordAnswers::Doctor> RecordAnswers::doctor_of(const Identity& doctor, const Licence& licence) {
-  TRY(VerificationKey key, context_.key_of(doctor));
+  TRY(roles::Party known, context_.party_of(doctor));
   TRY(VerificationKey issuer, context_.key_of(licence.hospital));
   // A doctor is revoked by his own hospital, so another's licence is none.
-  const auto account = context_.chains().sup().account(doctor);
-  if (!account || account->hospital != licence.hospital) return reject(Reject::request_licence);
-  return Doctor{std::move(key), std::move(issuer), context_.chains().sup().is_revoked(licence.hospital, doctor)};
+  if (known.relay != licence.hospital) return reject(Reject::request_licence);
+  return Doctor{std::move(known.key), std::move(issuer), context_.chains().sup().is_revoked(licence.hospital, doctor)};
 }
 
 void RecordAnswers::consent(const RecordCall& call, GrantRequest request) {
@@ -68,16 +67,24 @@ void RecordAnswers::consent(const RecordCall& call, GrantRequest request) {
   view.licence_is_verified = licences_.contains(view.licence_issuer, request.licence);
   auto visit = context_.visit_of(request.policy.patient);
   if (!visit) {
-    return context_.work(
-        [this, request = std::move(request), view = std::move(view)](RecordContext::Worker& /*own*/) {
-          return AcceptedRequest::refuse_unknown(context_.ppub(), context_.self(), request, view);
-        },
-        [this, call](Reject reason) { context_.refuse(call, reason); });
+    // A request about somebody unknown goes the way of a forged one (R22).
+    return consents_.add({ConsentClaim::of(G1::generator(), request),
+                          [this, request, view](bool /*is_claim_verified*/, Rng& /*random*/) -> Checked<void> {
+                            return reject(AcceptedRequest::refuse_unknown(context_.ppub(), context_.self(), request, view));
+                          },
+                          [this, call](const Checked<void>& refused) { context_.refuse(call, refused.error()); }});
   }
+  const auto claim = ConsentClaim::of((*visit)->agreement.t1(), request);
   auto still = still_granted(request);
-  decide(call, std::make_shared<Asked>(
-                   Asked{std::make_unique<ConsentedAccess>(context_, std::move(request), std::move(view), *std::move(visit), licences_),
-                         std::move(still)}));
+  auto access = std::make_unique<ConsentedAccess>(context_, std::move(request), std::move(view), *std::move(visit), licences_);
+  ConsentedAccess& consented = *access;
+  const auto asked = std::make_shared<Asked>(Asked{std::move(access), std::move(still)});
+  consents_.add({claim,
+                 [this, asked, &consented](bool is_claim_verified, Rng& random) {
+                   if (is_claim_verified) consented.consent_was_verified();
+                   return check(*asked, random);
+                 },
+                 [this, call, asked](const Checked<void>& allowed) { decide(call, asked, allowed); }});
 }
 
 void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) {
@@ -97,7 +104,9 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
   const auto read = std::make_shared<roles::EmergencyRead>(*std::move(prepared));
   const auto go_on = [=, this, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
     read->forms.keyslots = std::move(keyslots);
-    decide(call, std::make_shared<Asked>(Asked{std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still}));
+    const auto asked = std::make_shared<Asked>(Asked{std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still});
+    context_.work([this, asked](RecordContext::Worker& own) { return check(*asked, own.random); },
+                  [this, call, asked](const Checked<void>& allowed) { decide(call, asked, allowed); });
   };
   return has_tokens ? find_keyslots(patient, go_on) : go_on({});
 }
@@ -115,26 +124,24 @@ void RecordAnswers::find_keyslots(const Identity& patient, std::function<void(st
                 });
 }
 
-void RecordAnswers::decide(const RecordCall& call, const std::shared_ptr<Asked>& asked) {
-  context_.work(
-      [this, asked](RecordContext::Worker& own) -> Checked<void> {
-        TRY_VOID(asked->access->check(own.random));
-        return read_ahead(*asked);
-      },
-      [this, call, asked](const Checked<void>& allowed) {
-        if (!allowed) return context_.refuse(call, allowed.error());
-        // Reading may have taken a while.
-        if (const auto still = asked->still(); !still) return context_.refuse(call, still.error());
-        if (!is_short(*asked) && !(asked->place = streams_.reserve(call.caller))) return context_.refuse(call, Reject::hospital_busy);
-        roles::WriteSet step = context_.step();
-        auto recorded = asked->access->record(step, context_.now());
-        if (!recorded) return context_.refuse(call, recorded.error());
-        context_.write(step, [this, call, asked, entry = *std::move(recorded)]() mutable {
-          asked->access->persisted();
-          if (entry) letters_.send(*std::move(entry));
-          give(call, asked);
-        });
-      });
+Checked<void> RecordAnswers::check(Asked& asked, Rng& random) const {
+  TRY_VOID(asked.access->check(random));
+  return read_ahead(asked);
+}
+
+void RecordAnswers::decide(const RecordCall& call, const std::shared_ptr<Asked>& asked, const Checked<void>& allowed) {
+  if (!allowed) return context_.refuse(call, allowed.error());
+  // Reading may have taken a while.
+  if (const auto still = asked->still(); !still) return context_.refuse(call, still.error());
+  if (!is_short(*asked) && !(asked->place = streams_.reserve(call.caller))) return context_.refuse(call, Reject::hospital_busy);
+  roles::WriteSet step = context_.step();
+  auto recorded = asked->access->record(step, context_.now());
+  if (!recorded) return context_.refuse(call, recorded.error());
+  context_.write(step, [this, call, asked, entry = *std::move(recorded)]() mutable {
+    asked->access->persisted();
+    if (entry) letters_.send(*std::move(entry));
+    give(call, asked);
+  });
 }
 
 void RecordAnswers::give(const RecordCall& call, const std::shared_ptr<Asked>& asked) {

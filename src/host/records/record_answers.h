@@ -2,6 +2,7 @@
 // record that is not here any more leaves an empty body.
 #pragma once
 
+#include "host/records/consent_batches.h"
 #include "host/records/record_access.h"
 #include "host/records/record_letters.h"
 #include "host/records/record_streams.h"
@@ -11,7 +12,7 @@ namespace caduceus {
 class RecordAnswers {
  public:
   RecordAnswers(RecordContext& context, RecordStreams& streams, RecordLetters& letters)
-      : context_(context), streams_(streams), letters_(letters) {}
+      : context_(context), streams_(streams), letters_(letters), consents_(context) {}
   // Forgets the secrets of answers that nobody can ask for again, now and from time to time.
   void start();
 
@@ -33,8 +34,10 @@ class RecordAnswers {
   void emergency(const RecordCall& call, EmergencyRequest request);
   // Calls `then` on the loop with the keyslots that MED names for the patient.
   void find_keyslots(const Identity& patient, std::function<void(std::vector<Bytes32>)> then);
-  // Checks, reads, and has the use on disk; then gives.
-  void decide(const RecordCall& call, const std::shared_ptr<Asked>& asked);
+  // Checks the right and reads, on a worker.
+  [[nodiscard]] Checked<void> check(Asked& asked, Rng& random) const;
+  // Refuses, or has the use on disk and then gives.
+  void decide(const RecordCall& call, const std::shared_ptr<Asked>& asked, const Checked<void>& allowed);
   void give(const RecordCall& call, const std::shared_ptr<Asked>& asked);
 
   // Return whether the right is in force still: after slow reading, and when a part of a long answer is asked for.
@@ -66,6 +69,7 @@ class RecordAnswers {
   RecordStreams& streams_;
   RecordLetters& letters_;
   roles::VerifiedLicences licences_;
+  ConsentBatches consents_;
 };
 
 }  // namespace caduceus

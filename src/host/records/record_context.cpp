@@ -60,24 +60,19 @@ void RecordContext::answer(const RecordCall& call, const roles::RecordResponse& 
   if (!call.turn.empty()) turns_.end(call.turn);
 }
 
-G1 RecordContext::point(const EncodedG1& encoded) {
-  if (const auto found = points_.find(encoded); found != points_.end()) return found->second;
-  const auto decoded = encoded.value();
-  CHECK(decoded.has_value());  // of an account, where it was verified
-  if (points_.size() >= most_kept) points_.clear();
-  return points_.emplace(encoded, *decoded).first->second;
-}
-
 Checked<VerificationKey> RecordContext::key_of(const Identity& identity) {
-  const auto account = chains_.sup().account(identity);
-  if (!account) return reject(Reject::account_unknown);
-  return VerificationKey{identity, point(account->public_point)};
+  TRY(roles::Party party, party_of(identity));
+  return std::move(party.key);
 }
 
 Checked<roles::Party> RecordContext::party_of(const Identity& identity) {
+  if (const auto found = parties_.find(identity); found != parties_.end()) return found->second;
   const auto account = chains_.sup().account(identity);
   if (!account) return reject(Reject::account_unknown);
-  return roles::Party{{identity, point(account->public_point)}, point(account->sealing_key), account->hospital};
+  const auto key = account->public_point.value(), sealing = account->sealing_key.value();
+  CHECK(key && sealing);  // They were verified when the account was opened.
+  if (parties_.size() >= most_kept) parties_.clear();
+  return parties_.emplace(identity, roles::Party{{identity, *key}, *sealing, account->hospital}).first->second;
 }
 
 Checked<void> RecordContext::check_own_doctor(const Identity& caller) const {

@@ -84,6 +84,7 @@ class RecordContext {
       (*then)();
     });
   }
+  [[nodiscard]] std::size_t workers() const { return workers_.size(); }
   // All that is written; on any thread. Failure: as Store::checkpoint().
   [[nodiscard]] Result<void> checkpoint(const std::filesystem::path& folder) { return store_.checkpoint(folder); }
   // compute(Worker&) on a worker, then(what it returned) on the loop.
@@ -131,9 +132,8 @@ class RecordContext {
   static auto shared(T value) {
     return std::make_shared<T>(std::move(value));
   }
-  [[nodiscard]] G1 point(const EncodedG1& encoded);
 
-  static constexpr std::size_t most_kept = 4096;  // visits, points
+  static constexpr std::size_t most_kept = 4096;  // visits, parties
   static constexpr std::size_t request_charge = 64U << 10U;  // beside its bytes
   static constexpr std::size_t most_unanswered = 8U << 20U;  // of one caller: a hundred small requests
 
@@ -150,7 +150,7 @@ class RecordContext {
   KeyedQueue turns_;
   FlowControl<Identity> unanswered_{most_unanswered};
   std::map<Identity, std::shared_ptr<const roles::Visit>> visits_;
-  std::map<EncodedG1, G1> points_;
+  std::map<Identity, roles::Party> parties_;  // an account never changes (R3)
   std::vector<std::unique_ptr<Worker>> workers_;
 };
 
