@@ -43,7 +43,7 @@ wallet_sources(core core/crypto hashed_identities index_key key_agreement keysto
 wallet_sources(core core/crypto scalar sealing_key slot_ledger stream_pieces vault)
 wallet_sources(core core/door session x509)
 wallet_sources(core core/trie merkle_tree nibbles patricia_trie rlp trie_beginning trie_draft trie_node trie_proof trie_store trie_update)
-wallet_sources(core core/chain bls_committee commit mblock_header med_body med_parameters med_transaction quorum_certificate revocation
+wallet_sources(core core/chain bls_committee commit mblock_header med_body med_parameters med_transaction quorum_certificate record_prover revocation
   sup_block sup_body sup_signing sup_transaction work)
 wallet_sources(core core/med anchored_client emr_index receipt signing state)
 wallet_sources(core core/sup anchoring commit_search genesis query state_entries)

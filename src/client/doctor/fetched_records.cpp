@@ -132,7 +132,7 @@ class Receiver {
       for (const WantedRecord& one : request.wanted) received.missing.push_back({request.hospital, one.place, one.title, why, reason});
       return received;
     }
-    const auto found = look_up(talk.records);
+    const auto found = look_up(talk.records, request.hospital);
     for (std::size_t i = 0; i < talk.records.size(); ++i) {
       auto record = settle(request, request.wanted[i], std::move(talk.records[i]), found[i]);
       if (record) {
@@ -150,7 +150,7 @@ class Receiver {
   using Found = std::optional<RecordSearch::Found>;
 
   // Returns what MED has of each record; nothing of one that did not arrive.
-  std::vector<Found> look_up(const std::vector<Opened>& records) {
+  std::vector<Found> look_up(const std::vector<Opened>& records, const Identity& keeper) {
     std::vector<Found> found(records.size());
     std::vector<TransactionHash> hashes;
     for (const Opened& one : records) {
@@ -163,7 +163,7 @@ class Receiver {
       session_.tell(session_.say(Phrase::nothing_verified, {session_.say(med.error())}));
       return found;
     }
-    std::vector<Found> there = (*med)->find(hashes);
+    std::vector<Found> there = (*med)->find(hashes, &keeper);
     for (std::size_t i = 0, next = 0; i < records.size(); ++i) {
       if (records[i]) found[i] = std::move(there[next++]);
     }

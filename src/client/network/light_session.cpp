@@ -76,14 +76,20 @@ Result<med::LightClient::Answer> LightSession::wait_for(std::uint64_t look_up) {
   return failure("none of its nodes showed that in time");
 }
 
-std::vector<std::optional<RecordSearch::Found>> LightSession::find(std::span<const TransactionHash> records) {
-  std::vector<std::uint64_t> numbers;
-  for (const TransactionHash& htxm : records) numbers.push_back(node_->find(htxm));
-  std::vector<std::optional<RecordSearch::Found>> all;
-  for (const std::uint64_t number : numbers) {
-    while (!found_.contains(number)) loop_.run_one_for(turn);  // the node gives up after a while
-    all.push_back(std::move(found_.extract(number).mapped()));
-  }
+std::vector<std::optional<RecordSearch::Found>> LightSession::find(std::span<const TransactionHash> records, const Identity* keeper) {
+  std::vector<std::optional<RecordSearch::Found>> all(records.size());
+  const auto ask_for_the_rest = [&](const Identity* only) {
+    std::map<std::size_t, std::uint64_t> numbers;
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      if (!all[i]) numbers[i] = node_->find(records[i], only);
+    }
+    for (const auto& [i, number] : numbers) {
+      while (!found_.contains(number)) loop_.run_one_for(turn);  // the node gives up after a while
+      all[i] = std::move(found_.extract(number).mapped());
+    }
+  };
+  if (keeper != nullptr) ask_for_the_rest(keeper);
+  ask_for_the_rest(nullptr);
   return all;
 }
 

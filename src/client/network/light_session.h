@@ -24,7 +24,9 @@ class LightSession {
   // Failure: nobody showed it, or not in time.
   [[nodiscard]] Result<med::LightClient::Answer> wait_for(std::uint64_t look_up);
   // Which block has each of these records; nothing where no node that is connected shows it, or the client does not have that block yet.
-  [[nodiscard]] std::vector<std::optional<RecordSearch::Found>> find(std::span<const TransactionHash> records);
+  // `keeper`, the hospital that gave the records, is asked first: if it shows them, no other node learns what was read.
+  [[nodiscard]] std::vector<std::optional<RecordSearch::Found>> find(std::span<const TransactionHash> records,
+                                                                     const Identity* keeper = nullptr);
   // Until SIGINT or SIGTERM; told of each change.
   void follow(std::function<void()> on_changed);
 

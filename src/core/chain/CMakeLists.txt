@@ -1,8 +1,8 @@
 caduceus_library(chain
   HEADERS bls_committee.h commit.h committee.h mblock_header.h med_body.h med_parameters.h med_transaction.h
-          quorum_certificate.h revocation.h sup_block.h sup_body.h sup_signing.h sup_transaction.h work.h
+          quorum_certificate.h record_prover.h revocation.h sup_block.h sup_body.h sup_signing.h sup_transaction.h work.h
   SOURCES bls_committee.cpp commit.cpp mblock_header.cpp med_body.cpp med_parameters.cpp med_transaction.cpp
-          quorum_certificate.cpp revocation.cpp sup_block.cpp sup_body.cpp sup_signing.cpp sup_transaction.cpp
+          quorum_certificate.cpp record_prover.cpp revocation.cpp sup_block.cpp sup_body.cpp sup_signing.cpp sup_transaction.cpp
           work.cpp
   USES trie)
 

@@ -1,6 +1,6 @@
 #include "core/chain/med_body.h"
 
-#include "core/base/check.h"
+#include "core/chain/record_prover.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus {
@@ -40,19 +40,7 @@ MerkleTree transaction_tree(const MedBody& body) {
   return MerkleTree(leaves);
 }
 
-RecordProof prove_record(const MedBody& body, std::size_t bundle, std::size_t record) {
-  CHECK(bundle < body.bundles.items.size());
-  const Bundle& holder = body.bundles.items[bundle];
-  CHECK(record < holder.records());
-  std::size_t place = record;
-  const RecordGroup* group = holder.groups.items.data();
-  while (place >= group->records.items.size()) place -= (group++)->records.items.size();
-  const RecordLine& line = group->records.items[place];
-  return {{group->doctor, holder.hospital, line.record, line.written},
-          MerkleTree(record_hashes(holder)).prove(record),
-          head_of(holder),
-          transaction_tree(body).prove(bundle)};
-}
+RecordProof prove_record(const MedBody& body, std::size_t bundle, std::size_t record) { return RecordProver(body).prove(bundle, record); }
 
 Checked<void> verify(const Bytes32& transactions, const TransactionHash& htxm, const RecordProof& proof) {
   if (hash_of(proof.terms) != htxm || proof.bundle.hospital != proof.terms.hospital) return reject(Reject::record_proof_other);

@@ -60,12 +60,13 @@ std::uint64_t LightNode::look_up(const Bytes& state_key) {
   return client_.look_up(state_key);
 }
 
-std::uint64_t LightNode::find(const TransactionHash& htxm) {
+std::uint64_t LightNode::find(const TransactionHash& htxm, const Identity* only) {
+  const std::uint64_t patience = only != nullptr ? 250 : 10'000;  // ms
   std::set<PeerId> connected;
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
-    if (nodes_[i].connection) connected.insert(PeerId(i + 1));
+    if (nodes_[i].connection && (only == nullptr || nodes_[i].identity == *only)) connected.insert(PeerId(i + 1));
   }
-  const med::ClientRequest request = searches_.begin(htxm, connected, clock_.now());
+  const med::ClientRequest request = searches_.begin(htxm, connected, clock_.now() + patience);
   const Frame frame = frame_of(Channel::request, request);
   for (const PeerId to : connected) transport_->send(to, frame);
   clock_.flush_soon();

@@ -35,8 +35,9 @@ class LightNode final : public TransportEvents {
   // Looks a key up as LightClient::look_up() does. on_answer() gets the answer.
   std::uint64_t look_up(const Bytes& state_key);
   // Asks all connected nodes which block has a record (record_search.h). on_found() gets what the first of them proves,
-  // or nothing if none of them does. The block has to be on the branch with the most work, as it is on disk.
-  std::uint64_t find(const TransactionHash& htxm);
+  // or nothing if none of them does. The block has to be on the branch with the most work, as it is on disk. With
+  // `only`, just that node is asked, and is waited for a short while.
+  std::uint64_t find(const TransactionHash& htxm, const Identity* only = nullptr);
 
   // tip() and final() are the newest block of the branch with the most work, and the newest that SUP has anchored, as
   // they are on disk. Nothing above final() is binding.

@@ -300,6 +300,19 @@ TEST_F(record_search, a_lie_is_a_ban_and_another_block_than_the_clients_own_is_l
   EXPECT_EQ(banned(4), "");
 }
 
+TEST_F(record_search, one_node_alone_is_asked_and_no_other_hears_of_it) {
+  serve(1, placing(Refusal{{"record-not-here"}, {}}));
+  serve(2, placing(place(4)));
+  start({1, 2});
+  ASSERT_TRUE(world.run_until([&] { return is_at_tip(); }));
+  for (const std::size_t i : {0U, 1U}) {
+    const Identity only = light->nodes().at(i).identity;
+    const std::uint64_t number = light->find(htxm, &only);
+    ASSERT_TRUE(world.run_until([&] { return found.contains(number); }));
+    EXPECT_EQ(found.at(number).has_value(), i == 1);
+  }
+}
+
 TEST_F(record_search, ends_when_the_nodes_that_were_asked_are_gone) {
   serve(1, [this](const med::ClientRequest& asked) -> std::optional<Bytes> {
     const auto* question = std::get_if<Question>(&asked.request);

@@ -114,6 +114,14 @@ med::Response MedService::respond(const med::AskBlock& asked) const {
   return MedBlock{*header, *std::move(body)};
 }
 
+RecordProver* MedService::prover_of(const MblockHash& block) const {
+  if (const auto found = provers_.find(block); found != provers_.end()) return &found->second;
+  auto body = node_.store().body(block);
+  if (!body) return nullptr;
+  if (provers_.size() == most_provers) provers_.erase(provers_.begin());
+  return &provers_.try_emplace(block, *std::move(body)).first->second;
+}
+
 med::Response MedService::respond(const med::AskPlace& asked) const {
   const Height best = node_.node().chain().best().height();
   for (const MblockHash& block : node_.store().blocks_with(asked.htxm)) {
@@ -121,10 +129,10 @@ med::Response MedService::respond(const med::AskPlace& asked) const {
     const auto height = held == nullptr ? node_.store().height_of(block) : held->height();
     const auto header = height ? header_at(*height) : std::nullopt;
     const auto place = node_.store().place_of(block, asked.htxm);
-    const auto body = node_.store().body(block);
-    if (!header || mblock_hash(*header) != block || !place || !body) continue;
+    RecordProver* const prover = header && mblock_hash(*header) == block && place ? prover_of(block) : nullptr;
+    if (prover == nullptr) continue;
     return med::Place{*header, best.value() - height->value(), *height <= node_.node().chain().anchor().height(),
-                      prove_record(*body, place->bundle, place->record)};
+                      prover->prove(place->bundle, place->record)};
   }
   return refusal("record-not-here", "no block on this node's chain has this record");
 }

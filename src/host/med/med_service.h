@@ -1,6 +1,7 @@
 // Does what a node of MED does for those who ask it (core/med/request.h).
 #pragma once
 
+#include "core/chain/record_prover.h"
 #include "core/med/request.h"
 #include "core/sup/query.h"
 #include "host/med/med_node.h"
@@ -35,11 +36,16 @@ class MedService {
   // Returns the header of this height on the branch that counts, or nothing above its newest block.
   [[nodiscard]] std::optional<MblockHeader> header_at(Height height) const;
 
+  // Returns null if the block's body is not here.
+  [[nodiscard]] RecordProver* prover_of(const MblockHash& block) const;
+
   static constexpr std::size_t most_passed_on = 64;
+  static constexpr std::size_t most_provers = 4;  // the records of a visit lie in one block, and are asked for together
 
   const MedTerms& terms_;
   MedNode& node_;
   SubmitToSup sup_;
+  mutable std::map<MblockHash, RecordProver> provers_;
   std::size_t passed_on_ = 0;  // passed on to SUP, and not answered yet
 };
 

@@ -2,12 +2,12 @@
 
 namespace caduceus {
 
-med::ClientRequest RecordSearch::begin(const TransactionHash& htxm, const std::set<PeerId>& nodes, Tick now) {
+med::ClientRequest RecordSearch::begin(const TransactionHash& htxm, const std::set<PeerId>& nodes, Tick until) {
   const std::uint64_t number = ++last_;
   if (nodes.empty()) {
     over_[number] = std::nullopt;
   } else {
-    searches_[number] = {htxm, nodes, now + patience};
+    searches_[number] = {htxm, nodes, until};
   }
   return {number, med::AskPlace{htxm}};
 }

@@ -1,5 +1,5 @@
-// Finds out which block has a record (docs/protocol.md §5). A light client asks all its nodes at once, and checks what
-// they answer. A node is ignored if it does not have the record, or keeps it back, or shows a block that the client
+// Finds out which block has a record (docs/protocol.md §5). A light client asks some of its nodes at once, and checks
+// what they answer. A node is ignored if it does not have the record, or keeps it back, or shows a block that the client
 // does not hold. A node whose proof does not hold lies.
 #pragma once
 
@@ -14,8 +14,6 @@ namespace caduceus {
 
 class RecordSearch {
  public:
-  static constexpr std::uint64_t patience = 10'000;  // ms to wait for all answers of a search
-
   struct Found {
     MblockHeader header;
     RecordTerms terms;  // the record's terms, as they stand on chain
@@ -29,8 +27,8 @@ class RecordSearch {
   // Returns true if the number is a search's. A light client's questions have other numbers.
   [[nodiscard]] static bool is_of_search(std::uint64_t number) { return number >= first_number; }
 
-  // Begins a search. Returns the question for all of these nodes.
-  [[nodiscard]] med::ClientRequest begin(const TransactionHash& htxm, const std::set<PeerId>& nodes, Tick now);
+  // Begins a search, which ends at `until` at the latest. Returns the question for all of these nodes.
+  [[nodiscard]] med::ClientRequest begin(const TransactionHash& htxm, const std::set<PeerId>& nodes, Tick until);
   // Takes a node's answer. An answer does nothing if its search is over, or the node was not asked in it. Errors: what
   // the node is to be banned for, Reject::reply_kind, record_proof_other, merkle_….
   [[nodiscard]] Checked<void> answered(PeerId node, std::uint64_t number, const med::Response& response, const HeaderAt& header_at);
