@@ -33,11 +33,12 @@ struct FhirAgent : roles::DoctorTest {
   void fetch(const Policy& policy, const RecordPlace& place, const std::string& text) {
     const std::filesystem::path file = folder.path() / (to_hex(encode(place)) + ".json");
     std::ofstream(file) << text;
-    must(step([&](WriteSet& writes) {
-      return roles::begin_fetch(writes, self, policy.id, std::nullopt, hospital_sealing.public_key, now, world.rng);
+    const roles::GrantFetch asked = must(step([&](WriteSet& writes) {
+      const Grant held = writes.get(roles::doctor_grants, policy.id)->content.grant;
+      return roles::begin_fetch(writes, self, held, policy.records, hospital_sealing.public_key, now, world.rng);
     }));
     step([&](WriteSet& writes) {
-      roles::count_use(writes, policy.id);
+      roles::count_use(writes, asked);
       roles::keep_files(writes, policy.id, {{place, {9}, {file.string()}, {1}, {2}, {{Height(4), true, self.identity()}}}});
       return true;
     });

@@ -50,7 +50,8 @@ FUZZ_DECODER(grant_content, GrantContent) {
   CHECK(accepted == (policy.patient == patient && policy.doctor == w.doctor.signing.identity &&
                      value.titles.items.size() == policy.records.items.size()));
   CHECK(received_grants(step).size() == (accepted ? 1U : 0U));
-  if (accepted) static_cast<void>(begin_fetch(step, doctor.self(), policy.id, {}, s.sealing.public_key, World::now, doctor.rng));
+  if (accepted)
+    static_cast<void>(begin_fetch(step, doctor.self(), value.grant, policy.records, s.sealing.public_key, World::now, doctor.rng));
 }
 
 }  // namespace caduceus::fuzz

@@ -218,9 +218,10 @@ void DoctorNode::fetch(const GrantId& id, Next next) {
   CHECK(grant.has_value());
   const Identity hospital = grant->content.grant.policy.hospital;
   WriteSet change = step();
-  const auto sealed = begin_fetch(change, self_, id, wanted_.at(id), world_.party_of(hospital).sealing, now(), cluster_.kernel().rng());
-  CHECK(sealed.has_value());
-  write(change, [this, id, hospital, sealed = *sealed, next = std::move(next)] {
+  const auto begun =
+      begin_fetch(change, self_, grant->content.grant, wanted_.at(id), world_.party_of(hospital).sealing, now(), cluster_.kernel().rng());
+  CHECK(begun.has_value());
+  write(change, [this, id, hospital, sealed = begun->sealed, next = std::move(next)] {
     ask(hospital, AskRecords{sealed}, [this, id, next](const RecordResponse* response) {
       fetched(id, response);
       next();
@@ -230,7 +231,7 @@ void DoctorNode::fetch(const GrantId& id, Next next) {
 
 void DoctorNode::fetched(const GrantId& id, const RecordResponse* response) {
   if (response == nullptr) return;
-  const auto asked = step().get(doctor_fetches, id);
+  auto asked = step().get(doctor_fetches, id);
   CHECK(asked.has_value());
   const GrantRequest& request = asked->requester.request();
   WriteSet change = step();
@@ -246,10 +247,11 @@ void DoctorNode::fetched(const GrantId& id, const RecordResponse* response) {
   }
   const auto* const answer = std::get_if<Answer>(response);
   CHECK(answer != nullptr);
-  const auto keys = fetch_keys(step(), id, answer->t_a);
+  CHECK(!asked->opened);
+  const auto keys = asked->requester.record_keys(answer->t_a);
   CHECK(keys.has_value());
   opened(request.policy.hospital, request.policy.patient, request.records.items, *keys, *answer);
-  finish_fetch(change, id, sha256(encode(*answer)));
+  finish_fetch(change, *asked, sha256(encode(*answer)));
   const bool is_whole = request.records == request.policy.records;
   write(change, [this, id, is_whole] {
     wanted_.erase(id);

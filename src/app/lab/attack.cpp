@@ -79,9 +79,9 @@ Result<void> forge_grant(const AttackOptions& options) {
 // Another doctor sends a request that he caught, byte for byte.
 Result<void> replay(const AttackOptions& options) {
   TRY(const Cheat cheat, prepare(options));
-  auto caught = roles::repeat_fetch(cheat.owner().step(), cheat.id);
-  if (!caught) return cheat.self->refused("no request to replay", caught.error());
-  return send(cheat, *std::move(caught));
+  const auto caught = cheat.owner().step().get(roles::doctor_fetches, cheat.id);
+  if (!caught) return cheat.self->refused("no request to replay", Reject::request_unknown);
+  return send(cheat, caught->sealed);
 }
 
 // Another doctor has the grant itself, and asks in his own name with all that is his: keys, licence, b.

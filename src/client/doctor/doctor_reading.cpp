@@ -21,23 +21,21 @@ Result<roles::ReceivedGrant> grant_of(DoctorSession& session, const roles::Grant
 }
 
 // Sends this request of a grant, which is on disk, and keeps what it brought.
-Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant& grant, const std::filesystem::path& out) {
+Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant& grant, roles::GrantFetch& fetch,
+                             const std::filesystem::path& out) {
   const Policy& policy = grant.content.grant.policy;
-  auto asked = session.step().get(roles::doctor_fetches, policy.id);
-  if (!asked) return session.refused(session.say(Phrase::nothing_asked), Reject::request_unknown);
-  const auto fetch = std::make_shared<roles::GrantFetch>(*std::move(asked));
-  RecordsRequest request{policy.hospital, fetch->sealed, {}, [fetch](const G1& t_a) { return fetch->requester.record_keys(t_a); }};
-  for (const RecordPlace& place : fetch->requester.request().records.items) request.wanted.push_back({place, title_of(grant, place), {}});
+  RecordsRequest request{policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a); }};
+  for (const RecordPlace& place : fetch.requester.request().records.items) request.wanted.push_back({place, title_of(grant, place), {}});
   TRY(std::vector<ReceivedRecords> all, ask_hospitals(session, {std::move(request)}, out));
   ReceivedRecords& received = all.front();
   roles::WriteSet change = session.step();
   if (received.refusal) roles::refuse_fetch(change, policy.id, *received.refusal);
   if (received.answer) {
-    roles::count_use(change, policy.id);
+    roles::count_use(change, fetch);
     std::vector<roles::FetchedFile> files;
     for (const FetchedRecord& one : received.records) files.push_back(one.file);
     roles::keep_files(change, policy.id, std::move(files));
-    if (!received.is_cut) roles::finish_fetch(change, policy.id, *received.answer);
+    if (!received.is_cut) roles::finish_fetch(change, fetch, *received.answer);
   }
   TRY_VOID(session.write(change));
   return std::move(received);
@@ -48,10 +46,11 @@ Result<ReceivedRecords> fetch_these(DoctorSession& session, const roles::Receive
   const Policy& policy = grant.content.grant.policy;
   TRY(const MemberAccount account, session.account_of(policy.hospital));
   roles::WriteSet change = session.step();
-  const auto sealed = roles::begin_fetch(change, session.self(), policy.id, wanted, account.sealing_key, session.now(), session.random());
-  if (!sealed) return session.refused(session.say(Phrase::the_grant, {to_hex(policy.id)}), sealed.error());
+  auto fetch =
+      roles::begin_fetch(change, session.self(), grant.content.grant, wanted, account.sealing_key, session.now(), session.random());
+  if (!fetch) return session.refused(session.say(Phrase::the_grant, {to_hex(policy.id)}), fetch.error());
   TRY_VOID(session.write(change));
-  return send(session, grant, out);
+  return send(session, grant, *fetch, out);
 }
 
 // Finds out which records a hospital of release 0.1.0 does not have any more. It counts no use when it refuses: so all
@@ -118,7 +117,7 @@ Result<bool> verify_anew(DoctorSession& session, const roles::GrantId& id, std::
   if (open.empty()) return true;
   const auto med = session.chains().med();
   if (!med) return true;  // they show as unverified
-  const auto found = (*med)->find(hashes);
+  const auto found = (*med)->find(hashes, &open.front()->hospital);
   std::vector<roles::FetchedFile> files;
   for (std::size_t i = 0; i < open.size(); ++i) {
     if (!found[i]) continue;
@@ -176,10 +175,10 @@ Result<std::optional<Reading>> fetched_before(DoctorSession& session, const role
 Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::GrantId& id, const std::filesystem::path& out) {
   TRY(const roles::ReceivedGrant grant, grant_of(session, id));
   const Identity& hospital = grant.content.grant.policy.hospital;
-  const auto asked = session.step().get(roles::doctor_fetches, id);
+  auto asked = session.step().get(roles::doctor_fetches, id);
   if (!asked) return session.refused(session.say(Phrase::nothing_asked), Reject::request_unknown);
   if (!asked->opened) {
-    TRY(ReceivedRecords received, send(session, grant, out));
+    TRY(ReceivedRecords received, send(session, grant, *asked, out));
     Reading reading;
     reading.add(std::move(received));
     return reading;

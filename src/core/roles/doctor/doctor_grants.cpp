@@ -132,54 +132,35 @@ std::size_t grants_in_force(const WriteSet& step, Time now) {
       all, [&](const ReceivedGrant& one) { return standing_of(step, one.content.grant.policy, now).state == GrantState::in_force; }));
 }
 
-Checked<SealedTo> begin_fetch(WriteSet& step, const DoctorSelf& self, const GrantId& id, const std::optional<RecordPlaces>& records,
-                              const G1& hospital_key, Time now, Rng& rng) {
-  const auto held = step.get(doctor_grants, id);
-  if (!held) return reject(Reject::grant_unknown);
-  const Grant& grant = held->content.grant;
-  const RecordPlaces wanted = records.value_or(grant.policy.records);
-  if (const auto before = step.get(doctor_fetches, id); before && !before->opened) {
+Checked<GrantFetch> begin_fetch(WriteSet& step, const DoctorSelf& self, const Grant& grant, const RecordPlaces& wanted,
+                                const G1& hospital_key, Time now, Rng& rng) {
+  if (auto before = step.get(doctor_fetches, grant.policy.id); before && !before->opened) {
     const GrantRequest& request = before->requester.request();
-    if (request.records == wanted && distance(request.time, now) < request_window) return before->sealed;
+    if (request.records == wanted && distance(request.time, now) < request_window) return *std::move(before);
   }
   TRY(GrantRequester requester, GrantRequester::begin(self.ppub, self.keys.signing, self.licence, grant, wanted, now, rng));
-  const Bytes request = encode(AccessRequest(requester.request()));
-  SealedTo sealed = seal_to(grant.policy.hospital, hospital_key, request_use, request, rng);
-  step.put(doctor_fetches, id, GrantFetch{std::move(requester), sealed, {}});
-  return sealed;
+  SealedTo sealed = seal_to(grant.policy.hospital, hospital_key, request_use, encode(AccessRequest(requester.request())), rng);
+  GrantFetch fetch{std::move(requester), std::move(sealed), {}};
+  step.put(doctor_fetches, grant.policy.id, fetch);
+  return fetch;
 }
 
-Checked<SealedTo> repeat_fetch(const WriteSet& step, const GrantId& id) {
-  const auto fetch = step.get(doctor_fetches, id);
-  if (!fetch) return reject(Reject::request_unknown);
-  return fetch->sealed;
+void finish_fetch(WriteSet& step, GrantFetch& fetch, const Bytes32& answer) {
+  fetch.requester.erase();
+  fetch.opened = answer;
+  step.put(doctor_fetches, fetch.requester.request().policy.id, fetch);
 }
 
-Checked<std::vector<SecretKey>> fetch_keys(const WriteSet& step, const GrantId& id, const G1& t_a) {
-  const auto fetch = step.get(doctor_fetches, id);
-  if (!fetch || fetch->opened) return reject(Reject::request_unknown);
-  return fetch->requester.record_keys(t_a);
-}
-
-void finish_fetch(WriteSet& step, const GrantId& id, const Bytes32& answer) {
-  auto fetch = step.get(doctor_fetches, id);
-  if (!fetch) return;
-  fetch->requester.erase();
-  fetch->opened = answer;
-  step.put(doctor_fetches, id, *fetch);
-}
-
-void count_use(WriteSet& step, const GrantId& id) {
-  const auto fetch = step.get(doctor_fetches, id);
-  if (!fetch) return;
+void count_use(WriteSet& step, const GrantFetch& fetch) {
+  const GrantRequest& asked = fetch.requester.request();
+  const Policy& policy = asked.policy;
+  const GrantId& id = policy.id;
   GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-  const Bytes32 request = sha256(encode(fetch->sealed));
+  const Bytes32 request = sha256(encode(fetch.sealed));
   if (history.counted == request) return;
   history.counted = request;
   ++history.used;
   step.put(doctor_grant_histories, id, history);
-  const GrantRequest& asked = fetch->requester.request();
-  const Policy& policy = asked.policy;
   note_access(step, asked.time,
               {AccessKind::granted, policy.patient, policy.hospital, {to_hex(id)}, {policy.purpose.value}, 0, {asked.records.items}, {}});
 }

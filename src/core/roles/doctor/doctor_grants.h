@@ -108,23 +108,18 @@ struct GrantStanding {
 // Counts the grants that a hospital would answer to now.
 [[nodiscard]] std::size_t grants_in_force(const WriteSet& step, Time now);
 
-// Makes the request for these records, or all of the grant's, sealed to the hospital's key. It is kept, and leaves when
+// Makes the request for these records of a grant, sealed to the hospital's key. It is kept, and leaves when
 // the step is on disk. A request of which no answer was opened goes out again as it was, as long as the hospital takes
 // it.
-// Errors: Reject::grant_unknown, and as GrantRequester::begin().
-[[nodiscard]] Checked<SealedTo> begin_fetch(WriteSet& step, const DoctorSelf& self, const GrantId& id,
-                                            const std::optional<RecordPlaces>& records, const G1& hospital_key, Time now, Rng& rng);
-// Returns the newest request once more, byte for byte. Errors: Reject::request_unknown.
-[[nodiscard]] Checked<SealedTo> repeat_fetch(const WriteSet& step, const GrantId& id);
+// Errors: as GrantRequester::begin().
+[[nodiscard]] Checked<GrantFetch> begin_fetch(WriteSet& step, const DoctorSelf& self, const Grant& grant, const RecordPlaces& wanted,
+                                              const G1& hospital_key, Time now, Rng& rng);
 
-// Returns what opens the records of an answer with this T_a, in the order of the request's.
-// Errors: Reject::request_unknown (none, or it was opened and b erased), and as GrantRequester::record_keys().
-[[nodiscard]] Checked<std::vector<SecretKey>> fetch_keys(const WriteSet& step, const GrantId& id, const G1& t_a);
 // Erases b: what was opened is where it belongs. H(answer) is kept, so that the same answer is known again.
-void finish_fetch(WriteSet& step, const GrantId& id, const Bytes32& answer);
-// Counts the newest request by this grant as a use, and notes the access: the hospital answered it. The same request is
-// counted once.
-void count_use(WriteSet& step, const GrantId& id);
+void finish_fetch(WriteSet& step, GrantFetch& fetch, const Bytes32& answer);
+// Counts a request as a use of its grant, and notes the access: the hospital answered it. The same request is counted
+// once.
+void count_use(WriteSet& step, const GrantFetch& fetch);
 // Remembers where records lie that this grant gave, in place of older files of the same records.
 void keep_files(WriteSet& step, const GrantId& id, std::vector<FetchedFile> files);
 // Remembers that the hospital gives nothing more by this grant, if that is what it said.

@@ -67,13 +67,20 @@ TEST_F(DoctorConsent, a_patients_key_is_pinned) {
   EXPECT_EQ(step([&](WriteSet& writes) { return meet(writes, self, changed); }).error(), Reject::signature_other_key);
 }
 
-TEST_F(DoctorConsent, fetches_with_a_grant_and_erases_b) {
-  const auto question = ask();  // which begins their agreement
+// DoctorFetches has a doctor who holds a grant.
+struct DoctorFetches : DoctorConsent {
+  Checked<GrantFetch> begin_for(const RecordPlaces& wanted, Time at) {
+    const Grant held = view().get(doctor_grants, policy.id)->content.grant;
+    return step([&](WriteSet& writes) { return begin_fetch(writes, self, held, wanted, hospital_sealing.public_key, at, world.rng); });
+  }
+  SealedTo begin(Time at) { return must(begin_for(policy.records, at)).sealed; }
+  [[nodiscard]] GrantFetch kept() { return view().get(doctor_fetches, policy.id).value(); }
+
+  const QuestionId question = ask();  // which begins their agreement
   const Policy policy = grant(agree(), question);
-  const auto begin = [&](Time at) {
-    return must(step(
-        [&](WriteSet& writes) { return begin_fetch(writes, self, policy.id, std::nullopt, hospital_sealing.public_key, at, world.rng); }));
-  };
+};
+
+TEST_F(DoctorFetches, fetches_with_a_grant_and_erases_b) {
   const SealedTo sealed = begin(now);
   EXPECT_EQ(encode(begin(now + 100'000)), encode(sealed)) << "the same bytes, until an answer is opened";
   EXPECT_NE(encode(begin(now + 130'000)), encode(sealed)) << "which no hospital takes any more";
@@ -85,32 +92,24 @@ TEST_F(DoctorConsent, fetches_with_a_grant_and_erases_b) {
   auto accepted =
       must(AcceptedRequest::check(world.ppub, world.hospital.signing.identity, world.hospital_side, request, hospital, {}, world.rng));
   const Answer answer = world.answer(accepted, policy.records.items);
-  const auto keys = must(fetch_keys(view(), policy.id, answer.t_a));
+  const auto keys = must(kept().requester.record_keys(answer.t_a));
   ASSERT_EQ(keys.size(), 3U);
   EXPECT_EQ(as_text(must(open_body(keys[1], answer.bodies.items[1].value)).emr.expose()), "record 1.5");
 
   step([&](WriteSet& writes) {
-    finish_fetch(writes, policy.id, {5});
+    GrantFetch opened_one = kept();
+    finish_fetch(writes, opened_one, {5});
     return true;
   });
-  EXPECT_EQ(fetch_keys(view(), policy.id, answer.t_a).error(), Reject::request_unknown);
-  EXPECT_EQ(encode(must(repeat_fetch(view(), policy.id))), encode(again));
+  const auto later = kept().requester.record_keys(answer.t_a);
+  EXPECT_FALSE(later && open_body(later->at(1), answer.bodies.items[1].value)) << "b is gone";
+  EXPECT_EQ(encode(kept().sealed), encode(again));
   EXPECT_NE(encode(begin(now + 130'000)), encode(again)) << "another use";
-  EXPECT_EQ(step([&](WriteSet& writes) {
-              return begin_fetch(writes, self, policy.id, RecordPlaces{{{2, 2}}}, hospital_sealing.public_key, now, world.rng);
-            }).error(),
-            Reject::grant_records);
-  EXPECT_EQ(step([&](WriteSet& writes) {
-              return begin_fetch(writes, self, {9}, std::nullopt, hospital_sealing.public_key, now, world.rng);
-            }).error(),
-            Reject::grant_unknown);
+  EXPECT_EQ(begin_for({{{2, 2}}}, now).error(), Reject::grant_records);
 }
 
-TEST_F(DoctorConsent, a_request_that_no_hospital_takes_any_more_leaves_no_secret) {
-  const auto question = ask();  // which begins their agreement
-  const Policy policy = grant(agree(), question);
-  must(step(
-      [&](WriteSet& writes) { return begin_fetch(writes, self, policy.id, std::nullopt, hospital_sealing.public_key, now, world.rng); }));
+TEST_F(DoctorFetches, a_request_that_no_hospital_takes_any_more_leaves_no_secret) {
+  begin(now);
   const auto expire = [&](Time at) {
     step([&](WriteSet& writes) {
       expire_fetches(writes, at);
@@ -123,39 +122,27 @@ TEST_F(DoctorConsent, a_request_that_no_hospital_takes_any_more_leaves_no_secret
   EXPECT_FALSE(view().get(doctor_fetches, policy.id));
 }
 
-TEST_F(DoctorConsent, a_request_is_kept_while_the_hospital_has_no_time) {
-  const auto question = ask();
-  const Policy policy = grant(agree(), question);
-  const auto fetch = [&] {
-    return must(step(
-        [&](WriteSet& writes) { return begin_fetch(writes, self, policy.id, std::nullopt, hospital_sealing.public_key, now, world.rng); }));
-  };
+TEST_F(DoctorFetches, a_request_is_kept_while_the_hospital_has_no_time) {
   const auto refuse = [&](Reject reason) {
     return step([&](WriteSet& writes) {
       refuse_fetch(writes, policy.id, Refusal::of(reason));
       return true;
     });
   };
-  const SealedTo sealed = fetch();
+  const SealedTo sealed = begin(now);
   for (const Reject passing : {Reject::hospital_busy, Reject::sup_behind}) {
     refuse(passing);
-    EXPECT_EQ(encode(fetch()), encode(sealed)) << "no second use";
+    EXPECT_EQ(encode(begin(now)), encode(sealed)) << "no second use";
   }
   refuse(Reject::request_time);
-  EXPECT_NE(encode(fetch()), encode(sealed));
+  EXPECT_NE(encode(begin(now)), encode(sealed));
 }
 
-TEST_F(DoctorConsent, a_grant_shows_what_it_is_still_good_for) {
-  const auto question = ask();  // which begins their agreement
-  const Policy policy = grant(agree(), question);
+TEST_F(DoctorFetches, a_grant_shows_what_it_is_still_good_for) {
   const auto standing = [&](Time at) { return standing_of(view(), policy, at); };
-  const auto fetch = [&](Time at) {
-    must(step(
-        [&](WriteSet& writes) { return begin_fetch(writes, self, policy.id, std::nullopt, hospital_sealing.public_key, at, world.rng); }));
-  };
   const auto use = [&] {
     step([&](WriteSet& writes) {
-      count_use(writes, policy.id);
+      count_use(writes, kept());
       return true;
     });
   };
@@ -169,9 +156,8 @@ TEST_F(DoctorConsent, a_grant_shows_what_it_is_still_good_for) {
   EXPECT_EQ(standing(now).uses_left, policy.uses);
   EXPECT_EQ(grants_in_force(view(), now), 1U);
   EXPECT_EQ(standing(policy.expires).state, GrantState::expired);
-  use();
-  EXPECT_EQ(standing(now).uses_left, policy.uses) << "nothing was asked";
-  fetch(now);
+  begin(now);
+  EXPECT_EQ(standing(now).uses_left, policy.uses) << "nothing was answered";
   use();
   use();
   EXPECT_EQ(standing(now).uses_left, policy.uses - 1) << "the same request is one use";
