@@ -11,6 +11,7 @@
 #include <iostream>
 
 #include "bench/med_rows.h"
+#include "core/chain/bls_committee.h"
 #include "core/med/pow.h"
 #include "host/med/med_server.h"
 #include "host/net/tls_transport.h"

@@ -53,7 +53,7 @@ class TestCommittee {
     std::vector<SignaturePart> parts;
     for (std::size_t place = 0; place < 3; ++place) {
       qc.signers.insert(place);
-      parts.push_back(sign_part(keys_[place], vote_statement(net, header.view, qc.block)).encode());
+      parts.push_back({sign_part(keys_[place], vote_statement(net, header.view, qc.block)).encode()});
     }
     qc.sum = *committee_.sum(parts);
     return qc;

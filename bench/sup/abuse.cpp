@@ -15,11 +15,11 @@ constexpr std::size_t behind = 0, liar = 1, crowded = 2;
 
 // Makes valid TIMEOUTs of views that nobody will see. A hospital verifies each one, unless it knows it.
 std::vector<Frame> time_outs(const Consortium& consortium, const QuorumCertificate& high_qc, std::size_t count) {
-  const BlsCommitteeKey key(consortium.key(liar));
+  const auto key = consortium.genesis.committee_key(consortium.key(liar));
   const NetworkId net = consortium.genesis.network();
   std::vector<Frame> frames;
   for (View view(1'000'000'000); frames.size() < count; ++view) {
-    const SignaturePart part = key.sign(timeout_statement(net, view, high_qc.view));
+    const SignaturePart part = key->sign(timeout_statement(net, view, high_qc.view));
     frames.push_back(frame_of(Channel::consensus, sup::Message(sup::Timeout{view, liar, high_qc.view, part, high_qc, {}, {}})));
   }
   return frames;

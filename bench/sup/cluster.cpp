@@ -157,10 +157,10 @@ void Cluster::run(std::size_t place) const {
   }
   store::MemoryStore store(SupStore::columns.size());
   const auto sup_store = must(SupStore::open(store, genesis.network(), 1000));
-  const BlsCommittee bls = genesis.committee();
-  const CountedCommittee committee(bls, *counts_);
-  const BlsCommitteeKey bls_key(consortium_.key(place));
-  const CountedKey key(bls_key, *counts_);
+  const auto real = genesis.committee();
+  const CountedCommittee committee(*real, *counts_);
+  const auto real_key = genesis.committee_key(consortium_.key(place));
+  const CountedKey key(*real_key, *counts_);
   const sup::Rules rules = genesis.rules();
   OrderLedger ledger(8192);
   OrderService service(ledger);

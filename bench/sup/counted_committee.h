@@ -3,7 +3,7 @@
 
 #include <atomic>
 
-#include "core/chain/bls_committee.h"
+#include "core/chain/committee.h"
 
 namespace caduceus::bench {
 

@@ -35,24 +35,24 @@ double microseconds_of(Call call) {
 // Returns what the counted calls take when nothing else runs. The first claim of a product counts as a certificate's,
 // each further one as a part of one signer.
 double crypto_seconds(const Consortium& consortium, const CryptoCounts& counts) {
-  const BlsCommittee committee = consortium.genesis.committee();
+  const auto committee = consortium.genesis.committee();
   const Bytes statement(100, 7);
   std::vector<SignaturePart> parts;
-  SignerSet signers(committee.size());
-  for (std::size_t place = 0; place < committee.quorum(); ++place) {
-    parts.push_back(BlsCommitteeKey(consortium.key(place)).sign(statement));
+  SignerSet signers(committee->size());
+  for (std::size_t place = 0; place < committee->quorum(); ++place) {
+    parts.push_back(consortium.genesis.committee_key(consortium.key(place))->sign(statement));
     signers.insert(place);
   }
-  const auto sum = committee.sum(parts);
+  const auto sum = committee->sum(parts);
   CHECK(sum);
-  const BlsCommitteeKey key(consortium.key(0));
-  const std::vector<Claim> claims{{{{statement, signers}}, *sum}, committee.part_of(0, statement, parts[0])};
-  const double one = microseconds_of([&] { CHECK(committee.verify(std::span(claims).first(1))); });
-  const double both = microseconds_of([&] { CHECK(committee.verify(claims)); });
+  const auto key = consortium.genesis.committee_key(consortium.key(0));
+  const std::vector<Claim> claims{{{{statement, signers}}, *sum}, committee->part_of(0, statement, parts[0])};
+  const double one = microseconds_of([&] { CHECK(committee->verify(std::span(claims).first(1))); });
+  const double both = microseconds_of([&] { CHECK(committee->verify(claims)); });
   const auto times = [](const std::atomic<std::uint64_t>& count, double each) { return static_cast<double>(count) * each / 1e6; };
-  return times(counts.signs, microseconds_of([&] { static_cast<void>(key.sign(statement)); })) + times(counts.products, one) +
+  return times(counts.signs, microseconds_of([&] { static_cast<void>(key->sign(statement)); })) + times(counts.products, one) +
          times(counts.claims, both - one) - times(counts.products, both - one) +
-         times(counts.additions, microseconds_of([&] { CHECK(committee.sum(parts)); }));
+         times(counts.additions, microseconds_of([&] { CHECK(committee->sum(parts)); }));
 }
 
 void print(const nlohmann::ordered_json& figures, bool json, std::ostream& out) {
@@ -66,7 +66,8 @@ void print(const nlohmann::ordered_json& figures, bool json, std::ostream& out) 
 }
 
 nlohmann::ordered_json heading(const SupBenchOptions& options, std::string_view mode) {
-  return {{"mode", mode}, {"replicas", options.replicas}, {"depth", options.depth}};
+  const bool is_bls = options.bls || options.replicas > SignaturePart::most_listed;
+  return {{"mode", mode}, {"replicas", options.replicas}, {"depth", options.depth}, {"signatures", is_bls ? "bls" : "list"}};
 }
 
 void add_load(nlohmann::ordered_json& figures, LoadFigures& load) {
@@ -183,6 +184,7 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
 Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   Consortium consortium(2026, options.replicas, 4);
   consortium.genesis.commit_depth = static_cast<Byte>(options.depth);
+  if (options.bls) consortium.genesis.format = {sup::Genesis::with_orders};
   consortium.world.move_to(consortium.genesis.network());
   if (options.mode == "door") return door(options, consortium, out);
   if (options.mode == "order") {

@@ -16,14 +16,11 @@ struct SupBenchOptions {
   double seconds = 10;         // of load, after a warm-up of two seconds
   std::uint64_t outstanding = 6400;  // under way: commands in "order", transactions in "real", where it is 256
   unsigned depth = 2;
+  bool bls = false;  // BLS certificates, also where a new network would have lists
   bool json = false;
 };
 
 // Prints one object or line for each measurement, as it comes. Errors: as run_door().
 [[nodiscard]] Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out);
-
-// Measures the size and verification of a quorum certificate for n = 4 … 64, beside a list of the quorum's ECDSA
-// signatures.
-void run_certificate_bench(bool json, std::ostream& out);
 
 }  // namespace caduceus::bench

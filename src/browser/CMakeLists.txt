@@ -40,13 +40,13 @@ wallet_sources(core core/crypto aead aggregate_equation aggregate_signature answ
   fuzzy_extractor generator_table grant group hash)
 wallet_sources(core core/crypto hashed_identities index_key key_agreement keystore licence multi_signature one_time_string record_body
   registration request_proof)
-wallet_sources(core core/crypto scalar sealing_key slot_ledger stream_pieces vault)
+wallet_sources(core core/crypto ed25519 scalar sealing_key slot_ledger stream_pieces vault)
 wallet_sources(core core/door session x509)
 wallet_sources(core core/trie merkle_tree nibbles patricia_trie rlp trie_beginning trie_draft trie_node trie_proof trie_store trie_update)
-wallet_sources(core core/chain bls_committee commit mblock_header med_body med_parameters med_transaction quorum_certificate record_prover revocation
-  sup_block sup_body sup_signing sup_transaction work)
+wallet_sources(core core/chain bls_committee commit committee list_committee mblock_header med_body med_parameters med_transaction
+  quorum_certificate record_prover revocation sup_block sup_body sup_signing sup_transaction work)
 wallet_sources(core core/med anchored_client emr_index receipt signing state)
-wallet_sources(core core/sup anchoring commit_search genesis query state_entries)
+wallet_sources(core core/sup anchoring commit_search consensus_key genesis query state_entries)
 wallet_sources(core core/roles access_log card index_entry_id letter mailbox record_request recovery_code sealed_backup tables)
 wallet_sources(core core/roles/patient logged_access patient patient_access_list patient_accesses patient_disputes patient_grants
   patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_visits)

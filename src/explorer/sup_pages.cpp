@@ -105,7 +105,7 @@ Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesi
                {"view", header.view.value()},
                {"signers", names_of(genesis, certificate->signers)},
                {"hospitals", genesis.hospitals.items.size()},
-               {"enough", genesis.committee().quorum()},
+               {"enough", genesis.committee()->quorum()},
                {"anchor", {{"height", header.roots.anchor_height.value()}, {"hash", to_hex(header.roots.anchor)}}},
                {"confirms", std::move(confirms)},
                {"observed", std::move(observed)},

@@ -34,7 +34,7 @@ Result<void> check_committed(Asker& asker, const sup::Genesis& genesis, const Co
 
 Result<Ending> check_hospitals(const bench::Cluster& cluster, const Consortium& consortium, const std::vector<std::size_t>& places,
                                const Acknowledged& acknowledged, bool is_pruned) {
-  const BlsCommittee committee = consortium.genesis.committee();
+  const auto committee = consortium.genesis.committee();
   Asker asker(cluster, consortium.world.doctor(0).identity());
   Ending ending;
   Height needed;
@@ -45,7 +45,7 @@ Result<Ending> check_hospitals(const bench::Cluster& cluster, const Consortium& 
     ending.first[place] = status.first;
     common = std::min(common.value_or(status.height), status.height);
     for (const auto& [htx, committed] : acknowledged) {
-      TRY_VOID(check_committed(asker, consortium.genesis, committee, place, htx, committed));
+      TRY_VOID(check_committed(asker, consortium.genesis, *committee, place, htx, committed));
     }
   }
   ending.height = common.value();

@@ -11,6 +11,7 @@
 #include "core/chain/commit.h"
 #include "core/crypto/group.h"
 #include "core/crypto/multi_signature.h"
+#include "core/sup/consensus_key.h"
 #include "test/fuzz/target.h"
 
 namespace caduceus::fuzz {
@@ -138,6 +139,19 @@ class Mutator {
   void change(SignerSet& set) {
     if (set.size() == 0 || one_in(4)) set = SignerSet(static_cast<std::uint16_t>(1 + rng_.below(one_in(2) ? 8 : SignerSet::most_signers)));
     set.insert(rng_.below(set.size()));
+  }
+
+  void change(SignaturePart& part) {
+    if (one_in(8)) part.list.resize(rng_.below(SignaturePart::most_listed + 1));
+    part.list.empty() ? change(part.point) : change(part.list[rng_.below(part.list.size())]);
+  }
+
+  void change(sup::ConsensusKey& key) {
+    switch (rng_.below(3)) {
+      case 0: change(key.key); break;
+      case 1: change(key.possession); break;
+      default: change(key.for_lists);
+    }
   }
 
   void change(CommitProof& proof) {

@@ -13,7 +13,7 @@ namespace {
 
 sup::Genesis genesis_of_two() {
   sup::Genesis genesis;
-  for (const char* name : {"h1", "h2"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {}, {}});
+  for (const char* name : {"h1", "h2"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {}});
   return genesis;
 }
 

@@ -9,7 +9,7 @@ namespace caduceus::fuzz {
 FUZZ_TARGET(receipt) {
   static const sup::Genesis genesis = [] {
     sup::Genesis made;
-    made.hospitals.items.push_back({{Role::hospital, {"h1"}, 1}, G2::generator(), {}});
+    made.hospitals.items.push_back({{Role::hospital, {"h1"}, 1}, {G2::generator(), {}}});
     return made;
   }();
   const NetworkId net{7};

@@ -17,12 +17,12 @@ Bytes piece(Byte kind, ByteView content) {
   return bytes;
 }
 
-QuorumCertificate certificate(const NetworkId& net, const BlsCommittee& committee, View view, const BlockHash& block) {
+QuorumCertificate certificate(const NetworkId& net, const Committee& committee, View view, const BlockHash& block) {
   QuorumCertificate qc{view, block, SignerSet(hospitals), {}};
   std::vector<SignaturePart> parts;
   for (std::size_t voter = 0; voter < hospitals; ++voter) {
     qc.signers.insert(voter);
-    parts.push_back(sign_part(world().voters[voter], vote_statement(net, view, block)).encode());
+    parts.push_back({sign_part(world().voters[voter], vote_statement(net, view, block)).encode()});
   }
   qc.sum = must(committee.sum(parts));
   return qc;
@@ -38,19 +38,19 @@ SnapshotWorld::SnapshotWorld() {
   genesis.med = sup::devnet_med;
   for (std::size_t i = 0; i < hospitals; ++i) {
     const BlsKey& key = world().voters[i];
-    genesis.hospitals.items.push_back({people.hospital(i).identity(), key.public_key, prove_possession(key)});
+    genesis.hospitals.items.push_back({people.hospital(i).identity(), {key.public_key, prove_possession(key)}});
   }
   const NetworkId net = genesis.network();
-  const BlsCommittee committee = genesis.committee();
+  const auto committee = genesis.committee();
 
   sup::Steps steps;
   steps.state = sup::SupState::genesis(mblock_hash(genesis.first_mblock()));
   CHECK(steps.block(people.registrations()).has_value());
   const SupHeader block{Height(1), View(1), genesis_certificate(net, hospitals), {}, steps.time, body_hash({}), steps.state->roots};
-  const SupHeader above{Height(2),     View(2),    certificate(net, committee, View(1), block_hash(block)), {}, steps.time,
+  const SupHeader above{Height(2),     View(2),    certificate(net, *committee, View(1), block_hash(block)), {}, steps.time,
                         body_hash({}), block.roots};
   head.net = net;
-  head.sup = {block, {{above}}, certificate(net, committee, View(2), block_hash(above))};
+  head.sup = {block, {{above}}, certificate(net, *committee, View(2), block_hash(above))};
 
   pieces.push_back(piece(head_piece, encode(head)));
   Bytes cursor;

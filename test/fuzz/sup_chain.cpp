@@ -12,7 +12,7 @@ std::vector<G2> voter_keys() {
   return keys;
 }
 
-SignaturePart part_of(std::size_t voter, const Bytes& statement) { return sign_part(world().voters[voter], statement).encode(); }
+SignaturePart part_of(std::size_t voter, const Bytes& statement) { return {sign_part(world().voters[voter], statement).encode()}; }
 
 // The voters that make a quorum, and the sum of what they say.
 template <class Certificate>

@@ -112,9 +112,14 @@ void add_genesis(const Corpus& corpus, const SupChain& chain) {
   genesis.med = sup::devnet_med;
   for (std::size_t i = 0; i < 2; ++i) {
     const BlsKey key = BlsKey::random(rng);
-    genesis.hospitals.items.push_back({chain.people.hospital(i).identity(), key.public_key, prove_possession(key)});
+    genesis.hospitals.items.push_back({chain.people.hospital(i).identity(), sup::ConsensusKey::of(key)});
   }
   corpus.add_value("genesis", genesis);
+  sup::Genesis listing = genesis;
+  listing.format = {sup::Genesis::with_lists};
+  corpus.add_value("genesis", listing, "valid_lists");
+  listing.hospitals.items[1].consensus.for_lists.reset();
+  corpus.add_value("genesis", listing, "lists_without_a_key");
   sup::Genesis twice = genesis;
   twice.hospitals.items[1] = twice.hospitals.items[0];
   corpus.add_value("genesis", twice, "a_hospital_twice");

@@ -86,7 +86,7 @@ class SupHospitals : public testing::Test {
       const auto* entry = std::get_if<sup::ProvenEntry>(&reply);
       EXPECT_NE(entry, nullptr) << reason(reply);
       if (entry == nullptr) return std::nullopt;
-      const auto value = sup::verify(consortium_.genesis.network(), committee_, 3, question, *entry);
+      const auto value = sup::verify(consortium_.genesis.network(), *committee_, 3, question, *entry);
       EXPECT_TRUE(value) << name(value.error());
       return value.value_or(std::nullopt);
     }
@@ -98,7 +98,7 @@ class SupHospitals : public testing::Test {
   };
 
   Consortium consortium_{5, n};
-  BlsCommittee committee_ = consortium_.genesis.committee();
+  std::unique_ptr<const Committee> committee_ = consortium_.genesis.committee();
   boost::asio::io_context loop_;
   LoopbackNetwork network_;
   std::vector<std::unique_ptr<store::MemoryStore>> stores_;

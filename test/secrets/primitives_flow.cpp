@@ -1,5 +1,6 @@
 // Hashes and key derivation, sealing and streams, scalars, points, pairings.
 #include "core/crypto/aead.h"
+#include "core/crypto/ed25519.h"
 #include "core/crypto/hash.h"
 #include "core/crypto/record_body.h"
 #include "test/secrets/marks.h"
@@ -78,6 +79,13 @@ void bodies_in_pieces(Rng& rng) {
   CHECK(BodyOpener(key, sealed.size()).add(sealed, none).error() == Reject::sealed_invalid);
 }
 
+void ed25519(Rng& rng) {
+  const Ed25519Key key(rng.bytes<32>());
+  const Ed25519Signature signature = key.sign(as_bytes("vote"));
+  publish(signature);
+  CHECK(is_signed(key.public_key(), as_bytes("vote"), signature));
+}
+
 void scalars(Rng& rng) {
   const Secret<Scalar> a(Scalar::random(rng));
   const Secret<Scalar> b(Scalar::random(rng));
@@ -135,6 +143,7 @@ void primitives(const Enrolled& user, Rng& rng) {
   sealing(rng);
   streams(rng);
   bodies_in_pieces(rng);
+  ed25519(rng);
   scalars(rng);
   points<G1>(rng);
   points<G2>(rng);

@@ -18,6 +18,7 @@ add_test(NAME sim.sup.seeds COMMAND caduceus-lab sim sup --seeds 300)
 add_test(NAME sim.sup.snapshot_after_restarts COMMAND caduceus-lab sim sup --seed 7007750)
 # Large blocks came two in a round, and then it was the turn of a hospital that had left: fetching began again, for ever.
 add_test(NAME sim.sup.fetches_large_blocks_though_one_is_off COMMAND caduceus-lab sim sup --seed 1018936)
+add_test(NAME sim.sup.lists_of_signatures COMMAND caduceus-lab sim sup --seeds 20 --steps 1000 --format 3 --signatures list)
 add_test(NAME sim.sup.real_ledger COMMAND caduceus-lab sim sup --seeds 60 --ledger real)
 add_test(NAME sim.sup.the_same_seed_gives_the_same_run
   COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=sup -P ${CMAKE_CURRENT_SOURCE_DIR}/same_seed_test.cmake)

@@ -21,7 +21,7 @@ sup::Genesis make_genesis(SupWorld& world, std::size_t hospitals) {
   genesis.authority = {world.keys().parameters, world.pkg().public_key, prove_possession(world.pkg()), {{1}}};
   for (std::size_t i = 0; i < hospitals; ++i) {
     const BlsKey key = BlsKey::random(world.rng);
-    genesis.hospitals.items.push_back({world.hospital(i).identity(), key.public_key, prove_possession(key)});
+    genesis.hospitals.items.push_back({world.hospital(i).identity(), {key.public_key, prove_possession(key)}});
   }
   world.move_to(genesis.network());
   return genesis;

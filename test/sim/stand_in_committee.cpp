@@ -12,7 +12,7 @@ std::uint64_t mix(std::uint64_t h) {
 }
 
 void add(SignaturePart& sum, const SignaturePart& part) {
-  for (std::size_t i = 0; i < sum.size(); ++i) sum[i] = static_cast<Byte>(sum[i] ^ part[i]);
+  for (std::size_t i = 0; i < sum.point.size(); ++i) sum.point[i] = static_cast<Byte>(sum.point[i] ^ part.point[i]);
 }
 
 }  // namespace
@@ -27,7 +27,7 @@ SignaturePart StandInKey::sign(ByteView statement) const {
     statement = statement.subspan(taken);
   }
   SignaturePart part{};
-  std::memcpy(part.data(), &h, sizeof h);
+  std::memcpy(&part.point[1], &h, sizeof h);  // the first byte stays 0, with which no list begins
   return part;
 }
 

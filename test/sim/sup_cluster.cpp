@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/chain/bls_committee.h"
+#include "core/chain/list_committee.h"
 #include "test/sim/stand_in_committee.h"
 #include "test/sim/sup_node.h"
 
@@ -79,7 +80,15 @@ SupCluster::SupCluster(const SupSetup& setup, SupScript script)
       checker_(2U * setup.replicas) {
   const std::uint16_t n = setup.replicas;
   net_ = kernel_.rng().bytes<32>();
-  if (setup.real_signatures) {
+  if (setup.real_signatures && setup.lists) {
+    std::vector<Bytes32> public_keys;
+    for (sup::Place place = 0; place < n; ++place) {
+      auto key = std::make_unique<ListCommitteeKey>(BlsKey::random(kernel_.rng()));
+      public_keys.push_back(key->public_key());
+      keys_.push_back(std::move(key));
+    }
+    committee_ = std::make_unique<ListCommittee>(public_keys);
+  } else if (setup.real_signatures) {
     std::vector<G2> public_keys;
     for (sup::Place place = 0; place < n; ++place) {
       BlsKey key = BlsKey::random(kernel_.rng());

@@ -39,6 +39,7 @@ SupSetup draw_setup(std::uint64_t seed) {
   setup.real_ledger = rng.below(16) == 0;
   if (setup.format == 2 && rng.below(3) != 0) setup.format = 3;
   setup.faults.power = rng.below(3) == 0;
+  setup.lists = setup.format == 3 && rng.below(3) != 0;
   return setup;
 }
 

@@ -41,12 +41,13 @@ struct SupSetup {
   SupFaults faults;
   std::optional<Plant> plant;
   std::uint64_t sync_time = 0;  // ms, of a write; drawn with the fault `power`
-  bool real_signatures = false;  // BLS, and every message through its encoding
+  bool real_signatures = false;  // and every message goes through its encoding
+  bool lists = false;  // real signatures are lists, not BLS
   bool real_ledger = false;  // signed transactions, and the product's ledger
 };
 
-// Draws all of it from the seed: 4 or 7 replicas, either depth and format, any faults. Large blocks come once in 64
-// seeds; real signatures and a real ledger once in 16 each.
+// Draws all of it from the seed: 4 or 7 replicas, either depth and format, any faults. Large blocks and real
+// signatures come once in 64 seeds each, a real ledger once in 16.
 SupSetup draw_setup(std::uint64_t seed);
 
 }  // namespace caduceus::sim

@@ -17,6 +17,7 @@ import first_visit from './sets/first_visit.mjs';
 import grant from './sets/grant.mjs';
 import hashes from './sets/hashes.mjs';
 import index_key from './sets/index_key.mjs';
+import list_qc from './sets/list_qc.mjs';
 import registration from './sets/registration.mjs';
 import rfc9380 from './sets/rfc9380.mjs';
 import sealing from './sets/sealing.mjs';
@@ -28,7 +29,7 @@ import vault from './sets/vault.mjs';
 // In this order: what a set relies on has been checked by those before it.
 const sets = {
   rfc9380, hashes, encodings, registration, certificateless, aggregate, bls_qc, sealing, first_visit, grant, vault,
-  emergency, tries, asert, index_key, session, threshold,
+  emergency, tries, asert, index_key, session, threshold, list_qc,
 };
 
 /** Bytes, scalars and points become lower-case hex; numbers stay numbers. */

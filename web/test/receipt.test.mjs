@@ -39,15 +39,18 @@ test("one changed character is refused at its part", () => {
   assert.equal(checkReceipt("{", genesis).refused, "file");
 });
 
-test("so does the example of a block that was ordered, and neither of its certificates can be changed", () => {
-  const [ordering, file] = [parseGenesis(new Uint8Array(kept("ordered/genesis"))), JSON.parse(kept("ordered/record.receipt"))];
-  const withAnchor = (anchor) => checkReceipt(JSON.stringify({ ...file, anchor }), ordering);
-  assert.equal(withAnchor(file.anchor).standing, "confirmed");
-  const certificates = 2 * 2 * (8 + 32 + 3 + 48); // digits, at the anchor's end
-  for (let at = file.anchor.length - certificates; at < file.anchor.length; at += 13) {
-    assert.equal(withAnchor(file.anchor.slice(0, at) + flip(file.anchor[at]) + file.anchor.slice(at + 1)).refused, "anchor", `at ${at}`);
-  }
-});
+// The sum of three signatures has 48 bytes with BLS, and 193 as a list.
+for (const [example, sum] of [["ordered", 48], ["listed", 193]]) {
+  test(`so does the ${example} example, and neither of its certificates can be changed`, () => {
+    const [ordering, file] = [parseGenesis(new Uint8Array(kept(`${example}/genesis`))), JSON.parse(kept(`${example}/record.receipt`))];
+    const withAnchor = (anchor) => checkReceipt(JSON.stringify({ ...file, anchor }), ordering);
+    assert.equal(withAnchor(file.anchor).standing, "confirmed");
+    const certificates = 2 * 2 * (8 + 32 + 3 + sum); // digits, at the anchor's end
+    for (let at = file.anchor.length - certificates; at < file.anchor.length; at += 13) {
+      assert.equal(withAnchor(file.anchor.slice(0, at) + flip(file.anchor[at]) + file.anchor.slice(at + 1)).refused, "anchor", `at ${at}`);
+    }
+  });
+}
 
 test("without the hospitals' word a block may still lose its place", () => {
   const found = change((file) => {

@@ -48,7 +48,7 @@ Result<sup::Hospital> hospital_in(const NewOptions& options, const std::filesyst
   TRY(const auto member, load_member(path));
   if (!member.consensus) return options.fail(Phrase::not_of_a_hospital, {path.string(), to_string(member.identity)});
   if (member.authority != authority) return options.fail(Phrase::hospital_of_other_authority, {to_string(member.identity), path.string()});
-  return sup::Hospital{member.identity, member.consensus->key, member.consensus->possession};
+  return sup::Hospital{member.identity, *member.consensus};
 }
 
 void show_genesis(const LanguageOption& words, const sup::Genesis& genesis, bool json) {
@@ -67,7 +67,7 @@ void show_genesis(const LanguageOption& words, const sup::Genesis& genesis, bool
       {"authority", words.say(Phrase::authority), to_hex(sha256(encode(genesis.authority)))},
       {"format", words.say(Phrase::format), unsigned{genesis.format.value.value_or(1)}},
       {"commit_depth", words.say(Phrase::commit_depth), genesis.commit_depth},
-      {"faults", words.say(Phrase::hospitals_that_may_lie), genesis.committee().faults()},
+      {"faults", words.say(Phrase::hospitals_that_may_lie), genesis.committee()->faults()},
       {"mblock", words.say(Phrase::first_block_of_med), to_hex(mblock_hash(genesis.first_mblock()))},
       {"timing_ms", "", nlohmann::json{{"base", timing.base}, {"idle", timing.idle}, {"flush", timing.flush}, {"ahead", timing.ahead}}},
       {"", words.say(Phrase::timing_of_sup), in_row({timing.base, timing.idle, timing.flush, timing.ahead})},
@@ -96,6 +96,7 @@ Result<void> make_new(const NewOptions& options) {
     TRY(sup::Hospital hospital, hospital_in(options, path, genesis.authority));
     genesis.hospitals.items.push_back(std::move(hospital));
   }
+  genesis.format = {genesis.newest_format()};
   genesis.commit_depth = static_cast<Byte>(options.depth);
   genesis.med = options.devnet ? sup::devnet_med : sup::production_med;
   genesis.anchoring = options.devnet ? sup::devnet_anchoring : sup::production_anchoring;

@@ -30,8 +30,7 @@ void show_member(const EnrolOptions& options, const MemberFolder& folder, const 
                          {"keystore", options.say(Phrase::all_its_secrets), folder.keystore().string()},
                          {"member", options.say(Phrase::public_for_others), folder.known().string()}};
   if (known.consensus) {
-    all.push_back({"fingerprint", options.say(Phrase::fingerprint),
-                   fingerprint_of({known.identity, known.consensus->key, known.consensus->possession})});
+    all.push_back({"fingerprint", options.say(Phrase::fingerprint), fingerprint_of({known.identity, *known.consensus})});
   }
   show(options.json, all);
 }

@@ -175,8 +175,7 @@ TEST_F(OnSup, says_what_is_wrong_before_it_asks_anybody) {
   // Genesis as a thief would like it: the hospital's name beside another key.
   sup::Genesis changed = genesis_;
   const BlsKey thief = BlsKey::random(random_);
-  changed.hospitals.items[0].consensus = thief.public_key;
-  changed.hospitals.items[0].possession = prove_possession(thief);
+  changed.hospitals.items[0].consensus = sup::ConsensusKey::of(thief);
   ASSERT_TRUE(write_durably(path("genesis"), encode(changed), IfExists::replace));
   expect_failure(register_member("h1"), "ALARM: genesis names hospital:h1#1 with a consensus key that is not yours");
 }

@@ -88,6 +88,7 @@ int run(int argc, char** argv) {
       ->capture_default_str();
   sup.add_option("--replicas", sup_options.replicas, "hospitals")->type_name("N")->check(CLI::Range(4, 31))->capture_default_str();
   sup.add_option("--depth", sup_options.depth, "commit depth")->check(CLI::Range(2, 3))->capture_default_str();
+  sup.add_flag("--bls", sup_options.bls, "BLS certificates, as in older and in large networks, not lists of signatures");
   sup.add_option("--outstanding", sup_options.outstanding, "commands under way")
       ->type_name("N")
       ->check(CLI::Range(1, 1'000'000))

@@ -42,7 +42,10 @@ SupSetup setup_of(const SupOptions& options, std::uint64_t seed) {
   if (options.depth) setup.depth = *options.depth;
   if (options.format) setup.format = *options.format;
   if (!options.faults.empty()) setup.faults = faults_named(options.faults).value_or(SupFaults{});
-  if (!options.signatures.empty()) setup.real_signatures = options.signatures == "bls";
+  if (!options.signatures.empty()) {
+    setup.real_signatures = options.signatures != "stand-in";
+    setup.lists = options.signatures == "list";
+  }
   if (!options.ledger.empty()) setup.real_ledger = options.ledger == "real";
   if (options.steps) setup.steps = *options.steps;
   if (!options.plant.empty()) setup.plant = plant_named(options.plant);
@@ -65,7 +68,7 @@ nlohmann::ordered_json to_json(const SupSetup& setup, const SupReport& report) {
           {"format", setup.format},
           {"faults", to_string(setup.faults)},
           {"steps", setup.steps},
-          {"signatures", setup.real_signatures ? "bls" : "stand-in"},
+          {"signatures", !setup.real_signatures ? "stand-in" : (setup.lists ? "list" : "bls")},
           {"ledger", setup.real_ledger ? "real" : "counting"},
           {"end", word(report.end)},
           {"why", report.why},
@@ -243,8 +246,8 @@ void add_sim(CLI::App& app, int& status) {
                  "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power")
       ->type_name("LIST")
       ->check([](const std::string& words) { return faults_named(words) ? std::string() : "no such fault in: " + words; });
-  sup.add_option("--signatures", options->signatures, "bls, or stand-in, which is faster")
-      ->check(CLI::IsMember({"bls", "stand-in"}))
+  sup.add_option("--signatures", options->signatures, "bls, list, or stand-in, which is faster")
+      ->check(CLI::IsMember({"bls", "list", "stand-in"}))
       ->type_name("KIND");
   sup.add_option("--ledger", options->ledger, "real: signed transactions on the product's ledger; or counting, which is faster")
       ->check(CLI::IsMember({"real", "counting"}))

@@ -85,7 +85,7 @@ Result<CommitProof> newest_commit(SupNodes& nodes, const sup::Genesis& genesis, 
   for (;;) {
     TRY(const auto reply, nodes.ask<sup::Reply>(anything));
     if (const auto* const entry = std::get_if<sup::ProvenEntry>(&reply)) {
-      const auto good = verify(genesis.network(), genesis.committee(), genesis.commit_depth, entry->commit);
+      const auto good = verify(genesis.network(), *genesis.committee(), genesis.commit_depth, entry->commit);
       if (!good) return nodes.refused(Phrase::commit_not_proved, in_words(language, good.error()));
       return entry->commit;
     }

@@ -158,10 +158,10 @@ class Taking {
     const auto head = decode<Head>(content);
     if (!head || head->kind.value != Head{}.kind.value) return misplaced();
     if (head->net != genesis_.network()) return words_.fail(Phrase::snapshot_of_other_network, {to_hex(head->net)});
-    const BlsCommittee committee = genesis_.committee();
-    auto good = verify(head->net, committee, genesis_.commit_depth, head->sup);
+    const auto committee = genesis_.committee();
+    auto good = verify(head->net, *committee, genesis_.commit_depth, head->sup);
     // Of the block itself: with it a replica goes on.
-    if (good) good = verify(head->net, committee, head->sup.certificate());
+    if (good) good = verify(head->net, *committee, head->sup.certificate());
     if (!good) return words_.refuse(Phrase::proof_in_snapshot, good.error());
     proof_ = head->sup;
     return {};

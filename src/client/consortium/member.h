@@ -12,14 +12,6 @@
 
 namespace caduceus {
 
-// A hospital's own key for SUP.
-struct ConsensusKey {
-  G2 key;  // BLS
-  G1 possession;
-
-  static auto fields(auto& self) { return std::tie(self.key, self.possession); }
-};
-
 // What everybody may know of a member. The member signs it: nobody can put another key beside an enrolled name.
 struct Member {
   Identity identity;
@@ -28,7 +20,7 @@ struct Member {
   Blob<1, 4096> certificate;
   G1 public_point;                          // L
   std::optional<SealingPublicKey> sealing;  // E: all but a miner have one
-  std::optional<ConsensusKey> consensus;    // a hospital's
+  std::optional<sup::ConsensusKey> consensus;  // a hospital's
   Signature signature;                      // certificateless, purpose "member", over all that is above
 
   static auto fields(auto& self) {

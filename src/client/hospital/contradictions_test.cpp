@@ -9,7 +9,7 @@ namespace {
 
 struct contradictions : testing::Test {
   contradictions() {
-    for (const char* name : {"h1", "h2", "h3"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {}, {}});
+    for (const char* name : {"h1", "h2", "h3"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {}});
   }
   // As SUP would, whose state has these records.
   Result<std::vector<Contradiction>> find() {

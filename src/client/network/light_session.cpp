@@ -43,7 +43,7 @@ Result<void> LightSession::start(const MemberSecrets& member, const NodeFolder& 
   };
   events.on_answer = [this](const med::LightClient::Answer& answer) { answers_.emplace(answer.look_up, answer); };
   events.on_found = [this](std::uint64_t find, const auto& found) { found_.emplace(find, found); };
-  const med::LightClient::Trust trust{genesis_.network(), committee_, genesis_.commit_depth, genesis_.med, genesis_.first_mblock()};
+  const med::LightClient::Trust trust{genesis_.network(), *committee_, genesis_.commit_depth, genesis_.med, genesis_.first_mblock()};
   TRY(node_, LightNode::open(loop_, trust, std::move(nodes), *store_, std::move(events)));
 
   TlsTransportOptions options{member.credentials(), {}, std::move(addresses), {}, LightNode::limits(), {}, true};

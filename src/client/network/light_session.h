@@ -35,7 +35,7 @@ class LightSession {
   [[nodiscard]] Result<void> start(const MemberSecrets& member, const NodeFolder& folder);
 
   sup::Genesis genesis_;
-  BlsCommittee committee_;
+  std::unique_ptr<const Committee> committee_;
   SystemRandom random_;
   boost::asio::io_context loop_{1};
   std::unique_ptr<store::Store> store_;

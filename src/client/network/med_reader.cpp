@@ -40,7 +40,7 @@ Result<med::Response> MedReader::ask(Node& node, const med::Request& request) {
 Result<void> MedReader::ask_around(const Step& step) {
   if (!client_) {
     const sup::Genesis& genesis = chains_.genesis();
-    const med::LightClient::Trust trust{genesis.network(), committee_, genesis.commit_depth, genesis.med, genesis.first_mblock()};
+    const med::LightClient::Trust trust{genesis.network(), *committee_, genesis.commit_depth, genesis.med, genesis.first_mblock()};
     client_.emplace(trust, load<MblockHeader>(file_, "a header").value_or(trust.genesis));
   }
   std::size_t answers = 0;
@@ -48,7 +48,7 @@ Result<void> MedReader::ask_around(const Step& step) {
   for (Node& node : nodes_) {
     if (node.is_silent || node.has_lied) continue;
     const auto goes_on = step([&](const med::Request& request) { return ask(node, request); });
-    if (goes_on && (!*goes_on || ++answers > committee_.faults())) return {};
+    if (goes_on && (!*goes_on || ++answers > committee_->faults())) return {};
     if (goes_on || node.is_silent) continue;
     node.has_lied = !goes_on.error().reason.empty();
     const std::vector<Failure::Value> what{node.where.identity.name.value, goes_on.error()};
@@ -71,7 +71,7 @@ Result<std::optional<med::Place>> MedReader::find(const TransactionHash& htxm) {
     found = std::move(shown);
     return !found->is_final;
   }));
-  if (found && !found->is_final && witnesses <= committee_.faults()) found.reset();
+  if (found && !found->is_final && witnesses <= committee_->faults()) found.reset();
   return found;
 }
 

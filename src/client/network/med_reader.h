@@ -44,7 +44,7 @@ class MedReader {
 
   std::filesystem::path file_;
   const ChainReader& chains_;
-  BlsCommittee committee_;
+  std::unique_ptr<const Committee> committee_;
   std::vector<Node> nodes_;
   std::optional<med::AnchoredClient> client_;
   bool has_advanced_ = false;

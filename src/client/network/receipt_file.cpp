@@ -172,8 +172,8 @@ CheckedReceipt parse_receipt(std::string_view text, const NetworkId& net) {
 }
 
 tl::expected<med::ReceiptStanding, med::ReceiptFault> check_receipt(const sup::Genesis& genesis, const med::Receipt& receipt) {
-  const BlsCommittee committee = genesis.committee();
-  return med::check({genesis.network(), committee, genesis.commit_depth, genesis.med, genesis.first_mblock()}, receipt);
+  const auto committee = genesis.committee();
+  return med::check({genesis.network(), *committee, genesis.commit_depth, genesis.med, genesis.first_mblock()}, receipt);
 }
 
 }  // namespace caduceus

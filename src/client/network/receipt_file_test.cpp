@@ -53,6 +53,13 @@ TEST_F(receipt_files, the_kept_example_of_an_ordered_block_holds) {
   EXPECT_TRUE(parse_receipt(text, genesis.network())->anchor->ordered);
 }
 
+TEST_F(receipt_files, the_kept_example_with_lists_of_signatures_holds) {
+  genesis = *load<sup::Genesis>(std::filesystem::path(CADUCEUS_RECEIPTS) / "listed/genesis", "a genesis");
+  text = text_of("listed/record.receipt");
+  ASSERT_EQ(checked(text), med::ReceiptStanding::confirmed);
+  EXPECT_GE(parse_receipt(text, genesis.network())->anchor->qc.sum.list.size(), 3U);
+}
+
 // One character in every so many, wherever it stands.
 TEST_F(receipt_files, one_changed_character_is_refused) {
   constexpr std::size_t stride = 37;

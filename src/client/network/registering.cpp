@@ -10,7 +10,7 @@ Result<void> check_member(const Member& member, const sup::Genesis& genesis, con
   if (!member.sealing) return speaker.fail(Phrase::miners_have_no_accounts, {to_string(member.identity)});
   if (member.authority != genesis.authority) return speaker.fail(Phrase::other_authority);
   const auto place = genesis.place_of(member.identity);
-  if (place && member.consensus && genesis.hospitals.items[*place].consensus != member.consensus->key) {
+  if (place && member.consensus && genesis.hospitals.items[*place].consensus != *member.consensus) {
     return speaker.fail(Phrase::alarm_consensus_key, {to_string(member.identity)});
   }
   return {};

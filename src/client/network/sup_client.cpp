@@ -53,7 +53,7 @@ Result<std::variant<sup::Committed, Refusal>> SupClient::submit(const SupTransac
 Result<Proven> SupClient::check(const sup::AskProof& question, const sup::ProvenEntry& entry) {
   const auto wrong = [&](Reject reason) { return node_failed("its proof does not hold: {0}", {Failure::of(reason)}); };
   if (checked_ != entry.commit) {
-    if (const auto holds = verify(net_, committee_, genesis_.commit_depth, entry.commit); !holds) return wrong(holds.error());
+    if (const auto holds = verify(net_, *committee_, genesis_.commit_depth, entry.commit); !holds) return wrong(holds.error());
     checked_ = entry.commit;
   }
   auto step = sup::verify_step(question, entry);

@@ -49,7 +49,7 @@ class SupClient {
 
   sup::Genesis genesis_;
   NetworkId net_;
-  BlsCommittee committee_;
+  std::shared_ptr<const Committee> committee_;
   NodeClient nodes_;
   std::optional<CommitProof> checked_;  // the newest that held: of several answers most are of one block
 };

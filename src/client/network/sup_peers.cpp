@@ -11,7 +11,7 @@ Result<sup::Place> sup_place(const MemberSecrets& secrets, const sup::Genesis& g
   if (!place || !secrets.consensus) {
     return failure("{0} is not among the hospitals of this genesis: see caduceus consortium show", {to_string(secrets.known.identity)});
   }
-  if (genesis.hospitals.items[*place].consensus != secrets.consensus->public_key) {
+  if (!genesis.hospitals.items[*place].consensus.is_of(*secrets.consensus)) {
     return failure("ALARM: genesis names {0} with a consensus key that is not yours: do not use it", {to_string(secrets.known.identity)});
   }
   if (secrets.known.authority != genesis.authority) return failure("another authority enrolled you than the one in genesis");

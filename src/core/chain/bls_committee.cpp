@@ -59,7 +59,7 @@ Checked<void> BlsCommittee::verify(std::span<const Claim> claims) const {
   G1 sum;
   std::vector<PairingFactor> factors;
   for (std::size_t i = 0; i < claims.size(); ++i) {
-    TRY(const G1 point, G1::decode(claims[i].sum));
+    TRY(const G1 point, G1::decode(claims[i].sum.point));
     sum += weights.times(i, point);
     for (const SignedStatement& one : claims[i].statements) {
       TRY(const G2 key, not_identity(key_of(one.signers)));
@@ -74,11 +74,11 @@ Checked<void> BlsCommittee::verify(std::span<const Claim> claims) const {
 Checked<SignaturePart> BlsCommittee::sum(std::span<const SignaturePart> parts) const {
   G1 sum;
   for (const SignaturePart& part : parts) {
-    TRY(const G1 point, G1::decode(part));
+    TRY(const G1 point, G1::decode(part.point));
     sum += point;
   }
   TRY_VOID(not_identity(sum));
-  return sum.encode();
+  return SignaturePart{sum.encode()};
 }
 
 }  // namespace caduceus

@@ -1,5 +1,5 @@
-// Implements the committee of a real consortium: BLS multi-signatures with keys that the hospitals made themselves
-// (docs/protocol.md §3).
+// Implements the committee of a consortium of any size: BLS multi-signatures with keys that the hospitals made
+// themselves (docs/protocol.md §3).
 #pragma once
 
 #include <vector>
@@ -27,7 +27,7 @@ class BlsCommittee final : public Committee {
 class BlsCommitteeKey final : public CommitteeKey {
  public:
   explicit BlsCommitteeKey(BlsKey key) : key_(std::move(key)) {}
-  [[nodiscard]] SignaturePart sign(ByteView statement) const override { return sign_part(key_, statement).encode(); }
+  [[nodiscard]] SignaturePart sign(ByteView statement) const override { return {sign_part(key_, statement).encode()}; }
 
  private:
   BlsKey key_;

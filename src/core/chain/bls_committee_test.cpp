@@ -44,7 +44,7 @@ struct bls_committee : testing::Test {
     return verified ? std::nullopt : std::optional(verified.error());
   }
   // Forges a claim: adds an error to what was signed.
-  static void shift(Claim& claim, const G1& error) { claim.sum = (*G1::decode(claim.sum) + error).encode(); }
+  static void shift(Claim& claim, const G1& error) { claim.sum.point = (*G1::decode(claim.sum.point) + error).encode(); }
 };
 
 TEST_F(bls_committee, verifies_claims_together) {
@@ -65,7 +65,7 @@ TEST_F(bls_committee, refuses_a_forged_claim_among_valid_ones) {
     claims[i].statements[0].statement.push_back(0);
     EXPECT_EQ(refusal(claims), Reject::multi_signature_invalid) << i;
     claims = valid;
-    claims[i].sum.fill(0xff);
+    claims[i].sum.point.fill(0xff);
     EXPECT_EQ(refusal(claims), Reject::point_encoding) << i;
   }
 }
@@ -74,10 +74,10 @@ TEST_F(bls_committee, refuses_a_forged_claim_among_valid_ones) {
 TEST_F(bls_committee, refuses_what_is_no_point) {
   for (const auto& [what, bytes, reason] : bad_points<G1>()) {
     std::vector<Claim> claims{part(0), sum_of("ab")};
-    std::ranges::copy(bytes, claims[1].sum.begin());
+    std::ranges::copy(bytes, claims[1].sum.point.begin());
     EXPECT_EQ(refusal(claims), reason) << what;
     std::vector<SignaturePart> parts{keys[0].sign(Bytes{1}), keys[1].sign(Bytes{1})};
-    std::ranges::copy(bytes, parts[1].begin());
+    std::ranges::copy(bytes, parts[1].point.begin());
     const auto sum = committee->sum(parts);
     ASSERT_FALSE(sum.has_value()) << what;
     EXPECT_EQ(sum.error(), reason) << what;

@@ -4,10 +4,10 @@ find_library(FEC fec REQUIRED)
 find_library(CRYPTOPP cryptopp REQUIRED)
 
 caduceus_library(crypto
-  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h certificateless_signature.h emergency.h encryption_factors.h fuzzy_extractor.h grant.h group.h
+  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h certificateless_signature.h ed25519.h emergency.h encryption_factors.h fuzzy_extractor.h grant.h group.h
           hadamard_reed_solomon.h hash.h hashed_identities.h index_key.h keccak.h key_agreement.h keystore.h licence.h multi_signature.h one_time_string.h openssl_check.h record_body.h
           registration.h request_proof.h sealing_key.h slot_ledger.h stream_pieces.h vault.h
-  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp emergency.cpp encryption_factors.cpp
+  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp ed25519.cpp emergency.cpp encryption_factors.cpp
           fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp hashed_identities.cpp index_key.cpp keccak.cpp key_agreement.cpp keystore.cpp
           licence.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp record_body.cpp registration.cpp request_proof.cpp scalar.cpp sealing_key.cpp slot_ledger.cpp
           stream_pieces.cpp vault.cpp

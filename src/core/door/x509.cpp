@@ -1,7 +1,5 @@
 #include "core/door/x509.h"
 
-#include <sodium.h>
-
 #include <chrono>
 
 #include "core/base/check.h"
@@ -85,15 +83,10 @@ std::string read_name(Der all) {
   return {};
 }
 
-struct KeyPair {
-  Bytes32 known{};
-  Secret<ByteArray<crypto_sign_ed25519_SECRETKEYBYTES>> secret;
-
-  explicit KeyPair(const SecretBytes& key) {
-    CHECK(key.size() == before_seed.size() + crypto_sign_ed25519_SEEDBYTES);
-    crypto_sign_ed25519_seed_keypair(known.data(), secret.expose().data(), key.expose().data() + before_seed.size());
-  }
-};
+Ed25519Key key_in(const SecretBytes& key) {
+  CHECK(key.size() > before_seed.size());
+  return Ed25519Key(key.expose().subspan(before_seed.size()));
+}
 
 Bytes joined(std::initializer_list<ByteView> parts) {
   Writer all;
@@ -102,10 +95,6 @@ Bytes joined(std::initializer_list<ByteView> parts) {
 }
 
 }  // namespace
-
-bool Certificate::verifies(ByteView message, const Ed25519Signature& given) const {
-  return crypto_sign_ed25519_verify_detached(given.data(), message.data(), message.size(), key.data()) == 0;
-}
 
 Checked<Certificate> read_certificate(ByteView der) {
   Certificate read;
@@ -148,13 +137,9 @@ SecretBytes private_key(const SecretKey& seed) {
   return key;
 }
 
-Bytes32 public_key(const SecretBytes& key) { return KeyPair(key).known; }
+Bytes32 public_key(const SecretBytes& key) { return key_in(key).public_key(); }
 
-Ed25519Signature sign(const SecretBytes& key, ByteView message) {
-  Ed25519Signature made{};
-  crypto_sign_ed25519_detached(made.data(), nullptr, message.data(), message.size(), KeyPair(key).secret.expose().data());
-  return made;
-}
+Ed25519Signature sign(const SecretBytes& key, ByteView message) { return key_in(key).sign(message); }
 
 Bytes request_certificate(const SecretBytes& key) {
   // It has version 1, no subject and no attributes.

@@ -2,11 +2,9 @@
 // browser does not have. It reads that one profile, and is no general reader of X.509.
 #pragma once
 
-#include "core/base/secret.h"
+#include "core/crypto/ed25519.h"
 
 namespace caduceus::door {
-
-using Ed25519Signature = ByteArray<64>;
 
 struct Certificate {
   std::string name;  // "caduceus:hospital:h1:1"; empty in the authority's own certificate
@@ -16,7 +14,7 @@ struct Certificate {
   Ed25519Signature signature{};
 
   // Says whether the owner of this certificate signed the message.
-  [[nodiscard]] bool verifies(ByteView message, const Ed25519Signature& given) const;
+  [[nodiscard]] bool verifies(ByteView message, const Ed25519Signature& given) const { return is_signed(key, message, given); }
 };
 
 // Reads a certificate, whoever signed it. Errors: Reject::certificate_encoding.

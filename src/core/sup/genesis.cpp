@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/chain/bls_committee.h"
+#include "core/chain/list_committee.h"
 #include "core/crypto/hash.h"
 #include "core/sup/rules.h"
 
@@ -31,22 +33,30 @@ Checked<void> Authority::check() const {
 
 Checked<void> Hospital::check() const {
   if (identity.role != Role::hospital) return reject(Reject::genesis_hospital);
-  return check_once(encode(*this), [&] { return verify_possession(consensus, possession); });
+  return check_once(encode(*this), [&] { return verify_possession(consensus.key, consensus.possession); });
 }
 
 Checked<void> Genesis::check() const {
-  if (format.value && *format.value != 2 && *format.value != newest_format) return reject(Reject::unknown_value);
+  if (format.value && (*format.value < 2 || *format.value > with_lists)) return reject(Reject::unknown_value);
+  if (format.value == with_lists && newest_format() != with_lists) return reject(Reject::genesis_hospital);
   std::set<std::string> names;
   std::set<Bytes> keys;
   for (const Hospital& hospital : hospitals.items) {
     if (!names.insert(hospital.identity.name.value).second) return reject(Reject::genesis_hospital);
-    if (!keys.insert(encode(hospital.consensus)).second) return reject(Reject::genesis_hospital);
+    const ConsensusKey& own = hospital.consensus;
+    if (!keys.insert(encode(own.key)).second) return reject(Reject::genesis_hospital);
+    if (own.for_lists && !keys.insert(encode(*own.for_lists)).second) return reject(Reject::genesis_hospital);
   }
   constexpr std::uint64_t longest = 3'600'000;
   const bool is_sane = (commit_depth == 2 || commit_depth == 3) && timing.base > 0 && timing.base <= longest && timing.idle <= longest &&
                        timing.flush <= longest && timing.ahead <= longest && timing.observe <= longest;
   if (!is_sane) return reject(Reject::genesis_parameters);
   return {};
+}
+
+Byte Genesis::newest_format() const {
+  const bool have_keys = std::ranges::all_of(hospitals.items, [](const Hospital& one) { return one.consensus.for_lists.has_value(); });
+  return have_keys && hospitals.items.size() <= SignaturePart::most_listed ? with_lists : with_orders;
 }
 
 NetworkId Genesis::network() const { return hash({as_bytes("genesis"), encode(*this)}); }
@@ -57,11 +67,20 @@ MblockHeader Genesis::first_mblock() const {
 
 TransactionKeys Genesis::transaction_keys() const { return {network(), authority.parameters, authority.accounts}; }
 
-BlsCommittee Genesis::committee() const {
+std::unique_ptr<const Committee> Genesis::committee() const {
+  if (format.value == with_lists) {
+    std::vector<Bytes32> keys;
+    for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.for_lists.value_or(Bytes32()));
+    return std::make_unique<ListCommittee>(std::move(keys));
+  }
   std::vector<G2> keys;
-  keys.reserve(hospitals.items.size());
-  for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus);
-  return BlsCommittee(keys);
+  for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.key);
+  return std::make_unique<BlsCommittee>(keys);
+}
+
+std::unique_ptr<const CommitteeKey> Genesis::committee_key(BlsKey secret) const {
+  if (format.value == with_lists) return std::make_unique<ListCommitteeKey>(secret);
+  return std::make_unique<BlsCommitteeKey>(std::move(secret));
 }
 
 Rules Genesis::rules() const {
@@ -76,7 +95,7 @@ Rules Genesis::rules() const {
   rules.commit_depth = commit_depth;
   // Orders go from each to each: among many hospitals one more block costs less.
   constexpr std::size_t most_that_order = 40;
-  rules.orders = format.value == newest_format && n <= most_that_order;
+  rules.orders = format.value >= with_orders && n <= most_that_order;
   return rules;
 }
 

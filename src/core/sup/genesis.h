@@ -3,13 +3,14 @@
 // that is signed names the network.
 #pragma once
 
+#include <memory>
 #include <tuple>
 
 #include "core/base/codec.h"
-#include "core/chain/bls_committee.h"
 #include "core/chain/med_parameters.h"
 #include "core/chain/sup_signing.h"
 #include "core/sup/anchoring.h"
+#include "core/sup/consensus_key.h"
 #include "core/sup/message.h"
 #include "core/sup/timing.h"
 
@@ -33,10 +34,9 @@ struct Authority {
 // Hospital is a member of the committee, with the consensus key that it made itself.
 struct Hospital {
   Identity identity;
-  G2 consensus;  // BLS
-  G1 possession;
+  ConsensusKey consensus;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.consensus, self.possession); }
+  static auto fields(auto& self) { return std::tie(self.identity, self.consensus); }
   // Errors: Reject::genesis_hospital, possession_invalid.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Hospital&, const Hospital&) = default;
@@ -51,25 +51,29 @@ struct Genesis {
   Timing timing;
   MedParameters med;
   AnchorRules anchoring;
-  // Says which rules all members follow, beside the parameters: 3, in which blocks are ordered; 2; or nothing in networks
-  // that were made before there was a format.
-  Tail<Byte> format{newest_format};
-  static constexpr Byte newest_format = 3;
+  // Says which rules all members follow, beside the parameters: 4, in which certificates are lists of signatures; 3, from
+  // which on blocks are ordered; 2; or nothing in networks that were made before there was a format.
+  Tail<Byte> format{with_orders};
+  static constexpr Byte with_orders = 3, with_lists = 4;
 
   static auto fields(auto& self) {
     return std::tie(self.name, self.time, self.authority, self.hospitals, self.commit_depth, self.timing, self.med, self.anchoring,
                     self.format);
   }
-  // Errors: Reject::genesis_hospital if a hospital is named twice, or two have one key; genesis_parameters;
-  // unknown_value for a format that only newer programs know.
+  // Errors: Reject::genesis_hospital if a hospital is named twice, two have one key, or format 4 lacks a key for lists;
+  // genesis_parameters; unknown_value for a format that only newer programs know.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Genesis&, const Genesis&) = default;
 
+  // Returns the format for a new network of these hospitals: lists if they are few, and each has a key for that.
+  [[nodiscard]] Byte newest_format() const;
   [[nodiscard]] NetworkId network() const;
   // Returns MED's block 0, which is the first anchor.
   [[nodiscard]] MblockHeader first_mblock() const;
   [[nodiscard]] TransactionKeys transaction_keys() const;
-  [[nodiscard]] BlsCommittee committee() const;
+  [[nodiscard]] std::unique_ptr<const Committee> committee() const;
+  // Returns the key by which the owner of this secret signs on that committee.
+  [[nodiscard]] std::unique_ptr<const CommitteeKey> committee_key(BlsKey secret) const;
   [[nodiscard]] Rules rules() const;
   [[nodiscard]] std::optional<Place> place_of(const Identity& hospital) const;
 };

@@ -10,11 +10,15 @@ namespace caduceus::sup {
 Checked<QuorumCertificate> certificate_of(const Committee& committee, std::span<const Vote> votes) {
   CHECK(!votes.empty());
   QuorumCertificate qc{votes.front().view, votes.front().block, SignerSet(committee.size()), {}};
-  std::vector<SignaturePart> parts;
+  std::vector<const Vote*> by_place(committee.size());
   for (const Vote& vote : votes) {
     CHECK(vote.view == qc.view && vote.block == qc.block && !qc.signers.contains(vote.voter));
     qc.signers.insert(vote.voter);
-    parts.push_back(vote.part);
+    by_place[vote.voter] = &vote;
+  }
+  std::vector<SignaturePart> parts;
+  for (const Vote* vote : by_place) {
+    if (vote != nullptr) parts.push_back(vote->part);
   }
   TRY(qc.sum, committee.sum(parts));
   return qc;

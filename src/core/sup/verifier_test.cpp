@@ -142,7 +142,7 @@ TEST_F(verifier, refuses_certificates_that_no_quorum_signed) {
 TEST_F(verifier, refuses_a_proposal_whose_errors_cancel) {
   SeededRng rng(2);
   const G1 error = Scalar::random(rng) * G1::generator();
-  const auto shift = [](SignaturePart& part, const G1& by) { part = (*G1::decode(part) + by).encode(); };
+  const auto shift = [](SignaturePart& part, const G1& by) { part.point = (*G1::decode(part.point) + by).encode(); };
   QuorumCertificate wrong = qc(View(5), block_, {0, 1, 2});
   shift(wrong.sum, error);
   Proposal shifted = proposal(View(6), wrong, 2);
@@ -159,7 +159,7 @@ TEST_F(verifier, certifies_what_a_quorum_voted_for) {
   EXPECT_EQ(certified->value(), qc(View(5), block_, {0, 1, 3}));
   votes[1].part = vote(View(5), {2}, 0).part;
   EXPECT_EQ(strict.certify(3, votes).error(), Reject::multi_signature_invalid);
-  votes[1].part.fill(0xff);
+  votes[1].part.point.fill(0xff);
   EXPECT_EQ(strict.certify(3, votes).error(), Reject::point_encoding);
   votes.pop_back();
   EXPECT_EQ(strict.certify(3, std::span(votes).first(1)).error(), Reject::quorum_too_small);

@@ -124,12 +124,12 @@ class hospital_node : public testing::Test {
 TEST_F(hospital_node, what_is_mined_is_anchored_everywhere) {
   ASSERT_TRUE(run_until([&] { return all_have_anchored(5); }));
   // Light clients are shown what SUP says is final, with its certificate.
-  const BlsCommittee committee = consortium_.genesis.committee();
+  const auto committee = consortium_.genesis.committee();
   for (std::size_t i = 0; i < n; ++i) {
     const auto reply = hospitals_[i]->node->med().node().node().answer(med::AskAnchor{Height(1'000'000)});
     const auto* proof = std::get_if<CommitProof>(&reply);
     ASSERT_NE(proof, nullptr);
-    EXPECT_TRUE(verify(consortium_.genesis.network(), committee, 3, *proof));
+    EXPECT_TRUE(verify(consortium_.genesis.network(), *committee, 3, *proof));
     EXPECT_GE(proof->block.roots.anchor_height, Height(5));
   }
   // Miners name the newest Sblock that they know; the first blocks may be older than any.

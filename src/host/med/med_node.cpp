@@ -24,12 +24,7 @@ std::size_t size_of(const med::Job& job) {
 }  // namespace
 
 MedTerms MedTerms::of(const sup::Genesis& genesis) {
-  return {genesis.network(),
-          genesis.med,
-          genesis.first_mblock(),
-          genesis.authority.parameters,
-          std::make_shared<const BlsCommittee>(genesis.committee()),
-          genesis.commit_depth};
+  return {genesis.network(), genesis.med, genesis.first_mblock(), genesis.authority.parameters, genesis.committee(), genesis.commit_depth};
 }
 
 MedNode::MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers, store::Store& store,

@@ -53,7 +53,7 @@ class sup_abuse : public SupHospitals {
   void say(const sup::Message& message) { liar_->send(PeerId(1), frame_of(Channel::consensus, message)); }
   [[nodiscard]] sup::Timeout time_out(View view) const {
     const QuorumCertificate high_qc = genesis_certificate(net_, n);
-    return {view, 3, high_qc.view, key_.sign(timeout_statement(net_, view, high_qc.view)), high_qc, {}, {}};
+    return {view, 3, high_qc.view, key_->sign(timeout_statement(net_, view, high_qc.view)), high_qc, {}, {}};
   }
   // Expects hospital 0 to have all that was said, and to commit a client's transaction after it verified few messages.
   void expect_commit_soon() {
@@ -68,7 +68,7 @@ class sup_abuse : public SupHospitals {
   [[nodiscard]] std::uint64_t verifications() const { return hospitals_[0]->server->node().verifications(); }
 
   const NetworkId net_ = consortium_.genesis.network();
-  BlsCommitteeKey key_{consortium_.key(3)};
+  std::unique_ptr<const CommitteeKey> key_ = consortium_.genesis.committee_key(consortium_.key(3));
   test::Recorder heard_;
   std::unique_ptr<Transport> liar_;
 };
@@ -93,7 +93,7 @@ TEST_F(sup_abuse, a_thousand_old_proposals_keep_sup_from_nothing) {
     const auto* const block = std::get_if<SupBlock>(&reply);
     ASSERT_TRUE(block);
     const View view = block->header.view;
-    if (view.value() % n == 3) old.push_back({*block, key_.sign(proposal_statement(net_, view, block_hash(block->header)))});
+    if (view.value() % n == 3) old.push_back({*block, key_->sign(proposal_statement(net_, view, block_hash(block->header)))});
   }
   turn_liar();
   for (int i = 0; i < 1000; ++i) say(old[static_cast<std::size_t>(i) % 2]);

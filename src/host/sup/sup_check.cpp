@@ -52,7 +52,7 @@ class Check {
     TRY(const auto proof, find_record<CommitProof>(store_, Columns::meta, as_bytes(SupStore::newest_key), "meta: newest"));
     if (!proof) return {};
     newest_ = proof->block;
-    const auto good = verify(genesis_.network(), genesis_.committee(), genesis_.commit_depth, *proof);
+    const auto good = verify(genesis_.network(), *genesis_.committee(), genesis_.commit_depth, *proof);
     if (!good) return failure("meta: newest: " + std::string(explain(good.error())) + " (" + std::string(name(good.error())) + ")");
     return {};
   }

@@ -37,12 +37,12 @@ SupReplay::SupReplay(store::Store& work, const sup::Genesis& genesis, std::size_
       net_(genesis.network()),
       committee_(genesis.committee()),
       rules_(genesis.rules()),
-      terms_{net_, committee_, rules_, mblock_hash(genesis.first_mblock()), genesis.anchoring},
+      terms_{net_, *committee_, rules_, mblock_hash(genesis.first_mblock()), genesis.anchoring},
       began_(genesis.time),
       state_nodes_(work, state_column),
       revocation_nodes_(work, revocation_column) {
   const TransactionKeys keys = genesis.transaction_keys();
-  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, committee_, rules_));
+  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, *committee_, rules_));
 }
 
 SupReplay::~SupReplay() = default;
@@ -69,7 +69,7 @@ Result<void> SupReplay::begin() {
   saved_.reset();
   state_ = sup::SupState::genesis(terms_.med_genesis);
   SupHeader genesis;
-  genesis.justify = genesis_certificate(net_, committee_.size());
+  genesis.justify = genesis_certificate(net_, committee_->size());
   genesis.time = began_;
   genesis.roots = state_->roots;
   start({}, genesis);
@@ -98,8 +98,8 @@ BlockHash SupReplay::newest_hash() const { return at_.newest ? hash_of(*at_.newe
 
 // Adds the claims of the certificates in a header.
 Checked<void> SupReplay::add_claims_of(const SupHeader& header, std::vector<Claim>& claims) const {
-  TRY_VOID(add_claims(net_, committee_, header.justify, claims));
-  return header.tc ? add_claims(net_, committee_, *header.tc, claims) : Checked<void>();
+  TRY_VOID(add_claims(net_, *committee_, header.justify, claims));
+  return header.tc ? add_claims(net_, *committee_, *header.tc, claims) : Checked<void>();
 }
 
 Result<void> SupReplay::check_signatures(std::span<const SupBlock> blocks) {
@@ -112,12 +112,12 @@ Result<void> SupReplay::check_signatures(std::span<const SupBlock> blocks) {
       if (found[i]) found[i] = add_claims_of(header, together);
       if (found[i]) found[i] = own.body(blocks[i].body.value);
     }
-    if (committee_.verify(together)) return;
+    if (committee_->verify(together)) return;
     // At least one of the claims is false.
     for (std::size_t i = first; i < blocks.size(); i += threads_.size()) {
       std::vector<Claim> claims;
       if (found[i]) found[i] = add_claims_of(blocks[i].header, claims);
-      if (found[i]) found[i] = committee_.verify(claims);
+      if (found[i]) found[i] = committee_->verify(claims);
     }
   };
   {

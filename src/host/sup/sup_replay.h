@@ -73,7 +73,7 @@ class SupReplay {
 
   store::Store& work_;
   NetworkId net_;
-  BlsCommittee committee_;
+  std::unique_ptr<const Committee> committee_;
   sup::Rules rules_;
   sup::SupTerms terms_;
   Time began_;

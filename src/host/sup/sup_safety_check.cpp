@@ -15,9 +15,9 @@ tl::unexpected<Failure> wrong(const std::string& what, Reject reason) {
 // Checks what this hospital said last.
 Result<void> check_said(const sup::Genesis& genesis, sup::Place self, const sup::SafetyState& safety) {
   const NetworkId net = genesis.network();
-  const BlsCommittee committee = genesis.committee();
+  const auto committee = genesis.committee();
   const sup::Rules rules = genesis.rules();
-  const sup::Verifier verifier(net, committee, rules, [](ByteView) { return Checked<void>(); });
+  const sup::Verifier verifier(net, *committee, rules, [](ByteView) { return Checked<void>(); });
   if (const auto& vote = safety.last_vote) {
     if (vote->voter != self) return wrong("the last vote is another hospital's");
     if (const auto good = verifier.verify(self, *vote); !good) return wrong("the last vote", good.error());
@@ -27,10 +27,10 @@ Result<void> check_said(const sup::Genesis& genesis, sup::Place self, const sup:
   }
   if (const auto& proposal = safety.last_proposal) {
     // If leaders are not simply in turn, the leader depends on the block below, which may be gone.
-    const bool may_lead = rules.names_proposers || sup::leader_in_turn(committee.size(), proposal->view) == self;
+    const bool may_lead = rules.names_proposers || sup::leader_in_turn(committee->size(), proposal->view) == self;
     if (!may_lead) return wrong("the last proposal is of another hospital's view");
     const Bytes statement = proposal_statement(net, proposal->view, proposal->block);
-    const auto good = committee.verify(std::array{committee.part_of(self, statement, proposal->signature)});
+    const auto good = committee->verify(std::array{committee->part_of(self, statement, proposal->signature)});
     if (!good) return wrong("the last proposal", good.error());
   }
   return {};
@@ -38,18 +38,18 @@ Result<void> check_said(const sup::Genesis& genesis, sup::Place self, const sup:
 
 Result<void> check_certificates(const sup::Genesis& genesis, const sup::SafetyState& safety) {
   const NetworkId net = genesis.network();
-  const BlsCommittee committee = genesis.committee();
-  if (const auto good = verify(net, committee, safety.lock); !good) return wrong("the lock", good.error());
-  if (const auto good = verify(net, committee, safety.high_qc); !good) return wrong("the high QC", good.error());
+  const auto committee = genesis.committee();
+  if (const auto good = verify(net, *committee, safety.lock); !good) return wrong("the lock", good.error());
+  if (const auto good = verify(net, *committee, safety.high_qc); !good) return wrong("the high QC", good.error());
   if (safety.lock.view > safety.high_qc.view) return wrong("the lock is above the high QC");
   if (safety.entered.value) {
-    if (const auto good = verify(net, committee, *safety.entered.value); !good)
+    if (const auto good = verify(net, *committee, *safety.entered.value); !good)
       return wrong("what led into the last time-out's view", good.error());
   }
   if (!safety.tc) return {};
   std::vector<Claim> claims;
-  auto good = add_claims(net, committee, *safety.tc, claims);
-  if (good) good = committee.verify(claims);
+  auto good = add_claims(net, *committee, *safety.tc, claims);
+  if (good) good = committee->verify(claims);
   if (!good) return wrong("the newest TC", good.error());
   return {};
 }

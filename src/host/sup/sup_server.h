@@ -39,10 +39,10 @@ class SupServer {
             store::Store& store, const Options& options);
 
   sup::Genesis genesis_;
-  BlsCommittee committee_;
+  std::unique_ptr<const Committee> committee_;
   sup::Rules rules_;
   sup::Place self_;
-  BlsCommitteeKey key_;
+  std::unique_ptr<const CommitteeKey> key_;
   std::unique_ptr<SupStore> store_;
   sup::SupLedger ledger_;
   std::optional<SupService> service_;

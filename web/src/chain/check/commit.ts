@@ -1,13 +1,13 @@
 // Whether SUP's hospitals committed a block (docs/protocol.md §8).
 import type { Genesis } from "./genesis.ts";
-import { bigEndian, H, isSigned, joined, measured, textBytes } from "./hash.ts";
+import { bigEndian, H, isListSigned, isSigned, joined, measured, textBytes } from "./hash.ts";
 import { areEqual, type Reader } from "./reader.ts";
 
 interface Certificate {
   view: bigint;
   block: Uint8Array;
   signers: Signers;
-  sum: Uint8Array;
+  sum: Uint8Array | Uint8Array[]; // a point, or a list of signatures
 }
 
 interface Signers {
@@ -23,15 +23,20 @@ function readSigners(from: Reader): Signers {
   return { of: size, places };
 }
 
+function readSum(from: Reader): Certificate["sum"] {
+  const first = from.peek() ?? 0;
+  return first >= 1 && first <= 16 ? Array.from({ length: from.number(1) }, () => from.take(64)) : from.take(48);
+}
+
 function readCertificate(from: Reader): Certificate {
-  return { view: from.u64(), block: from.take(32), signers: readSigners(from), sum: from.take(48) };
+  return { view: from.u64(), block: from.take(32), signers: readSigners(from), sum: readSum(from) };
 }
 
 function readTimeout(from: Reader): void {
   from.u64();
   readSigners(from);
   from.list(() => from.u64());
-  from.take(48);
+  readSum(from);
   readCertificate(from);
 }
 
@@ -78,7 +83,11 @@ function signersOfBlock(said: "VOTE" | "ORDER", block: SupHeader, certificate: C
   const signers = certificate.signers.places.map((place) => genesis.hospitals[place]!);
   if (certificate.signers.of !== genesis.hospitals.length || signers.length < genesis.enough) throw new Error("too few hospitals signed");
   const statement = joined(measured(textBytes(`CADUCEUS-V1-${said}`)), genesis.network, bigEndian(block.view, 8), block.hash);
-  if (!isSigned(statement, signers.map((one) => one.key), certificate.sum)) throw new Error("the signature does not hold");
+  const { sum } = certificate;
+  const holds = Array.isArray(sum)
+    ? genesis.hasLists && isListSigned(statement, signers.map((one) => one.forLists), sum)
+    : !genesis.hasLists && isSigned(statement, signers.map((one) => one.key), sum);
+  if (!holds) throw new Error("the signature does not hold");
   return signers.map((one) => one.name);
 }
 

@@ -5,7 +5,8 @@ import { decode, hexOf, type Reader, readIdentity } from "./reader.ts";
 export interface Genesis {
   name: string;
   network: Uint8Array;
-  hospitals: { name: string; key: Key }[];
+  hospitals: { name: string; key: Key; forLists?: Uint8Array }[];
+  hasLists: boolean; // certificates are lists of signatures
   enough: number; // hospitals that make a quorum
   depth: number; // blocks in a row that commit one
   mblockVersion: number;
@@ -17,11 +18,12 @@ const g2 = 96;
 
 function readHospital(from: Reader) {
   const { name } = readIdentity(from);
+  const forLists = from.peek() === 1 ? from.take(1 + 32).subarray(1) : undefined;
   const [encoded, proof] = [from.take(g2), from.take(g1)];
   const key = keyOf(encoded);
   // Without the proof, a key made of the others' keys would sign for them all.
   if (!isSigned(encoded, [key], proof, "POP")) throw new Error(`nobody has the key of ${name}`);
-  return { name, key };
+  return { name, key, forLists };
 }
 
 function readGenesis(from: Reader): Omit<Genesis, "network"> {
@@ -35,10 +37,11 @@ function readGenesis(from: Reader): Omit<Genesis, "network"> {
   from.take(3 * 8); // MED's
   const easiestTarget = from.take(32);
   from.take(1 + 1 + 8); // how a branch is chosen
-  const mblockVersion = from.isAtEnd() ? 1 : 2;
-  if (!from.isAtEnd() && ![2, 3].includes(from.number(1))) throw new Error("a newer program made this network");
+  const format = from.isAtEnd() ? undefined : from.number(1);
+  const mblockVersion = format === undefined ? 1 : 2;
+  if (![undefined, 2, 3, 4].includes(format)) throw new Error("a newer program made this network");
   const faults = Math.floor((hospitals.length - 1) / 3);
-  return { name, hospitals, enough: hospitals.length - faults, depth, mblockVersion, easiestTarget };
+  return { name, hospitals, hasLists: format === 4, enough: hospitals.length - faults, depth, mblockVersion, easiestTarget };
 }
 
 export function parseGenesis(bytes: Uint8Array): Genesis {

@@ -1,5 +1,6 @@
 // The hashes and signatures of docs/protocol.md §1 and §3, as receipts need them.
 import { bls12_381 } from "@noble/curves/bls12-381.js";
+import { ed25519 } from "@noble/curves/ed25519.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 
 export { sha256 };
@@ -56,4 +57,9 @@ export function isSigned(message: Uint8Array, keys: readonly Key[], signature: U
     { g1: hashed, g2: key },
   ]);
   return fields.Fp12.eql(product, fields.Fp12.ONE);
+}
+
+// Whether a list has the Ed25519 signature of each of these keys under a message, in their order.
+export function isListSigned(message: Uint8Array, keys: readonly (Uint8Array | undefined)[], list: readonly Uint8Array[]): boolean {
+  return keys.length === list.length && keys.every((key, i) => key && ed25519.verify(list[i]!, message, key, { zip215: false }));
 }

@@ -9,6 +9,9 @@ export class Reader {
     this.at += size;
     return this.bytes.subarray(this.at - size, this.at);
   }
+  peek(): number | undefined {
+    return this.bytes[this.at];
+  }
   // Returns what the next values are encoded as.
   taken(read: () => void): Uint8Array {
     const from = this.at;
