@@ -12,6 +12,8 @@ target_compile_definitions(tests PRIVATE _WASI_EMULATED_SIGNAL GTEST_HAS_EXCEPTI
   EXPECT_DEATH=EXPECT_DEATH_IF_SUPPORTED CADUCEUS_VECTORS="/vectors")
 target_link_libraries(tests PRIVATE core wasi-emulated-signal)
 target_link_options(tests PRIVATE LINKER:${few_inlined},--unresolved-symbols=ignore-all)  # one test wants libfec, and is not run
+# Tests derive classes that the optimiser of the whole program does not see.
+target_link_options(tests PRIVATE LINKER:-mllvm=-wholeprogramdevirt-skip=*,-mllvm=-enable-vfe=false)
 
 wallet_sources(tests core/crypto group_test keccak_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
   vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_index_key_test vectors_registration_test vectors_sealing_test)
