@@ -31,7 +31,7 @@ Checked<void> Member::check() const {
     if (sealing->identity != identity) return reject(Reject::member_keys);
     TRY_VOID(verify(*sealing));
   }
-  return consensus ? verify_possession(consensus->key, consensus->possession) : Checked<void>{};
+  return consensus ? consensus->verify() : Checked<void>{};
 }
 
 SecretKey MemberSecrets::table_key() const { return derive_key(KeyHash::hsk, "tables", {encode_secret(keys).expose()}); }

@@ -3,13 +3,25 @@
 #include "core/chain/list_committee.h"
 
 namespace caduceus {
+namespace {
+
+Bytes possession_statement(const G2& bls_key) { return encode(std::pair(Text<1, 32>{"CADUCEUS-V1-LIST-KEY"}, bls_key)); }
+
+}  // namespace
 
 sup::ConsensusKey sup::ConsensusKey::of(const BlsKey& secret) {
-  return {secret.public_key, prove_possession(secret), ListCommitteeKey(secret).public_key()};
+  const ListCommitteeKey own(secret);
+  return {secret.public_key, prove_possession(secret),
+          ListKey{own.public_key(), own.sign(possession_statement(secret.public_key)).list.front()}};
+}
+
+Checked<void> sup::ConsensusKey::verify() const {
+  if (for_lists && !is_signed(for_lists->key, possession_statement(key), for_lists->possession)) return reject(Reject::possession_invalid);
+  return verify_possession(key, possession);
 }
 
 bool sup::ConsensusKey::is_of(const BlsKey& secret) const {
-  return key == secret.public_key && (!for_lists || *for_lists == ListCommitteeKey(secret).public_key());
+  return key == secret.public_key && (!for_lists || for_lists->key == ListCommitteeKey(secret).public_key());
 }
 
 Checked<void> Codec<sup::ConsensusKey>::read(Reader& reader, sup::ConsensusKey& value) {

@@ -1,18 +1,29 @@
 // Defines what everybody knows of a hospital's key for SUP (docs/protocol.md §2, §3).
 #pragma once
 
+#include "core/crypto/ed25519.h"
 #include "core/crypto/multi_signature.h"
 
 namespace caduceus::sup {
 
+// ListKey is the key for lists of signatures. Its signature of the BLS key shows that its owner can vote by it.
+struct ListKey {
+  Bytes32 key{};  // Ed25519
+  Ed25519Signature possession{};
+
+  static auto fields(auto& self) { return std::tie(self.key, self.possession); }
+  friend bool operator==(const ListKey&, const ListKey&) = default;
+};
+
 struct ConsensusKey {
   G2 key;  // BLS
   G1 possession;
-  // Is the Ed25519 key for lists of signatures. Hospitals that enrolled before there were lists have none.
-  std::optional<Bytes32> for_lists = std::nullopt;
+  std::optional<ListKey> for_lists = std::nullopt;  // hospitals that enrolled before there were lists have none
 
   [[nodiscard]] static ConsensusKey of(const BlsKey& secret);
-  // Says whether all that stands here belongs to this secret.
+  // Checks both proofs. Errors: Reject::possession_invalid.
+  [[nodiscard]] Checked<void> verify() const;
+  // Says whether the keys are those of this secret.
   [[nodiscard]] bool is_of(const BlsKey& secret) const;
   friend bool operator==(const ConsensusKey&, const ConsensusKey&) = default;
 };

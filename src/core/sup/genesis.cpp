@@ -33,7 +33,7 @@ Checked<void> Authority::check() const {
 
 Checked<void> Hospital::check() const {
   if (identity.role != Role::hospital) return reject(Reject::genesis_hospital);
-  return check_once(encode(*this), [&] { return verify_possession(consensus.key, consensus.possession); });
+  return check_once(encode(*this), [&] { return consensus.verify(); });
 }
 
 Checked<void> Genesis::check() const {
@@ -45,7 +45,7 @@ Checked<void> Genesis::check() const {
     if (!names.insert(hospital.identity.name.value).second) return reject(Reject::genesis_hospital);
     const ConsensusKey& own = hospital.consensus;
     if (!keys.insert(encode(own.key)).second) return reject(Reject::genesis_hospital);
-    if (own.for_lists && !keys.insert(encode(*own.for_lists)).second) return reject(Reject::genesis_hospital);
+    if (own.for_lists && !keys.insert(encode(own.for_lists->key)).second) return reject(Reject::genesis_hospital);
   }
   constexpr std::uint64_t longest = 3'600'000;
   const bool is_sane = (commit_depth == 2 || commit_depth == 3) && timing.base > 0 && timing.base <= longest && timing.idle <= longest &&
@@ -70,7 +70,7 @@ TransactionKeys Genesis::transaction_keys() const { return {network(), authority
 std::unique_ptr<const Committee> Genesis::committee() const {
   if (format.value == with_lists) {
     std::vector<Bytes32> keys;
-    for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.for_lists.value_or(Bytes32()));
+    for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.for_lists.value_or(ListKey()).key);
     return std::make_unique<ListCommittee>(std::move(keys));
   }
   std::vector<G2> keys;

@@ -55,6 +55,21 @@ TEST(genesis_format, refuses_lists_of_too_many_a_key_twice_and_a_later_format) {
   EXPECT_EQ(later.check().error(), Reject::unknown_value);
 }
 
+TEST(genesis_format, every_changed_byte_of_a_key_for_lists_is_refused) {
+  const Hospital hospital = genesis_with(1).hospitals.items[0];
+  ASSERT_TRUE(decode<Hospital>(encode(hospital)));
+  const std::size_t first = encode(hospital.identity).size() + 1;
+  for (std::size_t at = first; at < first + encode(ListKey()).size(); ++at) {
+    Bytes bytes = encode(hospital);
+    bytes[at] ^= 0x55;
+    const auto changed = decode<Hospital>(bytes);
+    EXPECT_TRUE(!changed && changed.error() == Reject::possession_invalid) << at;
+  }
+  Hospital thief = hospital;
+  thief.consensus.for_lists = ConsensusKey::of(listed_key(1)).for_lists;
+  EXPECT_EQ(thief.check().error(), Reject::possession_invalid) << "another's key, with its proof";
+}
+
 TEST(genesis_format, keys_have_the_bytes_of_the_vectors) {
   for (const Json& one : listed().at("hospitals")) {
     ConsensusKey key = ConsensusKey::of(value_at<BlsKey>(one, "key"));

@@ -11,7 +11,8 @@ export default function list_qc() {
   const hospitals = [0, 1, 2, 3].map((place) => {
     const secret = scalarOf(`BLS key ${place} of 4`), seed = Hsk('consensus-ed25519', secret);
     const of_bls = concat(encode(publicKey(secret)), encode(prove(secret)));
-    return { key: concat(encode(secret), encode(publicKey(secret))), seed, of_bls, known: concat(u8(1), ed25519.getPublicKey(seed), of_bls) };
+    const possession = ed25519.sign(concat(text('CADUCEUS-V1-LIST-KEY'), encode(publicKey(secret))), seed);
+    return { key: concat(encode(secret), encode(publicKey(secret))), seed, of_bls, known: concat(u8(1), ed25519.getPublicKey(seed), possession, of_bls) };
   });
   const signers = [0, 2, 3], high_views = [7, 5, 7];
   const signatures = (statementOf) => concat(u8(signers.length), ...signers.map((place, i) => ed25519.sign(statementOf(i), hospitals[place].seed)));

@@ -1,5 +1,5 @@
 // The consortium's genesis: all that a check believes.
-import { H, isSigned, type Key, keyOf, textBytes } from "./hash.ts";
+import { H, isListSigned, isSigned, joined, type Key, keyOf, measured, textBytes } from "./hash.ts";
 import { decode, hexOf, type Reader, readIdentity } from "./reader.ts";
 
 export interface Genesis {
@@ -18,11 +18,13 @@ const g2 = 96;
 
 function readHospital(from: Reader) {
   const { name } = readIdentity(from);
-  const forLists = from.peek() === 1 ? from.take(1 + 32).subarray(1) : undefined;
+  const [forLists, listProof] = from.peek() === 1 ? [from.take(1 + 32).subarray(1), from.take(64)] : [];
   const [encoded, proof] = [from.take(g2), from.take(g1)];
   const key = keyOf(encoded);
   // Without the proof, a key made of the others' keys would sign for them all.
   if (!isSigned(encoded, [key], proof, "POP")) throw new Error(`nobody has the key of ${name}`);
+  const statement = joined(measured(textBytes("CADUCEUS-V1-LIST-KEY")), encoded);
+  if (listProof && !isListSigned(statement, [forLists], [listProof])) throw new Error(`nobody has the key of ${name}`);
   return { name, key, forLists };
 }
 
