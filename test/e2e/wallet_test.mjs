@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { kills } from './wallet/kills.mjs';
+import { killedAtBackup, kills } from './wallet/kills.mjs';
 import { curious, lying, meddling } from './wallet/lies.mjs';
 import { noMemory, noRoom, offline, secondTab, update, wiped } from './wallet/mishaps.mjs';
 import { begin, consent, emergency, records } from './wallet/story.mjs';
@@ -14,7 +14,7 @@ import { TownWithWallets } from './wallet/town.mjs';
 const net = new TownWithWallets({ dir: mkdtempSync(join(tmpdir(), 'wallet-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const her = { wrong: [], figures: {} }; // gets her phone, her tab, her card and her code
 const killed = () => kills(net, her, Number(process.argv[3] ?? 5));
-const story = [consent, records, emergency, curious, offline, secondTab, meddling, noRoom, noMemory, update, wiped, lying];
+const story = [consent, records, emergency, curious, offline, secondTab, killedAtBackup, meddling, noRoom, noMemory, update, wiped, lying];
 
 try {
   await net.settle();

@@ -127,11 +127,12 @@ Result<void> renew(Wallet& wallet, std::vector<std::string>& troubles) {
   for (int round = 0; round < most_rounds; ++round) {
     pat::Recovery recovery = *pat::recovery_of(wallet.step());
     const BackupKeys keys = BackupKeys::of(recovery.code);
-    recovery.essentials = pat::essentials_of(wallet.tables());
+    recovery.essentials = {};  // after a crash the next backup is due at once
     recovery.made = wall_clock();
     ++recovery.number;
     // On disk first: no number is ever used for two backups.
     TRY_VOID(keep(wallet, recovery));
+    recovery.essentials = pat::essentials_of(wallet.tables());
     TRY(const SealedBackup backup, make_backup(wallet, keys, recovery.number, troubles));
     TRY(const auto newer, leave(wallet, keys, backup, recovery, troubles));
     if (!newer) return keep(wallet, recovery);

@@ -35,7 +35,7 @@ async function oneLife(net, she, known) {
   let kill, frames = Math.floor(Math.random() * 70);
   const killed = new Promise((done) => { kill = done; });
   const timer = setTimeout(kill, Math.random() * (known.cards.size > 0 ? 9000 : 18_000));
-  const crashed = killed.then(() => Promise.race([she.page.waitForEvent('crash'), she.tools.send('Page.crash').catch(() => {})]));
+  const crashed = killed.then(() => she.crash());
   net.meddle = async (request, pass) => {
     if (request.method !== 'POST' || frames-- !== 0) return pass(request);
     if (Math.random() < 0.7) await pass(request);
@@ -60,6 +60,25 @@ async function check(net, she, known, identity) {
   const { report } = await she.lastCall('status');
   const wanted = { identity, records: 1, grants: 1, questions: 0, unsent: 0, recoverable: true };
   expect(Object.entries(wanted).every(([key, value]) => report[key] === value), JSON.stringify(report));
+}
+
+// The backup that follows a grant never arrives. It is the only frame of this size.
+export async function killedAtBackup(net, her) {
+  const she = her.tab;
+  await net.ask(her.card, 'before a crash');
+  await she.to('Who read');
+  await she.sees('before a crash');
+  const crashed = new Promise((done) => {
+    net.meddle = (request, pass) => (request.body.length < 32_768 ? pass(request) : she.crash().then(done).then(() => Promise.reject(new Error('gone'))));
+  });
+  await she.answer('First check-up');
+  await crashed;
+  net.meddle = undefined;
+  await she.page.close();
+  her.tab = await she.another();
+  await her.tab.unlock();
+  await her.tab.to('Safety');
+  await her.tab.sees('All that must not be lost is kept safe');
 }
 
 export async function kills(net, her, wanted) {

@@ -74,5 +74,6 @@ export class Tab extends Person {
     await this.page.getByRole('checkbox', { name: title }).check();
     await this.press(/Let dr-okafor.* read 1 record/);
   }
+  crash() { return Promise.race([this.page.waitForEvent('crash'), this.tools.send('Page.crash').catch(() => {})]); }
   wipe() { return this.tools.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: 'file_systems' }); }
 }
