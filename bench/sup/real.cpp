@@ -73,6 +73,16 @@ EmergencyTransaction RealClient::request() {
   return consortium_.world.emergency(consortium_.world.doctor(next_++ % consortium_.world.doctors()), wall());
 }
 
+void RealClient::wait_until_all_are_connected() {
+  for (std::size_t place = 0; place < clients_.size(); ++place) {
+    const auto began = Clock::now();
+    while (ask<sup::Status>(place, sup::AskStatus{}).connected.items.size() + 1 < clients_.size()) {
+      CHECK(since(began) < patience);
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+  }
+}
+
 Latencies RealClient::one_by_one(std::size_t count) {
   Latencies latencies;
   std::size_t at = 0;

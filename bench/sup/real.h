@@ -12,6 +12,9 @@ class RealClient {
   // Opens everybody's account.
   RealClient(Consortium& consortium, const Cluster& cluster);
 
+  // Returns once each hospital has reached all others: until then a view may time out. REQUIRES: all run.
+  void wait_until_all_are_connected();
+
   // Keeps one request under way, at each hospital that is up in turn.
   Latencies one_by_one(std::size_t count);
   // Keeps this many requests under way at all times.

@@ -149,6 +149,7 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
   Cluster cluster(consortium, real_ones(folder));
   cluster.start_all();
   RealClient client(consortium, cluster);
+  client.wait_until_all_are_connected();
   constexpr std::size_t requests = 200;
   const Meter meter(cluster);
   Latencies alone = client.one_by_one(requests);
