@@ -48,6 +48,7 @@ export function usePath(): Path {
     const scrolled = () => left.set(`${entry()} scroll`, scrollY);
     addEventListener("hashchange", changed);
     addEventListener("scroll", scrolled, { passive: true });
+    changed(); // the address may have changed since the page was drawn
     return () => {
       removeEventListener("hashchange", changed);
       removeEventListener("scroll", scrolled);
