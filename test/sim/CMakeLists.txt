@@ -29,6 +29,7 @@ add_test(NAME sim.sup.catches_up_by_a_snapshot COMMAND caduceus-lab sim catch-up
 set_tests_properties(sim.sup.catches_up_by_blocks sim.sup.catches_up_by_a_snapshot PROPERTIES TIMEOUT 600 LABELS long)
 # All scenarios of four rounds are a long run: `caduceus-lab sim twins`, docs/testing.md.
 add_test(NAME sim.twins.three_rounds COMMAND caduceus-lab sim twins --rounds 3 --depth 2)
+add_test(NAME sim.twins.three_rounds_at_depth_3 COMMAND caduceus-lab sim twins --rounds 3 --sample 19)
 add_test(NAME sim.twins.four_rounds COMMAND caduceus-lab sim twins --rounds 4 --sample 149)
 add_test(NAME sim.twins.finds.double-vote COMMAND caduceus-lab sim twins --rounds 2 --plant double-vote)
 set_tests_properties(sim.twins.three_rounds sim.twins.four_rounds PROPERTIES TIMEOUT 600 LABELS long)
