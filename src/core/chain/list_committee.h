@@ -1,5 +1,5 @@
 // Implements the committee of a small consortium: a sum is the list of its signers' Ed25519 signatures
-// (docs/protocol.md §3). Up to 16 members that is verified sooner than one BLS signature.
+// (docs/protocol.md §3). A few of these are verified sooner than one BLS signature.
 #pragma once
 
 #include <vector>

@@ -32,8 +32,8 @@ struct ConsensusKey {
 
 namespace caduceus {
 
-// The Ed25519 key stands first, after a byte with which no compressed point begins. Without it the bytes are as they
-// always were.
+// The Ed25519 key stands first, after a byte with which no compressed point begins. Without it there are only the BLS
+// key and its proof.
 template <>
 struct Codec<sup::ConsensusKey> {
   static constexpr Byte before_ed25519 = 1;
