@@ -69,6 +69,8 @@ class PageService final : public HttpService {
   // Does a job on the session among those of the pages, for who serves the same session otherwise. Returns false if too
   // much waits.
   [[nodiscard]] bool add(SessionWork::Needs needs, SessionWork::Job job) { return work_.add(needs, std::move(job)); }
+  // Forgets the operations that have not begun. Who asked for one gets no answer.
+  void drop_waiting() { work_.drop_waiting(); }
   // Tells all its pages that something changed.
   void tell_news() { server_.tell(events_.news(), channel_); }
 

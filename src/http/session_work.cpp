@@ -26,6 +26,13 @@ bool SessionWork::add(Needs needs, Job job) {
   return true;
 }
 
+void SessionWork::drop_waiting() {
+  std::deque<Job> of_network, of_folder;  // end without the lock
+  const std::scoped_lock lock(queues_);
+  of_network.swap(network_.jobs);
+  of_folder.swap(folder_.jobs);
+}
+
 void SessionWork::stop() {
   {
     const std::scoped_lock lock(queues_);

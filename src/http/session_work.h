@@ -32,6 +32,8 @@ class SessionWork {
   void start();
   // Returns false if too much waits already, or it ends.
   [[nodiscard]] bool add(Needs needs, Job job);
+  // Forgets the jobs that have not begun.
+  void drop_waiting();
   // Waits for what is being done. What waits is never done.
   void stop();
 

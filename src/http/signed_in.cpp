@@ -68,9 +68,16 @@ void SignedIn::use(std::string_view cookies) {
   if (const auto found = find(cookies); found != browsers_.end()) found->second.used = now_();
 }
 
+SignedIn::Browsers::iterator SignedIn::sign_out(Browsers::iterator browser) {
+  const std::string person = browser->second.person;
+  const auto next = browsers_.erase(browser);
+  if (!has_browser(person)) sessions_.at(person)->drop_waiting();
+  return next;
+}
+
 void SignedIn::remove(std::string_view cookies) {
   const std::scoped_lock lock(mutex_);
-  if (const auto found = find(cookies); found != browsers_.end()) browsers_.erase(found);
+  if (const auto found = find(cookies); found != browsers_.end()) sign_out(found);
 }
 
 void SignedIn::remove_if(const std::function<bool(const Browser&)>& is_over) {
@@ -81,7 +88,7 @@ void SignedIn::remove_if(const std::function<bool(const Browser&)>& is_over) {
     }
     // The page that is open there asks again, and finds that it is signed out.
     sessions_.at(one->second.person)->end_streams();
-    one = browsers_.erase(one);
+    one = sign_out(one);
   }
 }
 

@@ -32,7 +32,8 @@ class SignedIn {
   // Says that somebody is there. Pages ask a lot by themselves, which does not show it.
   void use(std::string_view cookies);
 
-  // Signs a browser out, or all browsers of a person. What remains is close().
+  // Signs a browser out, or all browsers of a person. Once he has none, nothing that he asked for begins any more.
+  // What remains is close().
   void remove(std::string_view cookies);
   void remove_all(const std::string& person);
   // Signs out browsers that were not used for long, and persons who may not stay. Returns who has a session, and no
@@ -50,6 +51,7 @@ class SignedIn {
 
   [[nodiscard]] Browsers::iterator find(std::string_view cookies);
   [[nodiscard]] bool has_browser(const std::string& person) const;
+  Browsers::iterator sign_out(Browsers::iterator browser);
   void remove_if(const std::function<bool(const Browser&)>& is_over);
 
   const std::string cookie_, ending_;  // "__Host-caduceus", "; Path=/; …"
