@@ -9,21 +9,13 @@ ListCommittee::ListCommittee(std::vector<Bytes32> public_keys) : public_keys_(st
   CHECK(!public_keys_.empty() && public_keys_.size() <= SignaturePart::most_listed);
 }
 
-bool ListCommittee::holds(const Claim& claim) const {
-  std::span<const Ed25519Signature> left = claim.sum.list;
-  if (left.empty()) return false;
-  for (std::size_t place = 0; place < public_keys_.size(); ++place) {
-    for (const SignedStatement& one : claim.statements) {
-      if (!one.signers.contains(place)) continue;
-      if (left.empty() || !is_signed(public_keys_[place], one.statement, left.front())) return false;
-      left = left.subspan(1);
-    }
-  }
-  return left.empty();
-}
-
 Checked<void> ListCommittee::verify(std::span<const Claim> claims) const {
-  if (!std::ranges::all_of(claims, [&](const Claim& claim) { return holds(claim); })) return reject(Reject::multi_signature_invalid);
+  const auto holds = [this](std::size_t place, const Bytes& statement, const Ed25519Signature& signature) {
+    return is_signed(public_keys_[place], statement, signature);
+  };
+  for (const Claim& claim : claims) {
+    if (!all_listed(claim, size(), holds)) return reject(Reject::multi_signature_invalid);
+  }
   return {};
 }
 

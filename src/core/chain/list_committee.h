@@ -8,6 +8,22 @@
 
 namespace caduceus {
 
+// Returns true if a claim's list has one signature for each of its signers, and `holds(place, statement, signature)`
+// for all of them.
+template <class Holds>
+[[nodiscard]] bool all_listed(const Claim& claim, std::size_t members, Holds holds) {
+  std::span<const Ed25519Signature> left = claim.sum.list;
+  if (left.empty()) return false;
+  for (std::size_t place = 0; place < members; ++place) {
+    for (const SignedStatement& one : claim.statements) {
+      if (!one.signers.contains(place)) continue;
+      if (left.empty() || !holds(place, one.statement, left.front())) return false;
+      left = left.subspan(1);
+    }
+  }
+  return left.empty();
+}
+
 class ListCommittee final : public Committee {
  public:
   // Takes the members' keys in the order of their places. REQUIRES: 1 to SignaturePart::most_listed keys (CHECK).
@@ -18,8 +34,6 @@ class ListCommittee final : public Committee {
   [[nodiscard]] Checked<SignaturePart> sum(std::span<const SignaturePart> parts) const override;
 
  private:
-  [[nodiscard]] bool holds(const Claim& claim) const;
-
   std::vector<Bytes32> public_keys_;
 };
 

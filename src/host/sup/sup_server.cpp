@@ -12,18 +12,18 @@ Result<std::unique_ptr<SupServer>> SupServer::open(boost::asio::io_context& loop
 SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis, sup::Place self, BlsKey key,
                      std::unique_ptr<SupStore> sup_store, store::Store& store, const Options& options)
     : genesis_(genesis),
-      committee_(genesis_.committee()),
+      committee_(genesis_.committee(), self, genesis_.committee_key(std::move(key))),
       rules_(genesis_.rules()),
       self_(self),
-      key_(genesis_.committee_key(std::move(key))),
       store_(std::move(sup_store)),
-      ledger_({genesis_.network(), *committee_, rules_, mblock_hash(genesis_.first_mblock()), genesis_.anchoring, genesis_.timing.observe,
+      ledger_({genesis_.network(), committee_, rules_, mblock_hash(genesis_.first_mblock()), genesis_.anchoring, genesis_.timing.observe,
                sup::most_verified_in_time(genesis_.timing.base)},
               *store_) {
   pool_.emplace(loop, options.threads);
-  service_.emplace(genesis_, *committee_, rules_, ledger_, *store_, *pool_, options.threads);
+  service_.emplace(genesis_, committee_, rules_, ledger_, *store_, *pool_, options.threads);
   node_ = std::make_unique<SupNode>(
-      NodeParts{loop, genesis_, *committee_, rules_, self_, *key_, store, *store_, ledger_, *pool_, service_->body_checks()}, *service_);
+      NodeParts{loop, genesis_, committee_, rules_, self_, committee_, store, *store_, ledger_, *pool_, service_->body_checks()},
+      *service_);
   service_->serve(*node_);
 }
 

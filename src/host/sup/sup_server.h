@@ -2,6 +2,7 @@
 // transport.
 #pragma once
 
+#include "host/sup/remembering_committee.h"
 #include "host/sup/sup_service.h"
 
 namespace caduceus {
@@ -39,10 +40,9 @@ class SupServer {
             store::Store& store, const Options& options);
 
   sup::Genesis genesis_;
-  std::unique_ptr<const Committee> committee_;
+  RememberingCommittee committee_;  // with this hospital's key
   sup::Rules rules_;
   sup::Place self_;
-  std::unique_ptr<const CommitteeKey> key_;
   std::unique_ptr<SupStore> store_;
   sup::SupLedger ledger_;
   std::optional<SupService> service_;
