@@ -13,15 +13,14 @@ struct DiskWriter::State {
 
   void begin() {
     is_writing = true;
+    auto done = [this, then = std::exchange(thens, {}), alive = lives] {
+      if (*alive) finish(then);
+    };
+    if (waiting.empty()) return boost::asio::post(loop, std::move(done));
     // What is written belongs to this thread until the loop hears of it.
-    boost::asio::post(thread, [this, batch = std::make_shared<const store::Batch>(std::exchange(waiting, {})),
-                               then = std::exchange(thens, {}), alive = lives] {
-      if (!batch->empty()) {
-        if (const auto written = store.write(*batch); !written) halt(written.error().message);
-      }
-      boost::asio::post(loop, [this, then, alive] {
-        if (*alive) finish(then);
-      });
+    boost::asio::post(thread, [this, batch = std::make_shared<const store::Batch>(std::exchange(waiting, {})), done = std::move(done)] {
+      if (const auto written = store.write(*batch); !written) halt(written.error().message);
+      boost::asio::post(loop, done);
     });
   }
 
