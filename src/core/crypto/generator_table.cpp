@@ -25,10 +25,10 @@ std::vector<blst_p1_affine> generator_multiples() {
   return affine;
 }
 
-// Returns the multiple of this row for d, or for 0 the identity. It reads the whole row, whatever d is.
-blst_p1_affine chosen_multiple(const blst_p1_affine* row, unsigned d) {
+// Copies the multiple of this row for d, or for 0 the identity. It reads the whole row, whatever d is.
+void choose_multiple(blst_p1_affine& chosen, const blst_p1_affine* row, unsigned d) {
   constexpr std::size_t limbs = sizeof(blst_fp) / sizeof(limb_t);
-  blst_p1_affine chosen{};
+  chosen = {};
   for (unsigned i = 1; i <= largest_digit; ++i, ++row) {
     limb_t mask = limb_t{0} - (((i ^ d) - 1) >> 31U);
     asm("" : "+r"(mask));  // keeps the compiler from making a branch of it
@@ -37,7 +37,6 @@ blst_p1_affine chosen_multiple(const blst_p1_affine* row, unsigned d) {
       chosen.y.l[limb] |= row->y.l[limb] & mask;
     }
   }
-  return chosen;
 }
 
 }  // namespace
@@ -54,7 +53,7 @@ void multiply_generator(blst_p1& product, const blst_scalar& number) {
     const unsigned two_bytes = bytes.expose()[bit / 8] | unsigned{bytes.expose()[bit / 8 + 1]} << 8U;
     const unsigned window = (two_bytes >> (bit % 8) & 31U) + carry;
     carry = (window + 16) >> digit_bits;  // The digit is window − 32·carry.
-    term.expose() = chosen_multiple(&multiples[i * largest_digit], window ^ ((window ^ (32 - window)) & (0U - carry)));
+    choose_multiple(term.expose(), &multiples[i * largest_digit], window ^ ((window ^ (32 - window)) & (0U - carry)));
     blst_fp_cneg(&term.expose().y, &term.expose().y, static_cast<bool>(carry));
     blst_p1_add_or_double_affine(&product, &product, &term.expose());
   }
