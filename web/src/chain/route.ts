@@ -44,6 +44,7 @@ export function usePath(): Path {
     const look = () => set(pathNow());
     for (const name of [moved, "popstate"]) addEventListener(name, look);
     document.addEventListener("click", follow);
+    look(); // the address may have changed since the page was drawn
     return () => {
       for (const name of [moved, "popstate"]) removeEventListener(name, look);
       document.removeEventListener("click", follow);
