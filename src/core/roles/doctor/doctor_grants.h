@@ -40,21 +40,23 @@ struct GrantFetch {
   static auto fields(auto& self) { return std::tie(self.requester, self.sealed, self.opened); }
 };
 
+// What MED had of a record when it was fetched.
+struct FetchedOnChain {
+  Height height;
+  bool is_final = false;
+  Identity doctor;
+
+  static auto fields(auto& self) { return std::tie(self.height, self.is_final, self.doctor); }
+};
+
 // A record that was fetched, and the file that it became.
 struct FetchedFile {
-  // What MED had of it when it was fetched.
-  struct OnChain {
-    Height height;
-    bool is_final = false;
-    Identity doctor;
-    static auto fields(auto& self) { return std::tie(self.height, self.is_final, self.doctor); }
-  };
   RecordPlace place;
   TransactionHash htxm{};
   Text<1, 4096> file;
   Bytes32 salt{};
   Bytes32 record{};  // hEMR under this salt: tells whether the file was changed
-  std::optional<OnChain> on_chain;
+  std::optional<FetchedOnChain> on_chain;
 
   static auto fields(auto& self) { return std::tie(self.place, self.htxm, self.file, self.salt, self.record, self.on_chain); }
 };
