@@ -1,10 +1,12 @@
 add_subdirectory(selfish)
 
-caduceus_units(of_sup bench_sup sup/abuse.cpp sup/cluster.cpp sup/crowd.cpp sup/door.cpp sup/liar.cpp sup/load.cpp sup/order.cpp sup/sup.cpp)
+caduceus_units(of_sup bench_sup sup/abuse.cpp sup/cluster.cpp sup/crowd.cpp sup/door.cpp sup/liar.cpp sup/load.cpp sup/order.cpp
+  sup/real.cpp sup/sup.cpp)
+caduceus_units(of_stores bench_stores chain.cpp store.cpp store_many.cpp)
 
 # Links blst, OpenSSL and Crypto++ itself: floors are their primitives, called bare.
 caduceus_library(bench
-  SEPARATE published_rows.cpp run.cpp share/caller.cpp store.cpp chain.cpp med_sync.cpp store_many.cpp sup/real.cpp ${of_sup}
+  SEPARATE ${of_sup} ${of_stores} med_sync.cpp published_rows.cpp run.cpp share/caller.cpp
   SOURCES aggregate_rows.cpp biometrics.cpp comparison_rows.cpp crypto.cpp floor_aggregate.cpp floor_hashes.cpp
           floor_openssl.cpp floor_pairing.cpp floor_recipe.cpp floor_signature.cpp measure.cpp med.cpp
           med_block.cpp net.cpp processes.cpp share/consented.cpp share/devnet.cpp share/emergency.cpp

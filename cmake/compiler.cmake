@@ -8,7 +8,9 @@ target_compile_options(caduceus_flags INTERFACE
   # GCC 12 sees what is not there: overruns in its own std::vector comparison and std::ranges::copy, overlaps in
   # "[" + std::to_string(index), optionals in use that were never filled once decode() is inlined. ASan and clang watch
   # instead.
-  $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict -Wno-maybe-uninitialized>)
+  $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict -Wno-maybe-uninitialized>
+  # Clang 19 blames us for what libstdc++ 12's std::stable_sort calls.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 # GCC collects its garbage again and again as it grows to a gigabyte: without that it takes a quarter less.
 cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)  # MiB
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory GREATER 12000)
@@ -20,7 +22,7 @@ target_include_directories(caduceus_flags INTERFACE ${CMAKE_SOURCE_DIR}/src)
 
 # add_compile_options, not caduceus_flags: blst is instrumented too.
 if(CADUCEUS_SANITIZE)
-  add_compile_options(-fsanitize=${CADUCEUS_SANITIZE} -fno-sanitize-recover=all -g)
+  add_compile_options(-fsanitize=${CADUCEUS_SANITIZE} -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${CADUCEUS_SANITIZE})
   # blst's own source calls its structures by other names than its header does, and group.cpp calls it through tables of functions.
   add_compile_options($<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=function>)

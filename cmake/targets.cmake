@@ -8,7 +8,8 @@ find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 
 # What is only a test is hardly optimised, and quicker to build; the code under test is optimised as it is shipped.
-set(test_optimisation $<$<CONFIG:Release>:-Og>)
+# GCC is no quicker with -O0, and Clang, in the presets of sanitizers, by a third.
+set(test_optimisation $<$<CONFIG:Release>:-Og> $<$<CONFIG:RelWithDebInfo>:-O0>)
 
 # Writes sources that include twelve of these each, and appends them to the list that `units` names. CMake's UNITY_BUILD
 # writes absolute paths, and ccache would compile them again in every other checkout.

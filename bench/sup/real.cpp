@@ -31,7 +31,7 @@ std::uint64_t committed_number(const Bytes& frame) {
 }
 
 Clock::duration since(Clock::time_point then) { return Clock::now() - then; }
-double milliseconds(Clock::duration duration) { return std::chrono::duration<double, std::milli>(duration).count(); }
+double in_ms(Clock::duration duration) { return std::chrono::duration<double, std::milli>(duration).count(); }
 
 constexpr std::chrono::seconds patience{60};
 
@@ -93,7 +93,7 @@ Latencies RealClient::one_by_one(std::size_t count) {
     const auto began = Clock::now();
     const auto answer = clients_[at].call(*frame, patience);
     CHECK(answer);
-    latencies.add(milliseconds(since(began)));
+    latencies.add(in_ms(since(began)));
     CHECK(committed_number(*answer) == i);
   }
   return latencies;
@@ -128,7 +128,7 @@ LoadFigures RealClient::load(std::uint64_t outstanding, double seconds) {
           const auto found = under_way.find(committed_number(**frame));
           CHECK(found != under_way.end());
           const std::scoped_lock lock(mutex);
-          latencies.add(milliseconds(since(found->second)));
+          latencies.add(in_ms(since(found->second)));
           under_way.erase(found);
           ++commands;
         }
@@ -172,7 +172,7 @@ double RealClient::pause_after_the_leader_is_killed(Cluster& cluster) {
   cluster.kill(leader);
   turned_off(leader);
   threads.clear();
-  return milliseconds(longest);
+  return in_ms(longest);
 }
 
 }  // namespace caduceus::bench

@@ -19,7 +19,8 @@ add_library(commands INTERFACE)
 target_link_libraries(commands INTERFACE consortium_commands doctor_commands hospital_commands patient_commands try_command)
 
 add_executable(caduceus main.cpp commands.cpp)
-target_link_libraries(caduceus PRIVATE commands)
+# Of an inline function the linker keeps the copy that it meets first: that of core is optimised most.
+target_link_libraries(caduceus PRIVATE crypto chain sup med roles commands)
 target_compile_definitions(caduceus PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 target_link_options(caduceus PRIVATE LINKER:-z,relro,-z,now)  # no table of functions that can be written to
 set_target_properties(caduceus PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})

@@ -7,7 +7,8 @@ caduceus_test(bad_network SOURCES bad_network_test.cpp USES e2e RUN_SERIAL)
 
 # As a user has it: MED's nodes, both chains verified.
 if(NOT CMAKE_CXX_CLANG_TIDY)
-  add_executable(med_e2e_test med_network_test.cpp med_test.cpp verify_test.cpp)
+  caduceus_units(of_med med_e2e_test med_network_test.cpp med_test.cpp verify_test.cpp)
+  add_executable(med_e2e_test ${of_med})
   target_link_libraries(med_e2e_test PRIVATE commands e2e GTest::gtest_main)
   target_include_directories(med_e2e_test PRIVATE ${CMAKE_SOURCE_DIR})
   target_compile_definitions(med_e2e_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>")

@@ -1,14 +1,14 @@
 # The simulator: whole clusters on simulated time, network and disks. caduceus-lab runs it; nothing of it is in `caduceus`.
-caduceus_units(units sim
-  both_contest.cpp both_node.cpp counting_ledger.cpp med_client.cpp med_disk.cpp med_node.cpp real_ledger.cpp
-  roles_cheats.cpp roles_checker.cpp roles_disk.cpp roles_doctor.cpp roles_doctor_emergency.cpp
-  roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_ledger.cpp roles_node.cpp
-  roles_patient.cpp roles_patient_watch.cpp roles_person.cpp roles_world.cpp selfish_miner.cpp
-  stand_in_committee.cpp sup_checker.cpp sup_node.cpp twins.cpp)
-# These have names of their own for the same things: compiled one by one.
-add_library(sim STATIC ${units}
-  both_cluster.cpp both_flood.cpp both_setup.cpp med_cluster.cpp med_setup.cpp roles_cluster.cpp
-  roles_hospital_chains.cpp roles_setup.cpp sup_cluster.cpp sup_measure.cpp sup_setup.cpp)
+# A unit a simulator: each has names of its own for the same things.
+caduceus_units(simulators sim_sup counting_ledger.cpp real_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp sup_measure.cpp
+  sup_node.cpp sup_setup.cpp twins.cpp)
+caduceus_units(simulators sim_med med_client.cpp med_cluster.cpp med_disk.cpp med_node.cpp med_setup.cpp selfish_miner.cpp)
+caduceus_units(simulators sim_both both_cluster.cpp both_contest.cpp both_flood.cpp both_node.cpp both_setup.cpp)
+caduceus_units(simulators sim_people roles_cheats.cpp roles_disk.cpp roles_doctor.cpp roles_doctor_emergency.cpp roles_node.cpp
+  roles_patient.cpp roles_patient_watch.cpp roles_person.cpp roles_setup.cpp)
+caduceus_units(simulators sim_roles roles_checker.cpp roles_cluster.cpp roles_hospital.cpp roles_hospital_chains.cpp roles_hospital_disk.cpp
+  roles_hospital_runtime.cpp roles_ledger.cpp roles_world.cpp)
+add_library(sim STATIC ${simulators})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
 

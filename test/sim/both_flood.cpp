@@ -6,11 +6,10 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t second = 1000;
-constexpr std::uint64_t patience = 15 * second;  // ms that the honest doctor waits, once all is healed
+constexpr std::uint64_t doctors_patience = 15'000;  // ms that the honest doctor waits, once all is healed
 // Requests a second, at each hospital: more than the pool holds of one signer, or at all.
 constexpr std::size_t burst = 6;
-constexpr std::uint64_t lasts = 30 * second;     // ms that a flood lasts
+constexpr std::uint64_t lasts = 30'000;     // ms that a flood lasts
 
 }  // namespace
 
@@ -40,7 +39,7 @@ void BothCluster::submit_everywhere(const VerifiedTransaction& transaction) {
 void BothCluster::begin_flood() {
   flood_until_ = kernel_.now() + lasts;
   for (const VerifiedTransaction& account : flood_->accounts()) submit_everywhere(account);
-  kernel_.after(5 * second, [this] {
+  kernel_.after(5'000, [this] {
     pour();
     need_help();
   });
@@ -49,7 +48,7 @@ void BothCluster::begin_flood() {
 void BothCluster::pour() {
   if (kernel_.now() >= flood_until_) return;
   for (std::size_t i = 0; i < burst; ++i, ++report_.flooded) submit_everywhere(flood_->another(wall()));
-  kernel_.after(second, [this] { pour(); });
+  kernel_.after(1'000, [this] { pour(); });
 }
 
 // Has the honest doctor need help in the middle of the flood, when the pools already have what the flood left there.
@@ -57,7 +56,7 @@ void BothCluster::need_help() {
   if (kernel_.now() >= flood_until_) return;
   emergencies_.push_back({flood_->emergency(wall()), kernel_.now(), false});
   ask_for_help(emergencies_.size() - 1);
-  kernel_.after(4 * second, [this] { need_help(); });
+  kernel_.after(4'000, [this] { need_help(); });
 }
 
 // Asks again and again until the request is committed, as a doctor's agent does. Ten minutes later no Sblock may carry
@@ -71,10 +70,10 @@ void BothCluster::ask_for_help(std::size_t which) {
     report_.longest_emergency = std::max(report_.longest_emergency, waits);
     return;
   }
-  if (is_healed_ && one.made >= healed_ && waits > patience) fail("an emergency request is not committed in a flood");
+  if (is_healed_ && one.made >= healed_ && waits > doctors_patience) fail("an emergency request is not committed in a flood");
   if (waits > sup::emergency_window) return;
   submit_everywhere(one.transaction);
-  kernel_.after(second, [this, which] { ask_for_help(which); });
+  kernel_.after(1'000, [this, which] { ask_for_help(which); });
 }
 
 }  // namespace caduceus::sim

@@ -10,7 +10,7 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t patience = 30'000;  // ms, for a transaction that SUP does not take
+constexpr std::uint64_t sup_patience = 30'000;  // ms, for a transaction that SUP does not take
 
 TransactionHash htx_of(const SupTransaction& transaction) {
   return std::visit([](const auto& one) { return hash_of(one.terms); }, transaction);
@@ -39,7 +39,7 @@ void HospitalChains::sees(Height sblock) {
   for (Submitted& one : std::exchange(submitted_, {})) {
     if (const auto committed = sup().committed(htx_of(one.transaction))) {
       one.then(*committed);
-    } else if (one.since + patience < ledger().now()) {
+    } else if (one.since + sup_patience < ledger().now()) {
       one.then(Refusal::of(Reject::transaction_time));
     } else {
       hand_in(one.transaction);

@@ -7,7 +7,7 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t patience = 30 * 60 * 1000;  // simulated ms, without a new block
+constexpr std::uint64_t longest_pause = 30 * 60 * 1000;  // simulated ms, without a new block
 
 // Keeps every pool filled, and goes on until `is_there` returns true. Returns false if nothing new was committed for
 // long, or safety broke.
@@ -27,7 +27,7 @@ bool run_until(SupCluster& cluster, const auto& is_there) {
       height = cluster.checker().height();
       last = cluster.now();
     }
-    if (cluster.now() > last + patience) return false;
+    if (cluster.now() > last + longest_pause) return false;
   }
   return true;
 }

@@ -2,7 +2,8 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)  # these are only its options and its output
 caduceus_units(commands lab kill.cpp report_seeds.cpp seed_workers.cpp sim.cpp sim_both.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
 add_executable(caduceus-lab ${commands} main.cpp selfish_miner.cpp)
-target_link_libraries(caduceus-lab PRIVATE commands scanner_and_cheats bench e2e sim nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)
+target_link_libraries(caduceus-lab PRIVATE crypto chain sup med roles  # first, as for `caduceus`
+  commands scanner_and_cheats bench e2e sim nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)
 target_compile_definitions(caduceus-lab PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 add_dependencies(caduceus-lab caduceus)  # it runs it: bench share
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
