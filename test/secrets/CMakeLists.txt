@@ -13,6 +13,6 @@ add_test(NAME secrets.no_branch_or_index COMMAND ${watch})
 # A checker that cannot fail is none: each has to end with valgrind's exit code.
 foreach(plant branch index public_product)
   add_test(NAME secrets.finds_planted_${plant} COMMAND sh -c "\"$@\"; test $? -eq 9" sh ${watch} --plant ${plant})
-  set_tests_properties(secrets.finds_planted_${plant} PROPERTIES LABELS secrets TIMEOUT 60)
+  set_tests_properties(secrets.finds_planted_${plant} PROPERTIES LABELS secrets TIMEOUT 900)
 endforeach()
-set_tests_properties(secrets.no_branch_or_index PROPERTIES LABELS secrets TIMEOUT 600)
+set_tests_properties(secrets.no_branch_or_index PROPERTIES LABELS secrets TIMEOUT 1800)

@@ -25,7 +25,7 @@ add_test(NAME sim.sup.the_same_seed_gives_the_same_run
 set_tests_properties(sim.sup.seeds sim.sup.snapshot_after_restarts sim.sup.real_ledger sim.sup.the_same_seed_gives_the_same_run PROPERTIES TIMEOUT 600)
 add_test(NAME sim.sup.catches_up_by_blocks COMMAND caduceus-lab sim catch-up --blocks 100000)
 add_test(NAME sim.sup.catches_up_by_a_snapshot COMMAND caduceus-lab sim catch-up --blocks 100000 --prune)
-# CI's sanitizers leave out what has this label.
+# ./dev coverage leaves out what has this label.
 set_tests_properties(sim.sup.catches_up_by_blocks sim.sup.catches_up_by_a_snapshot PROPERTIES TIMEOUT 600 LABELS long)
 # All scenarios of four rounds are a long run: `caduceus-lab sim twins`, docs/testing.md.
 add_test(NAME sim.twins.three_rounds COMMAND caduceus-lab sim twins --rounds 3 --depth 2)

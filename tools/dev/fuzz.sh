@@ -8,12 +8,17 @@ fuzz_seeds=build/release/test/fuzz/corpus
 fuzz_program=fuzz
 
 run_fuzzers() {
-  local seconds=60 names=() all name path what=run
+  local seconds=60 runs=-1 names=() all name path what=run
   while (($# > 0)); do
     case $1 in
       --seconds)
         [[ ${2-} =~ ^[1-9][0-9]*$ ]] || die '--seconds needs a number of seconds'
         seconds=$2
+        shift
+        ;;
+      --runs)
+        [[ ${2-} =~ ^[1-9][0-9]*$ ]] || die '--runs needs a number of inputs'
+        runs=$2
         shift
         ;;
       --core) fuzz_program=fuzz_core ;;
@@ -39,17 +44,18 @@ run_fuzzers() {
     return
   fi
 
-  local cores rounds failed=() tick
+  local cores failed=() tick
   declare -A running=()  # process → target
   tick=$(getconf CLK_TCK)
   cores=$(nproc)
-  rounds=$(((${#names[@]} + cores - 1) / cores))
-  headline "${#names[@]} fuzz targets, $seconds s each, $cores at a time: about $(((rounds * seconds + 59) / 60)) min"
+  local length="$seconds s each: about $(((${#names[@]} * seconds / cores + 59) / 60)) min"
+  ((runs < 0)) || length="$runs inputs each, or $seconds s"
+  headline "${#names[@]} fuzz targets, $cores at a time, $length"
   # What runs in the background does not hear Ctrl-C.
   trap 'kill "${!running[@]}" 2>/dev/null; exit 130' INT TERM
   for name in "${names[@]}"; do
     if ((${#running[@]} >= cores)); then finish_fuzzer "$seconds"; fi
-    start_fuzzer "$name"
+    start_fuzzer "$name" "$runs"
   done
   while ((${#running[@]} > 0)); do finish_fuzzer "$seconds"; done
   trap - INT TERM
@@ -65,10 +71,11 @@ run_fuzzers() {
   echo "fuzz: ${#names[@]} fuzz targets found nothing"
 }
 
-# start_fuzzer NAME. libFuzzer writes what it learns into the first of the folders.
+# start_fuzzer NAME RUNS|-1. libFuzzer writes what it learns into the first of the folders. Its time-out is by the clock, and
+# in CI it gets only what other tests leave of the processor.
 start_fuzzer() {
   FUZZ=$1 UBSAN_OPTIONS=print_stacktrace=1 ASAN_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer \
-    "$fuzz_build/test/fuzz/$fuzz_program" -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 -create_missing_dirs=1 \
+    "$fuzz_build/test/fuzz/$fuzz_program" -runs="$2" -timeout=300 -rss_limit_mb=2048 -print_final_stats=1 -create_missing_dirs=1 \
     -artifact_prefix="$fuzz_build/crashes/$1-" "$fuzz_build/learned/$1" "$fuzz_seeds/$1" >"$fuzz_build/log/$1.log" 2>&1 </dev/null &
   running[$!]=$1
 }
@@ -84,7 +91,7 @@ finish_fuzzer() {
         kill -USR1 "$process" 2>/dev/null || true
       fi
     done
-    [[ -n $ended ]] || sleep 1
+    [[ -n $ended ]] || sleep 0.2
   done
   wait "$ended" || status=$?
   name=${running[$ended]}

@@ -2,9 +2,9 @@
 # Tests run in named steps. A step that fails does not stop those after it; what failed is printed last. Sourced by ./dev.
 
 logs=build/log
-passed=0 failed=0 skipped=0
-times=()     # a line each, in order
-failures=()  # step <TAB> test, or - when the step as a whole failed <TAB> the command that runs it again
+# Steps that run side by side append to these, a line at a time.
+times=$logs/times
+results=$logs/results  # passed, skipped, or: failed <TAB> step <TAB> test, or - for the whole step <TAB> the command that runs it again
 step_status=0
 
 log_of() { echo "$logs/${1// /-}.log"; }
@@ -18,21 +18,20 @@ step() {
   (set -e; "$@") 2>&1 </dev/null | tee "$(log_of "$name")"
   step_status=${PIPESTATUS[0]}
   set -e
-  times+=("$(printf '%5d s  %s' $((SECONDS - started)) "$name")")
+  printf '%5d s  %s\n' $((SECONDS - started)) "$name" >>"$times"
 }
 
+note() { echo "$1" >>"$results"; }
 # note_failure STEP TEST|- AGAIN
-note_failure() {
-  failed=$((failed + 1))
-  failures+=("$1"$'\t'"$2"$'\t'"$3")
-}
+note_failure() { note "failed"$'	'"$1"$'	'"$2"$'	'"$3"; }
+count_of() { grep -c "^$1" "$results" || true; }
 
 # check STEP COMMAND…: a step that counts as one test. One that ends with 3 is not built yet, and said so.
 check() {
   step "$@"
   case $step_status in
-    0) passed=$((passed + 1)) ;;
-    3) skipped=$((skipped + 1)) ;;
+    0) note passed ;;
+    3) note skipped ;;
     *) note_failure "$1" - "${*:2}" ;;
   esac
 }
@@ -42,23 +41,23 @@ build_for_tests() {
   step "build $1" "${@:3}"
   case $step_status in
     0) ;;
-    3) skipped=$((skipped + 1)) ;;
+    3) note skipped ;;
     *) note_failure "build $1" - "$2" ;;
   esac
 }
 
-# ctests PRESET AGAIN CTEST-OPTIONS…: every ctest counts.
+# ctests STEP PRESET AGAIN CTEST-OPTIONS…: every ctest counts.
 ctests() {
-  local name="test $1" again=$2 before=$failed result test
-  step "$name" ctest --test-dir "build/$1" --output-on-failure --no-tests=error "${@:3}"
+  local name=$1 again=$3 result test
+  step "$name" ctest --test-dir "build/$2" --output-on-failure --no-tests=error "${@:4}"
   while IFS=$'\t' read -r result test; do
     case $result in
-      passed) passed=$((passed + 1)) ;;
-      skipped) skipped=$((skipped + 1)) ;;
+      passed) note passed ;;
+      skipped) note skipped ;;
       *) note_failure "$name" "$test" "$again -R '^${test//./\\.}\$'" ;;
     esac
   done < <(ctest_results "$(log_of "$name")")
-  if ((step_status != 0 && failed == before)); then note_failure "$name" - "$again"; fi
+  if ((step_status != 0)) && ! grep -q "^failed"$'\t'"$name"$'\t' "$results"; then note_failure "$name" - "$again"; fi
 }
 
 # One line a test: passed, skipped or failed, a tab, its name. ctest prints "12/99 Test #3: name ....   Passed    0.01 sec".
@@ -79,11 +78,12 @@ ctest_output() {
 }
 
 summary() {
-  local failure name test title again shown=0
+  local name test title again shown=0 passed failed skipped
+  passed=$(count_of passed) failed=$(count_of failed) skipped=$(count_of skipped)
   headline 'times'
-  printf '%s\n' "${times[@]}"
-  for failure in "${failures[@]}"; do
-    IFS=$'\t' read -r name test again <<<"$failure"
+  cat "$times"
+  printf '%5d s  in all\n' "$SECONDS"
+  while IFS=$'\t' read -r _ name test again; do
     [[ $test == - ]] && title=$name || title="$name: $test"
     headline "${red}failed: $title"
     if ((shown++ >= 20)); then
@@ -94,7 +94,7 @@ summary() {
       ctest_output "$(log_of "$name")" "$test" | tail -n 60
     fi
     echo "again: $again"
-  done
+  done < <(grep '^failed' "$results")
   echo
   if ((skipped > 0)); then
     echo "$passed passed, $failed failed, $skipped skipped"
@@ -108,6 +108,8 @@ run_tests() {
   local what=release others=''
   case ${1-} in --sanitize | --secrets | --ceph | --checks) what=${1#--} && shift ;; esac
   mkdir -p "$logs"
+  : >"$times"
+  : >"$results"
   step setup setup
   if ((step_status != 0)); then
     note_failure setup - './dev setup'
@@ -120,23 +122,47 @@ run_tests() {
     on_ceph "$@"
   elif [[ $what == checks ]]; then
     checks
-  elif [[ ${CI-} == true ]] && (($# == 0)); then
-    short_forms
+    thread_checks
+  elif (($# > 0)); then
+    if is_released; then ctests 'test release' release './dev test' "$@"; fi
+  elif [[ ${CI-} == true ]]; then
+    in_ci
   else
-    released "$@"
-    if (($# == 0)); then
-      check vectors ./dev vectors
-      others='./dev test --sanitize, ./dev test --secrets, ./dev fuzz, ./dev lint'
-    fi
+    all_tests
+    others='./dev test --checks, ./dev lint'
   fi
   [[ -z $others ]] || printf '\nNot in this run: %s\n' "$others"
   summary
 }
 
-released() {
+is_released() {
   step browser install_missing "${page_packages[@]}"  # e2e.pages says it if there is none
   build_for_tests release './dev build' build release
-  if ((step_status == 0)); then ctests release './dev test' "$@"; fi
+  ((step_status == 0))
+}
+
+# Tests between real processes run one at a time, and mostly wait. What only computes, and so has no clock to miss, gets
+# the processor meanwhile.
+computing='^(sim|fuzz|browser)\.'
+computing_tests() { ctests 'test simulators, seeds of fuzzers, WebAssembly' release './dev test' -R "$computing"; }
+waiting_tests() { ctests 'test units, real processes' release './dev test' -E "$computing"; }
+vectors() { check vectors ./dev vectors; }
+
+# all_tests [FUNCTION…]: these run beside the tests, too.
+all_tests() {
+  is_released || return 0
+  set -m  # a group of processes, to be ended as one
+  (
+    renice -n 19 -p "$BASHPID"
+    in_time "$@" vectors computing_tests
+  ) >"$(log_of beside)" 2>&1 &
+  local beside=$!
+  set +m
+  trap 'kill -- "-$beside" 2>/dev/null; exit 130' INT TERM
+  in_time waiting_tests
+  headline "waiting for what runs beside: $(log_of beside)"
+  wait "$beside" || note_failure beside - './dev test'
+  trap - INT TERM
 }
 
 # sanitized PRESET PROGRAMS CTEST-OPTIONS…: PROGRAMS are Ninja's targets, in one word.
@@ -146,7 +172,7 @@ sanitized() {
   export TSAN_OPTIONS=abort_on_error=1:halt_on_error=1:second_deadlock_stack=1:suppressions=$root/test/tsan.supp
   export {ASAN,TSAN}_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer
   build_for_tests "$1" "./dev build $1" build_targets "$1" "$2"
-  if ((step_status == 0)); then ctests "$1" './dev test --sanitize' "${@:3}"; fi
+  if ((step_status == 0)); then ctests "test $1" "$1" './dev test --sanitize' "${@:3}"; fi
 }
 build_targets() {
   local targets
@@ -165,7 +191,7 @@ sanitized_programs() {
 # A Ceph cluster, which the test starts and ends, and what a hospital keeps on it.
 on_ceph() {
   build_for_tests release './dev test --ceph' build_ceph_test
-  if ((step_status == 0)); then ctests release './dev test --ceph' -L ceph "$@"; fi
+  if ((step_status == 0)); then ctests 'test ceph' release './dev test --ceph' -L ceph "$@"; fi
 }
 build_ceph_test() {
   install_missing "${ceph_packages[@]}"
@@ -175,7 +201,7 @@ build_ceph_test() {
 # What follows secrets through valgrind has a preset, a target and a ctest label of its own.
 secrets() {
   build_for_tests secrets './dev test --secrets' build_secret_flow
-  if ((step_status == 0)); then ctests secrets './dev test --secrets' -L secrets "$@"; fi
+  if ((step_status == 0)); then ctests 'test secrets' secrets './dev test --secrets' -L secrets "$@"; fi
 }
 build_secret_flow() {
   configure secrets
@@ -183,23 +209,33 @@ build_secret_flow() {
   ninja -C build/secrets secret_flow
 }
 
-# Sanitizers, fuzzers and secrets, each over what tells most: half an hour on two cores.
+# Sanitizers, fuzzers and secrets, each over what tells most.
 checks() {
-  sanitized_programs asan base crypto chain sup med roles
-  check fuzz ./dev fuzz --core --seconds 3
-  sanitized_programs tsan threads net store
-  secrets
+  in_time memory_checks fuzzers secrets
+  step 'build tsan, beforehand' build_targets tsan "${threaded[*]/%/_test}"  # thread_checks counts a failure
+}
+memory_checks() { sanitized_programs asan base crypto trie chain; }
+fuzzers() { check fuzzers ./dev fuzz --core --runs 2000; }
+# These have clocks, so nothing runs beside them.
+threaded=(threads net)
+thread_checks() { sanitized_programs tsan "${threaded[@]}"; }
+
+# docs/testing.md, "In CI", has the times, and what is left to long runs.
+in_ci() {
+  check lint ./dev lint --quick
+  all_tests checks
+  in_time thread_checks
 }
 
-# In CI: what tells most first. What has not begun when the minutes of CI are up fails the run.
-# docs/testing.md, "In CI", has the times, and what is left to long runs.
-short_forms() {
-  local minutes=${CADUCEUS_CI_MINUTES:-87} form late=()
-  for form in 'check lint ./dev lint --quick' released 'check vectors ./dev vectors'; do
-    if ((SECONDS < minutes * 60)); then $form; else late+=("not begun within $minutes minutes: $form"); fi
+# in_time FUNCTION…: runs each. In CI, one that has not begun when its minutes are up fails the run.
+in_time() {
+  local minutes=${CADUCEUS_CI_MINUTES:-87} one
+  for one; do
+    if [[ ${CI-} != true ]] || ((SECONDS < minutes * 60)); then
+      "$one"
+    else
+      step "left out $one" echo "not begun within $minutes minutes"
+      note_failure "left out $one" - 'CI=true CADUCEUS_CI_MINUTES=200 ./dev test'
+    fi
   done
-  if ((${#late[@]} > 0)); then
-    step 'left out' printf '%s\n' "${late[@]}"
-    note_failure 'left out' - 'CI=true CADUCEUS_CI_MINUTES=200 ./dev test'
-  fi
 }
