@@ -221,8 +221,8 @@ void SupNode::certify() {
 template <class Make, class Said>
 void SupNode::certify(Ballot& ballot, const sup::Votes& verified, Make make, Said said) {
   for (auto votes = ballot.waiting.take(verified); !votes.empty(); votes = ballot.waiting.take(verified)) {
-    auto job = [this, &ballot, votes = std::move(votes), make, said, lives = lives_](std::size_t /*thread*/) -> WorkerPool::Then {
-      const sup::Verifier verifier(net_, parts_.committee, parts_.rules, {});  // votes have no body
+    parts_.pool.run_first([this, &ballot, votes = std::move(votes), make, said, lives = lives_](std::size_t thread) -> WorkerPool::Then {
+      const sup::Verifier& verifier = *verifiers_[thread];
       if (auto certificate = make(verifier, votes)) {
         return [this, &ballot, certificate = *std::move(certificate), lives] {
           if (!*lives) return;
@@ -238,13 +238,7 @@ void SupNode::certify(Ballot& ballot, const sup::Votes& verified, Make make, Sai
         if (!*lives) return;
         for (std::size_t i = 0; i < each.size(); ++i) step(votes[i].voter, each[i]);
       };
-    };
-    // A list's few signatures are verified sooner than a worker is woken, or has ended what it does.
-    if (parts_.genesis.format.value == sup::Genesis::with_lists) {
-      boost::asio::post(parts_.loop, job(0));
-    } else {
-      parts_.pool.run_first(std::move(job));
-    }
+    });
   }
 }
 
