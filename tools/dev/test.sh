@@ -23,7 +23,7 @@ step() {
 
 note() { echo "$1" >>"$results"; }
 # note_failure STEP TEST|- AGAIN
-note_failure() { note "failed"$'	'"$1"$'	'"$2"$'	'"$3"; }
+note_failure() { note "failed"$'\t'"$1"$'\t'"$2"$'\t'"$3"; }
 count_of() { grep -c "^$1" "$results" || true; }
 
 # check STEP COMMAND…: a step that counts as one test. One that ends with 3 is not built yet, and said so.
