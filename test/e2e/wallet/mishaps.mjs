@@ -38,16 +38,29 @@ export async function secondTab(_net, her) {
   await first.page.close();
 }
 
+// A browser keeps the older service worker for minutes while that has work, so one of its requests gets no answer here.
 export async function update(net, { tab: she }) {
   const [version] = await she.page.evaluate(() => caches.keys());
   const body = Buffer.from((await (await fetch(`${net.origin}/wallet/offline.js`)).text()).replaceAll(version, 'newer'));
-  await net.whileMeddling((request, pass) => (request.url.endsWith('offline.js') ? { headers: { 'content-type': 'text/javascript' }, body } : pass(request)), async () => {
+  let isAsked = false, answer;
+  const answered = new Promise((done) => { answer = done; });
+  const meddle = (request, pass) => {
+    if (request.url.endsWith('offline.js')) return { headers: { 'content-type': 'text/javascript' }, body };
+    if (!request.url.endsWith('slow')) return pass(request);
+    isAsked = true;
+    return answered.then(() => pass(request));
+  };
+  await net.whileMeddling(meddle, async () => {
     await she.page.evaluate(() => dispatchEvent(new Event('visibilitychange')));
     await she.sees('There is a newer version.');
     await openRecord(she, 'First check-up');
+    await she.page.evaluate(() => void fetch('slow').catch(() => {}));
+    await until('the older worker has work', () => isAsked);
     await she.press('Use it now');
     await she.unlock();
     await she.sees('All is well.');
+    expect(!(await she.page.innerText('body')).includes('There is a newer version.'), 'it offers the version that she has');
+    answer();
     expect(String(await she.page.evaluate(() => caches.keys())) === 'newer', 'the older version stays');
   });
 }

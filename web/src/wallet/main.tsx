@@ -19,7 +19,7 @@ function useUpdate(isLoaded: boolean): ServiceWorker | null {
   useEffect(() => {
     if (!isLoaded) return; // until then the same files are on their way
     void navigator.serviceWorker?.register("offline.js").then((kept) => {
-      const look = () => setNewer(kept.active && kept.waiting);
+      const look = () => void caches.keys().then((versions) => setNewer(versions.length > 1 ? kept.active && kept.waiting : null));
       const watch = () => (look(), kept.installing?.addEventListener("statechange", look));
       kept.addEventListener("updatefound", watch);
       addEventListener("visibilitychange", () => document.hidden || void kept.update().catch(() => {}));
@@ -33,8 +33,9 @@ function News({ newer }: { newer: ServiceWorker | null }) {
   const [troubles, setTroubles] = useState<string[]>([]);
   useEffect(() => makeRounds(setTroubles), []);
   const update = () => {
-    newer!.onstatechange = () => newer!.state === "activated" && location.reload();
-    newer!.postMessage("now");
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => location.reload();
+    newer!.postMessage("now", [port2]);
   };
   return (
     <div class="no-print">

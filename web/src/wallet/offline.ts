@@ -1,7 +1,9 @@
 // The service worker: keeps the files of one version, so that the wallet opens without a network. A newer version is
-// loaded beside it, and takes over when no page is open any more, or when she says so.
+// loaded beside it, and takes over when no page is open any more, or when she says so. A browser lets the older worker go
+// on for minutes while that has work. So every worker serves the oldest files that are kept, whosever they are.
 interface Lasting {
   request: Request;
+  ports: MessagePort[];
   waitUntil(work: Promise<unknown>): void;
   respondWith(response: Promise<Response>): void;
 }
@@ -14,7 +16,7 @@ const words = WALLET_WORDS[navigator.language.startsWith("zh") ? "zh" : "en"];
 async function load(request: Request): Promise<Response> {
   const response = await fetch(request);
   const copy = response.ok && /-\w+\.\w+$/.test(request.url) && response.clone();
-  if (copy) caches.open(VERSION).then((cache) => cache.put(request, copy)).catch(() => {});
+  if (copy) caches.keys().then(async ([oldest = VERSION]) => (await caches.open(oldest)).put(request, copy)).catch(() => {});
   return response;
 }
 
@@ -25,11 +27,11 @@ async function forgetOthers(): Promise<void> {
 
 self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll([...FILES, words]))));
 self.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
-self.addEventListener("message", () => self.skipWaiting());
+self.addEventListener("message", (event) => event.waitUntil(forgetOthers().then(() => (self.skipWaiting(), event.ports[0]?.postMessage("done")))));
 self.addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET") return;
-  const kept = caches.match(request, { cacheName: VERSION, ignoreSearch: true, ignoreVary: true });
+  const kept = caches.match(request, { ignoreSearch: true, ignoreVary: true });
   event.respondWith(kept.then((response) => response ?? load(request)));
 });
 
