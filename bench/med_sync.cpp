@@ -70,7 +70,7 @@ class Sync {
                                  Time(NodeClock::wall().value() - (blocks / blocks_an_epoch + 2) * MedWorld::epoch_length));
     terms_.keys = world_.keys().parameters;
     // They say nothing here.
-    terms_.hospitals = std::make_shared<const BlsCommittee>(std::vector<G2>{world_.pkg().public_key});
+    terms_.committees = {{terms_.net, {}, std::make_shared<const BlsCommittee>(std::vector<G2>{world_.pkg().public_key})}, 3};
   }
 
   Synced run() {
@@ -132,7 +132,7 @@ class Sync {
   void make_chain() {
     const auto store = must(store::open_rocks_store(store_of(1), MedStore::columns));
     const auto med_store = must(MedStore::open(*store, terms_.net, terms_.genesis));
-    med::Node node(terms_.net, terms_.parameters, terms_.genesis, med_store->recover(), *med_store, {}, terms_.genesis.time);
+    med::Node node(terms_.committees, terms_.parameters, terms_.genesis, med_store->recover(), *med_store, {}, terms_.genesis.time);
     med::SignatureVerifier verifier(terms_.net, terms_.keys, 1U << 10U);
     for (std::uint64_t i = 1; i <= blocks; ++i) {
       const Time now = terms_.genesis.time + i * (MedWorld::epoch_length / blocks_an_epoch);

@@ -16,6 +16,8 @@ class TestCommittee {
  public:
   explicit TestCommittee(std::uint64_t seed = 1) : keys_(keys(seed)), committee_(public_keys(keys_)) {}
   [[nodiscard]] const Committee& committee() const { return committee_; }
+  // Returns the committees of a network that has had no other one than this.
+  [[nodiscard]] CommitteeChain chain(const NetworkId& net) const { return {{net, {}, std::make_shared<BlsCommittee>(committee_)}, 3}; }
 
   // Proves, at depth 3, that the Sblock of this height is committed, after which this Mblock is the newest anchor.
   [[nodiscard]] CommitProof anchor(const NetworkId& net, const MblockHeader& mblock, Height sup_height) const {
@@ -70,6 +72,7 @@ struct TestNode {
   PatriciaTrie state;              // after every block from `state_from` on; the node keeps none of before
   std::size_t state_from = 0;
   std::map<TransactionHash, RecordProof> records;
+  std::optional<CommitteeChain> committees;
 
   [[nodiscard]] Reply reply(const Question& question) const {
     return std::visit([&](const auto& asked) { return on(asked); }, question);
@@ -98,6 +101,7 @@ struct TestNode {
     const auto found = records.find(asked.htxm);
     return found == records.end() ? Reply(NotHeld{}) : Reply(found->second);
   }
+  [[nodiscard]] Reply on(const AskEpochs& asked) const { return committees ? committees->answer(asked) : EpochEnds(); }
 };
 
 // LightNet has a client and the nodes that it is connected to. Each question is answered at once, or never.

@@ -28,7 +28,7 @@ class DrivenNode final : public Archive {
         verifier_(world.keys().net, world.keys().parameters, 64),
         wall(miner.genesis.time),
         final{miner.genesis},
-        node(world.keys().net, miner.parameters, miner.genesis, {{miner.genesis}, {}, {}, {}, {}}, *this, now, wall) {}
+        node(hospitals().chain(world.keys().net), miner.parameters, miner.genesis, {{miner.genesis}, {}, {}, {}, {}}, *this, now, wall) {}
 
   // Connects a peer that the test speaks for.
   Peer connect() {
@@ -127,7 +127,7 @@ class DrivenNode final : public Archive {
       is_diverged = is_diverged || out.is_diverged;
       for (Job& job : out.jobs) {
         ++jobs;
-        node.verified(run(std::move(job), verifier_, {world_.keys().net, hospitals().committee()}, world_.rng));
+        node.verified(run(std::move(job), verifier_, world_.rng));
       }
       if (is_diverged) return;
     }

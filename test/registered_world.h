@@ -40,7 +40,7 @@ class OnSup : public AppWorld {
 
   void start_hospital() {
     MemberSecrets secrets = secrets_of("h1");
-    auto server = SupServer::open(loop_, genesis_, 0, *std::move(secrets.consensus), store_, {});
+    auto server = SupServer::open(loop_, genesis_, SupMember::founder(genesis_, 0, *std::move(secrets.consensus)), store_, {});
     ASSERT_TRUE(server) << server.error().message;
     server_ = *std::move(server);
     TlsTransportOptions options;

@@ -35,7 +35,7 @@ Result<void> Folders::add_member(const SupWorld::Member& member, std::optional<B
   known.certificate = {tls.certificate};
   known.public_point = member.keys.signing.public_point;
   known.sealing = publish(member.sealing, random);
-  if (consensus) known.consensus = sup::ConsensusKey::of(*consensus);
+  if (consensus) known.consensus = ConsensusKey::of(*consensus);
   known.sign(member.keys.signing, random);
   const MemberSecrets secrets{known, copy(member.keys), TlsKey::of(tls.key), copy(member.sealing), std::move(consensus)};
 

@@ -15,7 +15,7 @@ constexpr std::size_t behind = 0, liar = 1, crowded = 2;
 
 // Makes valid TIMEOUTs of views that nobody will see. A hospital verifies each one, unless it knows it.
 std::vector<Frame> time_outs(const Consortium& consortium, const QuorumCertificate& high_qc, std::size_t count) {
-  const auto key = consortium.genesis.committee_key(consortium.key(liar));
+  const auto key = consortium.genesis.committee_key(consortium.genesis.committees().newest(), consortium.key(liar));
   const NetworkId net = consortium.genesis.network();
   std::vector<Frame> frames;
   for (View view(1'000'000'000); frames.size() < count; ++view) {

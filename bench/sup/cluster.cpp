@@ -146,10 +146,11 @@ void Cluster::run(std::size_t place) const {
   boost::asio::io_context loop(1);
   SystemRandom random;
   TlsTransportOptions options = transport_options(place);
+  const SupMember member = SupMember::founder(genesis, self, consortium_.key(place));
 
   if (options_.mode == Mode::real) {
     const auto store = must(store::open_rocks_store(options_.folder / std::to_string(place), SupStore::columns));
-    const auto server = must(SupServer::open(loop, genesis, self, consortium_.key(place), *store, {1, options_.kept_blocks}));
+    const auto server = must(SupServer::open(loop, genesis, member, *store, {1, options_.kept_blocks}));
     const auto transport = must(start_tls_transport(loop, std::move(options), server->events(), random));
     server->start(*transport);
     loop.run();
@@ -157,16 +158,17 @@ void Cluster::run(std::size_t place) const {
   }
   store::MemoryStore store(SupStore::columns.size());
   const auto sup_store = must(SupStore::open(store, genesis.network(), 1000));
-  const auto real = genesis.committee();
-  const CountedCommittee committee(*real, *counts_);
-  const auto real_key = genesis.committee_key(consortium_.key(place));
-  const CountedKey key(*real_key, *counts_);
-  const sup::Rules rules = genesis.rules();
+  const Roster& roster = member.committees.newest();
+  const auto real_key = genesis.committee_key(roster, consortium_.key(place));
+  const auto seat = [&](const Roster& /*only*/) {
+    return OwnSeat{std::make_shared<CountedCommittee>(*roster.committee, *counts_), std::make_shared<CountedKey>(*real_key, *counts_),
+                   self};
+  };
+  const auto any_body = [](std::size_t, const Roster&, const sup::Rules&) { return [](ByteView) { return Checked<void>(); }; };
   OrderLedger ledger(8192);
   OrderService service(ledger);
   WorkerPool pool(loop, 1);
-  SupNode node({loop, genesis, committee, rules, self, key, store, *sup_store, ledger, pool, {[](ByteView) { return Checked<void>(); }}},
-               service);
+  SupNode node({loop, genesis, member.committees, member.peers, seat, member.keep, store, *sup_store, ledger, pool, 1, any_body}, service);
   service.serve(node);
   const auto transport = must(start_tls_transport(loop, std::move(options), node, random));
   node.start(*transport);

@@ -40,12 +40,12 @@ double crypto_seconds(const Consortium& consortium, const CryptoCounts& counts) 
   std::vector<SignaturePart> parts;
   SignerSet signers(committee->size());
   for (std::size_t place = 0; place < committee->quorum(); ++place) {
-    parts.push_back(consortium.genesis.committee_key(consortium.key(place))->sign(statement));
+    parts.push_back(consortium.genesis.committee_key(consortium.genesis.committees().newest(), consortium.key(place))->sign(statement));
     signers.insert(place);
   }
   const auto sum = committee->sum(parts);
   CHECK(sum);
-  const auto key = consortium.genesis.committee_key(consortium.key(0));
+  const auto key = consortium.genesis.committee_key(consortium.genesis.committees().newest(), consortium.key(0));
   const std::vector<Claim> claims{{{{statement, signers}}, *sum}, committee->part_of(0, statement, parts[0])};
   const double one = microseconds_of([&] { CHECK(committee->verify(std::span(claims).first(1))); });
   const double both = microseconds_of([&] { CHECK(committee->verify(claims)); });

@@ -43,10 +43,10 @@ wallet_sources(core core/crypto hashed_identities index_key key_agreement keysto
 wallet_sources(core core/crypto ed25519 scalar sealing_key slot_ledger stream_pieces vault)
 wallet_sources(core core/door session x509)
 wallet_sources(core core/trie merkle_tree nibbles patricia_trie rlp trie_beginning trie_draft trie_node trie_proof trie_store trie_update)
-wallet_sources(core core/chain bls_committee commit committee list_committee mblock_header med_body med_parameters med_transaction
-  quorum_certificate record_prover revocation sup_block sup_body sup_signing sup_transaction work)
+wallet_sources(core core/chain bls_committee commit committee committee_chain consensus_key list_committee mblock_header med_body med_parameters med_transaction
+  quorum_certificate record_prover revocation seat sup_block sup_body sup_signing sup_transaction work)
 wallet_sources(core core/med anchored_client emr_index receipt signing state)
-wallet_sources(core core/sup anchoring commit_search consensus_key genesis query state_entries)
+wallet_sources(core core/sup anchoring commit_search genesis query state_entries)
 wallet_sources(core core/roles access_log card index_entry_id letter mailbox record_request recovery_code sealed_backup tables)
 wallet_sources(core core/roles/patient logged_access patient patient_access_list patient_accesses patient_disputes patient_grants
   patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_visits)
@@ -55,7 +55,7 @@ add_executable(linked)
 target_link_libraries(linked PRIVATE core)
 target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf)
 wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhir/visits)
-wallet_sources(linked host net/address net/certificate_name runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
+wallet_sources(linked host net/address net/certificate_name runtime/epoch_files runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
 wallet_sources(linked client words/columns words/refusals operation/command
   operation/json_input operation/report)
 wallet_sources(linked client/consortium authority_client enrolling enrolment invitation member member_backup)
@@ -65,7 +65,7 @@ wallet_sources(linked client/patient access_words asked_for backup_client chosen
   patient_dispute patient_disputed_records patient_grants patient_receipt patient_record_list patient_requests patient_start)
 wallet_sources(linked client/patient patient_status patient_summary patient_sync patient_visit record_content record_download
   record_file_name record_words)
-wallet_sources(linked client/patient patient_grant recovered_wallet recovery wallet wallet_backup wallet_on_med)
+wallet_sources(linked client/patient patient_grant departed_hospitals recovered_wallet recovery wallet wallet_backup wallet_on_med)
 wallet_sources(linked browser connection folder module numbers system words)
 
 add_custom_command(OUTPUT wallet.wasm

@@ -24,16 +24,16 @@ const sup::Genesis& four_hospitals() {
 class chain_pages : public testing::Test {
  protected:
   [[nodiscard]] ChainView view() const {
-    auto taken = ChainView::take(sup_, med_);
+    auto taken = ChainView::take(sup_, med_, four_hospitals().committees());
     CHECK(taken.has_value());
     return *std::move(taken);
   }
   [[nodiscard]] json mblock(std::uint64_t height, const std::optional<MblockHash>& which = {}) const {
-    const auto page = mblock_page(view(), four_hospitals(), Height(height), which);
+    const auto page = mblock_page(view(), Height(height), which);
     EXPECT_TRUE(page) << page.error().message;
     return page && page->content ? *page->content : json();
   }
-  [[nodiscard]] json found(const std::string& text) const { return *search_chains(view(), four_hospitals(), text); }
+  [[nodiscard]] json found(const std::string& text) const { return *search_chains(view(), text); }
   static Bundle bundle(const std::string& hospital, std::size_t records) {
     RecordGroup group{{Role::doctor, {"dr-lee"}, 1}, {Epoch(1), 0}, {}};
     for (std::size_t i = 0; i < records; ++i) group.records.items.push_back({{static_cast<Byte>(i)}, Time(1000)});
@@ -54,9 +54,9 @@ TEST_F(chain_pages, a_confirmed_block_says_by_whom) {
   EXPECT_TRUE(mblock(5)["confirmed_by"].is_null());
   EXPECT_TRUE(mblock(6).is_null());
   // Nothing of a confirmed block changes any more, once the block that confirmed it has one above it.
-  EXPECT_TRUE(mblock_page(view(), four_hospitals(), Height(3))->is_lasting);
-  EXPECT_FALSE(mblock_page(view(), four_hospitals(), Height(4))->is_lasting);
-  EXPECT_FALSE(mblock_page(view(), four_hospitals(), Height(5))->is_lasting);
+  EXPECT_TRUE(mblock_page(view(), Height(3))->is_lasting);
+  EXPECT_FALSE(mblock_page(view(), Height(4))->is_lasting);
+  EXPECT_FALSE(mblock_page(view(), Height(5))->is_lasting);
   EXPECT_EQ(mblock(0)["state"], "final");
 }
 
@@ -81,14 +81,14 @@ TEST_F(chain_pages, a_lost_block_keeps_its_page) {
 
 TEST_F(chain_pages, a_block_of_sup_shows_what_it_saw_and_confirmed) {
   chains_.grow(5);
-  const json block = *sblock_page(view(), four_hospitals(), Height(4))->content;
+  const json block = *sblock_page(view(), Height(4))->content;
   EXPECT_EQ(block["observed"][0]["height"], 4);
   EXPECT_EQ(block["confirms"], json::parse("[3, 3]"));
   EXPECT_EQ(block["transactions"]["emergencies"], 0);
   EXPECT_EQ(block["enough"], 3);
-  EXPECT_FALSE(sblock_page(view(), four_hospitals(), Height(6))->content);
-  EXPECT_FALSE(sblock_page(view(), four_hospitals(), Height(0))->content);
-  EXPECT_TRUE((*sblock_page(view(), four_hospitals(), Height(1))->content)["confirms"].is_null());
+  EXPECT_FALSE(sblock_page(view(), Height(6))->content);
+  EXPECT_FALSE(sblock_page(view(), Height(0))->content);
+  EXPECT_TRUE((*sblock_page(view(), Height(1))->content)["confirms"].is_null());
 }
 
 TEST_F(chain_pages, whatever_one_has_is_found) {
@@ -146,7 +146,7 @@ TEST_F(chain_pages, emergencies_are_counted_by_day_and_hospital) {
   output.proof = CommitProof{newest, {{newest, newest}}, newest.justify};
   ASSERT_TRUE(disk.write(kept->batch_of(output)));
 
-  const auto seen = ChainView::take(disk, med_);
+  const auto seen = ChainView::take(disk, med_, four_hospitals().committees());
   ASSERT_TRUE(seen) << seen.error().message;
   const std::uint64_t day = noon.value() / 86'400'000;
   const auto counts = [](const SupWorld::Member& doctor, int opened, int read) {
@@ -214,7 +214,7 @@ class Costs {
   std::size_t of(const std::string& name, const std::function<bool(const ChainView&)>& page) {
     const std::size_t before = reads_;
     const auto began = std::chrono::steady_clock::now();
-    const auto view = ChainView::take(*sup_, *med_);
+    const auto view = ChainView::take(*sup_, *med_, four_hospitals().committees());
     EXPECT_TRUE(view && page(*view)) << name;
     const auto took = std::chrono::steady_clock::now() - began;
     testing::Test::RecordProperty(name + "_of_" + std::to_string(2 * half_) + "_us",
@@ -229,10 +229,10 @@ class Costs {
     const std::size_t first = of("first_page", draw);
     EXPECT_LT(first, 1500U);  // it looks where seven days began
     return {of("first_page_again", draw),
-            of("mblock", [&](const ChainView& view) { return (*mblock_page(view, genesis, middle)->content)["others"].size() == 1; }),
-            of("sblock", [&](const ChainView& view) { return sblock_page(view, genesis, middle)->content != nullptr; }),
-            of("receipt", [&](const ChainView& view) { return receipt_parts(view, genesis, middle)->content != nullptr; }),
-            of("search", [&](const ChainView& view) { return search_chains(view, genesis, std::to_string(middle.value()))->size() == 2; })};
+            of("mblock", [&](const ChainView& view) { return (*mblock_page(view, middle)->content)["others"].size() == 1; }),
+            of("sblock", [&](const ChainView& view) { return sblock_page(view, middle)->content != nullptr; }),
+            of("receipt", [&](const ChainView& view) { return receipt_parts(view, middle)->content != nullptr; }),
+            of("search", [&](const ChainView& view) { return search_chains(view, std::to_string(middle.value()))->size() == 2; })};
   }
 
  private:

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "host/med/med_store.h"
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/stored_value.h"
 #include "host/sup/sup_store.h"
 
@@ -19,12 +20,19 @@ ChainView::ChainView(Snapshot sup, Snapshot med)
       revocation_nodes_(std::make_unique<TrieNodes>(*sup_, Sup::revocations)) {}
 
 // MED's moment comes first: what SUP has confirmed there, SUP's own has, too.
-Result<ChainView> ChainView::take(const store::Store& sup, const store::Store& med) {
+Result<ChainView> ChainView::take(const store::Store& sup, const store::Store& med, const CommitteeChain& known,
+                                  const std::filesystem::path& folder) {
   TRY(Snapshot med_now, med.snapshot());
   TRY(Snapshot sup_now, sup.snapshot());
   ChainView view(std::move(sup_now), std::move(med_now));
+  TRY(view.committees_, load_epochs(folder, known));  // a node keeps an epoch before any block of it
   TRY_VOID(view.read());
   return view;
+}
+
+std::vector<std::string> ChainView::names_of(const QuorumCertificate& certificate) const {
+  const EpochNumber epoch = epoch_of(certificate.view);
+  return epoch > committees_.epoch() ? std::vector<std::string>() : committees_.at(epoch).names_of(certificate.signers);
 }
 
 Result<void> ChainView::read() {

@@ -2,7 +2,7 @@
 // wait for who reads, and do not know of him.
 #pragma once
 
-#include "core/chain/commit.h"
+#include "core/chain/committee_chain.h"
 #include "core/chain/med_body.h"
 #include "core/sup/state.h"
 #include "host/runtime/trie_nodes.h"
@@ -12,7 +12,13 @@ namespace caduceus {
 class ChainView {
  public:
   // REQUIRES: the stores, a SupStore's and a MedStore's, outlive the view. Failure: a disk cannot be read.
-  [[nodiscard]] static Result<ChainView> take(const store::Store& sup, const store::Store& med);
+  [[nodiscard]] static Result<ChainView> take(const store::Store& sup, const store::Store& med, const CommitteeChain& known,
+                                              const std::filesystem::path& folder = {});
+
+  // Returns the committees of all these blocks: those that were known, and those that the folder has beyond them.
+  [[nodiscard]] const CommitteeChain& committees() const { return committees_; }
+  // Returns the names of those who signed a certificate.
+  [[nodiscard]] std::vector<std::string> names_of(const QuorumCertificate& certificate) const;
 
   // Returns the proof of SUP's newest committed block. Nothing: there is none yet.
   [[nodiscard]] const std::optional<CommitProof>& newest() const { return newest_; }
@@ -52,6 +58,7 @@ class ChainView {
 
   Snapshot sup_, med_;
   std::unique_ptr<TrieNodes> state_nodes_, revocation_nodes_;
+  CommitteeChain committees_;
   std::optional<CommitProof> newest_;
   Height final_height_;
   std::vector<OpenBlock> open_;

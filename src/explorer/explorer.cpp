@@ -88,28 +88,31 @@ HttpResponse unreadable(const HttpRequest& request, const Failure& why) {
 }
 
 // Returns what stands at a path below /chain. Nothing: no such path, or nothing is there.
-Result<PublicPage> page_at(const ChainView& view, const sup::Genesis& genesis, const std::vector<std::string>& parts,
-                           const std::string& wanted) {
+Result<PublicPage> page_at(const ChainView& view, const std::vector<std::string>& parts, const std::string& wanted) {
   const std::string& what = parts.front();
   if (what == "search") {
-    TRY(nlohmann::json found, search_chains(view, genesis, wanted));
+    TRY(nlohmann::json found, search_chains(view, wanted));
     if (found.is_null()) return PublicPage{};
     return PublicPage{std::make_shared<const nlohmann::json>(nlohmann::json{{"found", std::move(found)}}), false};
   }
   const auto height = parts.size() > 1 ? height_in(parts[1]) : std::nullopt;
   const auto hash = hash_in(parts.back());
   if (what == "record" && parts.size() == 2 && hash) return record_page(view, *hash);
-  if (what == "sup" && parts.size() == 2 && height) return sblock_page(view, genesis, *height);
+  if (what == "sup" && parts.size() == 2 && height) return sblock_page(view, *height);
   if (what != "med" || !height) return PublicPage{};
-  if (parts.size() == 2) return mblock_page(view, genesis, *height);
-  if (parts.size() == 3 && hash) return mblock_page(view, genesis, *height, hash);
-  return parts.size() == 3 && parts[2] == "receipt" ? receipt_parts(view, genesis, *height) : Result<PublicPage>(PublicPage{});
+  if (parts.size() == 2) return mblock_page(view, *height);
+  if (parts.size() == 3 && hash) return mblock_page(view, *height, hash);
+  return parts.size() == 3 && parts[2] == "receipt" ? receipt_parts(view, *height) : Result<PublicPage>(PublicPage{});
 }
 
 }  // namespace
 
 Explorer::Explorer(const Source& source, Rng& rng)
-    : source_(source), genesis_(encode(source.genesis)), limits_(buckets, {}, rng), overview_(source_.genesis, source_.hospital) {
+    : source_(source),
+      genesis_(encode(source.genesis)),
+      limits_(buckets, {}, rng),
+      committees_(source.genesis.committees()),
+      overview_(source_.genesis, source_.hospital) {
   boost::asio::post(reader_, lower_priority);
 }
 
@@ -163,9 +166,9 @@ HttpResponse Explorer::answer_to(const HttpRequest& request) {
     const auto text = first_page();
     return text ? cached(request, json_text(*text), false) : unreadable(request, text.error());
   }
-  const auto view = ChainView::take(source_.sup, source_.med);
+  const auto view = look();
   if (!view) return unreadable(request, view.error());
-  const auto found = page_at(*view, source_.genesis, parts, request.argument("q").value_or(""));
+  const auto found = page_at(*view, parts, request.argument("q").value_or(""));
   if (!found) return unreadable(request, found.error());
   if (!found->content) return refused(request, 404, parts.front() == "search" ? Phrase::chain_search_for : Phrase::chain_not_here);
   const auto text = std::make_shared<const std::string>(json_line(*found->content));
@@ -173,10 +176,16 @@ HttpResponse Explorer::answer_to(const HttpRequest& request) {
   return cached(request, json_text(text), found->is_lasting);
 }
 
+Result<ChainView> Explorer::look() {
+  auto view = ChainView::take(source_.sup, source_.med, committees_, source_.folder);
+  if (view) committees_ = view->committees();
+  return view;
+}
+
 Result<Explorer::Text> Explorer::first_page() {
   const Time now = wall_clock();
   if (drawn_ && distance(drawn_at_, now) < fresh) return drawn_;
-  TRY(const ChainView view, ChainView::take(source_.sup, source_.med));
+  TRY(const ChainView view, look());
   TRY(const nlohmann::json drawn, overview_.draw(view, now));
   drawn_at_ = now;
   return drawn_ = std::make_shared<const std::string>(json_line(drawn));

@@ -24,6 +24,7 @@ class Explorer final : public HttpService {
     std::string hospital;     // whose chains these are
     const store::Store& sup;  // has SupStore::columns
     const store::Store& med;  // has MedStore::columns
+    std::filesystem::path folder{};  // has the ends of epochs
   };
   Explorer(const Source& source, Rng& rng);
   Explorer(const Explorer&) = delete;
@@ -44,6 +45,7 @@ class Explorer final : public HttpService {
   using Text = std::shared_ptr<const std::string>;
 
   [[nodiscard]] HttpResponse answer_to(const HttpRequest& request);
+  [[nodiscard]] Result<ChainView> look();
   [[nodiscard]] Result<Text> first_page();
   void keep(const std::string& path, const Text& text);
 
@@ -52,6 +54,7 @@ class Explorer final : public HttpService {
   RateLimits limits_;
   std::atomic<int> waiting_ = 0;
   // The thread that reads has all that follows.
+  CommitteeChain committees_;
   Overview overview_;
   Text drawn_;
   Time drawn_at_;

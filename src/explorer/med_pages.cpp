@@ -93,22 +93,22 @@ struct Confirmed {
   json by;  // null unless the block is final
   bool is_lasting = false;
 };
-Result<Confirmed> confirmed(const ChainView& view, const sup::Genesis& genesis, const ShownBlock& block) {
+Result<Confirmed> confirmed(const ChainView& view, const ShownBlock& block) {
   if (std::string_view(block.state) != "final") return Confirmed{};
   if (block.header.height == Height(0)) return Confirmed{{}, true};
-  TRY(const PublicPage by, confirmation_of(view, genesis, block.header));
+  TRY(const PublicPage by, confirmation_of(view, block.header));
   return by.content ? Confirmed{*by.content, by.is_lasting} : Confirmed{};
 }
 
 }  // namespace
 
-Result<PublicPage> mblock_page(const ChainView& view, const sup::Genesis& genesis, Height height, const std::optional<MblockHash>& which) {
+Result<PublicPage> mblock_page(const ChainView& view, Height height, const std::optional<MblockHash>& which) {
   TRY(const auto blocks, blocks_at(view, height));
   const auto shown = which ? std::ranges::find(blocks, *which, &ShownBlock::hash) : blocks.begin();
   if (shown == blocks.end()) return PublicPage{};
   TRY(const json contents, contents_of(view, *shown));
   // What became of a lost block follows from the one that took its place.
-  TRY(Confirmed confirmation, confirmed(view, genesis, blocks.front()));
+  TRY(Confirmed confirmation, confirmed(view, blocks.front()));
   json others = json::array();
   for (const ShownBlock& one : blocks) {
     if (one.hash != shown->hash) others.push_back(line_of(one));
@@ -124,13 +124,13 @@ Result<PublicPage> mblock_page(const ChainView& view, const sup::Genesis& genesi
   return page_of(std::move(content), confirmation.is_lasting);
 }
 
-Result<PublicPage> mblocks_at(const ChainView& view, const sup::Genesis& genesis, Height height) {
+Result<PublicPage> mblocks_at(const ChainView& view, Height height) {
   TRY(const auto blocks, blocks_at(view, height));
   bool is_lasting = false;
   json lines = json::array();
   for (const ShownBlock& one : blocks) {
     TRY(const json contents, contents_of(view, one));
-    TRY(Confirmed confirmation, confirmed(view, genesis, one));
+    TRY(Confirmed confirmation, confirmed(view, one));
     is_lasting = is_lasting || confirmation.is_lasting;
     json line = line_of(one);
     line["records"] = contents.is_null() ? json() : contents["records"];
@@ -155,7 +155,7 @@ Result<PublicPage> record_page(const ChainView& view, const TransactionHash& htx
   return page_of({{"record", to_hex(htxm)}, {"blocks", std::move(blocks)}}, is_lasting);
 }
 
-Result<PublicPage> receipt_parts(const ChainView& view, const sup::Genesis& genesis, Height height) {
+Result<PublicPage> receipt_parts(const ChainView& view, Height height) {
   constexpr std::uint64_t most_above = 2000;
   if (height > view.final_height() || height == Height(0)) return PublicPage{};
   const auto final_header = [&](Height at) -> Result<MblockHeader> {
@@ -169,7 +169,7 @@ Result<PublicPage> receipt_parts(const ChainView& view, const sup::Genesis& gene
   TRY(const auto anchoring, sup::find_anchoring(block, sblock_at));
   std::optional<CommitProof> proof;
   if (anchoring) {
-    TRY(proof, sup::prove_commit(anchoring->height, genesis.commit_depth, sblock_at));
+    TRY(proof, sup::prove_commit(anchoring->height, view.committees().commit_depth(), sblock_at));
   }
   const bool is_lasting = proof.has_value();
   if (!proof) proof = view.newest();
@@ -182,7 +182,11 @@ Result<PublicPage> receipt_parts(const ChainView& view, const sup::Genesis& gene
     TRY(const MblockHeader header, final_header(at));
     above.push_back(to_hex(encode(header)));
   }
-  return page_of({{"above", std::move(above)}, {"anchor", to_hex(encode(*proof))}}, is_lasting);
+  json epochs = json::array();
+  for (EpochNumber epoch = 1; epoch <= std::min(epoch_of(proof->block.view), view.committees().epoch()); ++epoch) {
+    epochs.push_back(to_hex(encode(*view.committees().at(epoch).began)));
+  }
+  return page_of({{"above", std::move(above)}, {"anchor", to_hex(encode(*proof))}, {"epochs", std::move(epochs)}}, is_lasting);
 }
 
 }  // namespace caduceus

@@ -50,7 +50,7 @@ Result<json> find_hash(const ChainView& view, const Bytes32& hash) {
 
 Result<Overview::Kept> Overview::blocks_of(const ChainView& view, Height height) {
   if (const auto found = blocks_.find(height); found != blocks_.end()) return found->second;
-  TRY(const PublicPage blocks, mblocks_at(view, genesis_, height));
+  TRY(const PublicPage blocks, mblocks_at(view, height));
   if (blocks.is_lasting) blocks_.emplace(height, blocks.content);
   return blocks.content;
 }
@@ -85,7 +85,7 @@ Result<json> Overview::draw(const ChainView& view, Time now) {
   }
   while (days_.size() > days) days_.erase(days_.begin());
 
-  TRY(json hospitals, hospitals_now(view, genesis_));
+  TRY(json hospitals, hospitals_now(view));
   json sup;
   if (view.newest()) sup = {{"height", view.newest()->block.height.value()}, {"time", view.newest()->block.time.value()}};
   return json{{"consortium", genesis_.name.value},
@@ -99,7 +99,7 @@ Result<json> Overview::draw(const ChainView& view, Time now) {
               {"emergencies", std::move(emergencies)}};
 }
 
-Result<json> search_chains(const ChainView& view, const sup::Genesis& genesis, std::string_view text) {
+Result<json> search_chains(const ChainView& view, std::string_view text) {
   const std::string wanted = trimmed(text);
   std::uint64_t number = 0;
   const char* const end = wanted.data() + wanted.size();
@@ -108,8 +108,8 @@ Result<json> search_chains(const ChainView& view, const sup::Genesis& genesis, s
   const auto bytes = from_hex(wanted);
   const auto hash = bytes ? decode<Bytes32>(*bytes) : reject(Reject::too_short);
   if (hash) return find_hash(view, *hash);
-  for (const sup::Hospital& one : genesis.hospitals.items) {
-    if (one.identity.name.value == wanted) return json::array({json{{"hospital", wanted}}});
+  for (const Seat& one : view.committees().newest().seats) {
+    if (one.hospital.name.value == wanted) return json::array({json{{"hospital", wanted}}});
   }
   return json();
 }

@@ -38,6 +38,6 @@ class Overview {
 
 // Finds what people type: the number of a block, the hash of a block of MED, a record's htxM, the hash of a transaction
 // of SUP, or a hospital's name. Costs a few reads whatever is typed. Null: it is none of these.
-[[nodiscard]] Result<nlohmann::json> search_chains(const ChainView& view, const sup::Genesis& genesis, std::string_view text);
+[[nodiscard]] Result<nlohmann::json> search_chains(const ChainView& view, std::string_view text);
 
 }  // namespace caduceus

@@ -17,9 +17,11 @@ sup::HeaderAt headers_of(const ChainView& view) {
 }
 
 // Returns the certificate over a committed block, which the next one has. Of the newest the next one may still be
-// another.
+// another. The last block of an epoch has that of the closing blocks above it.
 Result<std::optional<QuorumCertificate>> certificate_over(const ChainView& view, Height height) {
   TRY(const auto next, view.sblock_header(height + 1));
+  const EpochNumber epoch = next ? std::min(epoch_of(next->view), view.committees().epoch()) : 0;
+  if (epoch > 0 && is_first_of_epoch(next->justify.view)) return view.committees().at(epoch).began->proof.qc;
   if (next) return next->justify;
   if (!view.newest() || view.newest()->block.height != height) return std::nullopt;
   return view.newest()->certificate();
@@ -27,7 +29,8 @@ Result<std::optional<QuorumCertificate>> certificate_over(const ChainView& view,
 
 // Counts transactions by the names of their kinds.
 json count_kinds(const SupBody& body) {
-  constexpr std::array<const char*, 6> kinds{"emergencies", "revocations", "disputes", "answers", "accounts", "patient_accounts"};
+  constexpr std::array<const char*, 7> kinds{"emergencies", "revocations",      "disputes", "answers",
+                                             "accounts",    "patient_accounts", "members"};
   static_assert(std::variant_size_v<SupTransaction> == kinds.size());
   std::array<std::size_t, kinds.size()> counts{};
   for (const SupTransaction& one : body.transactions.items) ++counts.at(one.index());
@@ -62,25 +65,16 @@ Result<Height> first_since(const ChainView& view, Time since) {
 
 }  // namespace
 
-json names_of(const sup::Genesis& genesis, const SignerSet& signers) {
-  json names = json::array();
-  for (std::size_t place = 0; place < signers.size(); ++place) {
-    if (signers.contains(place)) names.push_back(genesis.hospitals.items.at(place).identity.name.value);
-  }
-  return names;
-}
-
-Result<PublicPage> confirmation_of(const ChainView& view, const sup::Genesis& genesis, const MblockHeader& block) {
+Result<PublicPage> confirmation_of(const ChainView& view, const MblockHeader& block) {
   TRY(const auto anchoring, sup::find_anchoring(block, headers_of(view)));
   if (!anchoring) return PublicPage{};
   TRY(const auto certificate, certificate_over(view, anchoring->height));
   if (!certificate) return PublicPage{};
-  json content{
-      {"height", anchoring->height.value()}, {"time", anchoring->time.value()}, {"signers", names_of(genesis, certificate->signers)}};
+  json content{{"height", anchoring->height.value()}, {"time", anchoring->time.value()}, {"signers", view.names_of(*certificate)}};
   return PublicPage{std::make_shared<const json>(std::move(content)), anchoring->height < view.newest()->block.height};
 }
 
-Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesis, Height height) {
+Result<PublicPage> sblock_page(const ChainView& view, Height height) {
   TRY(const auto block, view.sblock(height));
   if (!block) return PublicPage{};
   TRY(const auto certificate, certificate_over(view, height));
@@ -88,6 +82,8 @@ Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesi
   const auto body = decode_body(block->body.value);
   if (!body || !certificate) return failure("block {0} of SUP cannot be read", {std::to_string(height.value())});
   const SupHeader& header = block->header;
+  const auto roster = view.committees().roster_of(header);
+  if (!roster) return failure("block {0} of SUP cannot be read", {std::to_string(height.value())});
   json observed = json::array();
   for (const MblockHeader& one : body->observed.items) {
     observed.push_back({{"height", one.height.value()}, {"hash", to_hex(mblock_hash(one))}});
@@ -103,9 +99,10 @@ Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesi
                {"previous", to_hex(header.parent())},
                {"time", header.time.value()},
                {"view", header.view.value()},
-               {"signers", names_of(genesis, certificate->signers)},
-               {"hospitals", genesis.hospitals.items.size()},
-               {"enough", genesis.committee()->quorum()},
+               {"signers", view.names_of(*certificate)},
+               {"epoch", (*roster)->epoch()},
+               {"hospitals", (*roster)->seats.size()},
+               {"enough", (*roster)->committee->quorum()},
                {"anchor", {{"height", header.roots.anchor_height.value()}, {"hash", to_hex(header.roots.anchor)}}},
                {"confirms", std::move(confirms)},
                {"observed", std::move(observed)},
@@ -115,27 +112,27 @@ Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesi
   return PublicPage{std::make_shared<const json>(std::move(content)), height < view.newest()->block.height};
 }
 
-Result<json> hospitals_now(const ChainView& view, const sup::Genesis& genesis) {
+Result<json> hospitals_now(const ChainView& view) {
   constexpr unsigned most_looked_at = 64;
   std::vector<json> all;
-  for (const sup::Hospital& one : genesis.hospitals.items) {
-    all.push_back({{"name", one.identity.name.value}, {"height", nullptr}, {"time", nullptr}});
+  for (const Seat& one : view.committees().newest().seats) {
+    all.push_back({{"name", one.hospital.name.value}, {"height", nullptr}, {"time", nullptr}});
   }
   std::size_t missing = all.size();
   std::optional<SupHeader> block;
-  SignerSet signers;
+  std::vector<std::string> signers;
   if (view.newest()) {
     block = view.newest()->block;
-    signers = view.newest()->certificate().signers;
+    signers = view.names_of(view.newest()->certificate());
   }
   for (unsigned i = 0; block && i < most_looked_at && missing > 0; ++i) {
     for (std::size_t place = 0; place < all.size(); ++place) {
-      if (place >= signers.size() || !signers.contains(place) || !all[place]["height"].is_null()) continue;
+      if (std::ranges::count(signers, all[place]["name"].get<std::string>()) == 0 || !all[place]["height"].is_null()) continue;
       all[place]["height"] = block->height.value();
       all[place]["time"] = block->time.value();
       --missing;
     }
-    signers = block->justify.signers;
+    signers = view.names_of(block->justify);
     TRY(block, view.sblock_header(Height(block->height.value() - 1)));
   }
   return json(std::move(all));

@@ -17,16 +17,14 @@ struct PublicPage {
   bool is_lasting = false;  // it never changes again
 };
 
-// Returns the names of hospitals, in the order of genesis.
-[[nodiscard]] nlohmann::json names_of(const sup::Genesis& genesis, const SignerSet& signers);
 // Says which Sblock confirmed this final block of MED: its height, time, and who signed it. Null: that is not kept.
-[[nodiscard]] Result<PublicPage> confirmation_of(const ChainView& view, const sup::Genesis& genesis, const MblockHeader& block);
+[[nodiscard]] Result<PublicPage> confirmation_of(const ChainView& view, const MblockHeader& block);
 
-[[nodiscard]] Result<PublicPage> sblock_page(const ChainView& view, const sup::Genesis& genesis, Height height);
+[[nodiscard]] Result<PublicPage> sblock_page(const ChainView& view, Height height);
 
 // Says of each hospital which block is the newest that it signed, among the newest 64. Who signed a block holds all
 // before it.
-[[nodiscard]] Result<nlohmann::json> hospitals_now(const ChainView& view, const sup::Genesis& genesis);
+[[nodiscard]] Result<nlohmann::json> hospitals_now(const ChainView& view);
 // Counts the emergencies of a day (since 1970, in UTC) by the hospital that backed them: indexes opened, records read.
 [[nodiscard]] Result<nlohmann::json> emergencies_on(const ChainView& view, std::uint64_t day);
 

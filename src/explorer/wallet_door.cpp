@@ -52,7 +52,9 @@ void WalletDoor::serve(HttpRequest request, std::function<void(HttpResponse)> an
 }
 
 void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
-  const auto server = setting_.servers.find(request.argument("to").value_or(""));
+  const std::string to = request.argument("to").value_or("");
+  if (!setting_.servers.contains(to) && setting_.add_newcomers) setting_.add_newcomers(setting_.servers);
+  const auto server = setting_.servers.find(to);
   if (server == setting_.servers.end()) return answer(turned_away(request, 404, Phrase::page_unknown_request, {request.path}));
   const auto frame = decode<door::Request>(as_bytes(request.body));
   if (!frame) return answer(turned_away(request, 400, Phrase::page_malformed));

@@ -22,6 +22,8 @@ class WalletDoor final : public HttpService {
     TlsCredentials hospital;
     std::string records;  // the address of its records port
     std::map<std::string, Server> servers;  // by the names that wallets call them
+    // Adds the servers of hospitals that have joined since. It is called when a wallet names one that is not known.
+    std::function<void(std::map<std::string, Server>&)> add_newcomers{};
   };
   // `others` gets what is not below /wallet. REQUIRES: it outlives the door.
   WalletDoor(Setting setting, HttpService& others, Rng& rng);

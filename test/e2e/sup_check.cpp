@@ -17,11 +17,11 @@ Result<sup::Status> reach(Asker& asker, std::size_t place, Height height) {
   }
 }
 
-Result<void> check_committed(Asker& asker, const sup::Genesis& genesis, const Committee& committee, std::size_t place,
-                             const TransactionHash& htx, const sup::Committed& committed) {
+Result<void> check_committed(Asker& asker, const CommitteeChain& committees, std::size_t place, const TransactionHash& htx,
+                             const sup::Committed& committed) {
   const sup::AskProof question{sup::SnapshotTrie::state, {sup::StateKey::emergency(htx)}};
   TRY(const auto entry, asker.insist<sup::ProvenEntry>(place, question));
-  const auto value = sup::verify(genesis.network(), committee, genesis.commit_depth, question, entry);
+  const auto value = sup::verify(committees, question, entry);
   if (!value) return failure(name_of(place) + ": " + std::string(explain(value.error())));
   if (!*value) return failure(name_of(place) + " has lost " + to_hex(htx));
   if (as_record<sup::EmergencyRecord>(**value).committed != committed) {
@@ -34,7 +34,7 @@ Result<void> check_committed(Asker& asker, const sup::Genesis& genesis, const Co
 
 Result<Ending> check_hospitals(const bench::Cluster& cluster, const Consortium& consortium, const std::vector<std::size_t>& places,
                                const Acknowledged& acknowledged, bool is_pruned) {
-  const auto committee = consortium.genesis.committee();
+  const CommitteeChain committees = consortium.genesis.committees();
   Asker asker(cluster, consortium.world.doctor(0).identity());
   Ending ending;
   Height needed;
@@ -45,7 +45,7 @@ Result<Ending> check_hospitals(const bench::Cluster& cluster, const Consortium& 
     ending.first[place] = status.first;
     common = std::min(common.value_or(status.height), status.height);
     for (const auto& [htx, committed] : acknowledged) {
-      TRY_VOID(check_committed(asker, consortium.genesis, *committee, place, htx, committed));
+      TRY_VOID(check_committed(asker, committees, place, htx, committed));
     }
   }
   ending.height = common.value();

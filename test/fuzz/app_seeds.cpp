@@ -26,6 +26,7 @@ void add_addresses(const Corpus& corpus) {
   const auto network = [&](std::string_view name, const std::string& text) { corpus.add("network_file", name, as_bytes(text)); };
   network("valid", R"({"hospitals": {"h1": )" + ports + R"(, "h2": )" + ports + R"(}, "miners": {"m1": "a:5"})" + pkg);
   network("valid_no_miners", R"({"hospitals": {"h1": )" + ports + "}" + pkg);
+  network("valid_newcomer", R"({"hospitals": {"h1": )" + ports + R"(, "h3": )" + ports + "}" + pkg);
   network("hospital_of_nobody", R"({"hospitals": {"h3": )" + ports + "}" + pkg);
   network("no_hospitals", R"({"hospitals": {})" + pkg);
   network("no_address", R"({"hospitals": {"h1": {"sup": "a", "med": "a:2", "records": "a:3"}})" + pkg);

@@ -58,6 +58,12 @@ void add_requests(const Corpus& corpus, Seeds& seeds) {
   add("valid_answer", roles::AnswerDispute{{10}, {"you were not"}});
   add("valid_make_checkpoint", roles::MakeCheckpoint{});
   add("valid_tell_again", roles::TellAgain{});
+  add("valid_take_over", roles::TakeOver{seeds.hospital});
+  add("valid_ask_to_hand_over", roles::AskToHandOver{TransactionHash{11}, 12});
+  roles::HandedRecord handed{seeds.patient, {emergency.doctor, seeds.hospital, {13}, now}, {"a"}, {"text/plain"}, {{14}}, {}};
+  add("valid_hand_over", roles::HandOver{{15}, handed});
+  handed.media_type = {};
+  add("hand_over_without_a_type", roles::HandOver{{15}, handed});
 }
 
 void add_responses(const Corpus& corpus, Seeds& seeds) {
@@ -70,6 +76,8 @@ void add_responses(const Corpus& corpus, Seeds& seeds) {
   add("valid_mail", roles::MailList{{{{3, seeds.envelope}}}, true});
   add("valid_reply", seeds.s.reply);
   add("valid_ack", seeds.s.ack);
+  const RecordTerms terms{seeds.w.doctor.signing.identity, seeds.hospital, {1}, now};
+  add("valid_handed_part", roles::HandedPart{{seeds.patient, terms, {"a"}, {"text/plain"}, {}, {}}, {2}, 3, {{4, 5, 6}}});
   add("valid_uploaded", roles::Uploaded{5});
   add("valid_delivered", roles::Delivered{1, 2});
   add("valid_answer", seeds.s.answer);

@@ -19,9 +19,7 @@ MedLightWorld::MedLightWorld() {
   node.anchors = {hospitals.anchor(miner.genesis.previous, node.chain[3], Height(8))};
 }
 
-med::LightClient::Trust MedLightWorld::trust() const {
-  return {miner.genesis.previous, hospitals.committee(), 3, miner.parameters, miner.genesis};
-}
+med::LightClient::Trust MedLightWorld::trust() const { return {hospitals.chain(miner.genesis.previous), miner.parameters, miner.genesis}; }
 
 std::vector<med::Question> MedLightWorld::questions() const {
   return {med::AskHeaders{{{mblock_hash(miner.genesis)}}}, med::AskAnchor{Height(20'000)}, med::AskState{mblock_hash(node.chain[3]), {key}},

@@ -48,7 +48,7 @@ void add_messages(const Corpus& corpus, const MedChain& chain) {
   };
   for (const auto& [name, message] : messages) corpus.add_value("med_message", message, "valid_" + name);
   corpus.add_value("med_message", med::Message(med::Have{}), "no_items");
-  corpus.add("med_message", "unknown_kind", Bytes{12});
+  corpus.add("med_message", "unknown_kind", Bytes{std::variant_size_v<med::Message>});
 }
 
 void add_receipts(const Corpus& corpus, const MedChain& chain) {

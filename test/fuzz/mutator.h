@@ -9,9 +9,9 @@
 #include "core/base/identity.h"
 #include "core/base/tail.h"
 #include "core/chain/commit.h"
+#include "core/chain/consensus_key.h"
 #include "core/crypto/group.h"
 #include "core/crypto/multi_signature.h"
-#include "core/sup/consensus_key.h"
 #include "test/fuzz/target.h"
 
 namespace caduceus::fuzz {
@@ -146,7 +146,7 @@ class Mutator {
     part.list.empty() ? change(part.point) : change(part.list[rng_.below(part.list.size())]);
   }
 
-  void change(sup::ConsensusKey& key) {
+  void change(ConsensusKey& key) {
     switch (rng_.below(3)) {
       case 0: change(key.key); break;
       case 1: change(key.possession); break;

@@ -19,7 +19,7 @@ sup::Genesis genesis_of_two() {
 
 }  // namespace
 
-// What is accepted names hospitals of genesis, each at an address, and is the same when it was saved.
+// What is accepted names a hospital of genesis, has an address for each hospital, and is the same when it was saved.
 FUZZ_TARGET(network_file) {
   static const TemporaryFolder folder;
   static const sup::Genesis genesis = genesis_of_two();
@@ -28,9 +28,8 @@ FUZZ_TARGET(network_file) {
   const auto network = load_network(path, genesis);
   accepted = network.has_value();
   if (!accepted) return;
-  CHECK(!network->hospitals.empty() && parse_address(network->pkg));
+  CHECK((network->hospitals.contains("h1") || network->hospitals.contains("h2")) && parse_address(network->pkg));
   for (const auto& [name, ports] : network->hospitals) {
-    CHECK(name == "h1" || name == "h2");
     for (const std::string& address : {ports.sup, ports.med, ports.records}) CHECK(parse_address(address));
   }
   CHECK(save_network(path, *network));

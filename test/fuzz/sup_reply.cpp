@@ -10,7 +10,8 @@ FUZZ_DECODER(sup_reply, sup::Reply) {
   if (entry == nullptr) return;
   const SupChain& chain = sup_chain();
   const sup::AskProof question{sup::SnapshotTrie::state, {sup::StateKey::account(chain.people.hospital(0).identity())}};
-  const auto proven = sup::verify(chain.net, chain.committee, 2, question, *entry);
+  static const CommitteeChain committees({chain.net, {}, std::make_shared<BlsCommittee>(chain.committee)}, 2);
+  const auto proven = sup::verify(committees, question, *entry);
   CHECK(!proven || entry->commit.block == chain.block.header);
 }
 

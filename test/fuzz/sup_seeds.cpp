@@ -1,8 +1,10 @@
 // The seeds of SUP: docs/protocol.md §8.
 #include "core/chain/med_body.h"
+#include "core/med/message.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 #include "host/sup/sup_service.h"
+#include "test/epochs.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/snapshot_world.h"
 #include "test/fuzz/sup_chain.h"
@@ -20,7 +22,7 @@ void add_queries(const Corpus& corpus, const SupChain& chain) {
   corpus.add_value("sup_question", sup::Question(sup::AskBlock{}), "valid_newest");
   corpus.add_value("sup_question", sup::Question(sup::AskProof{sup::SnapshotTrie::state, {account}}), "valid_proof");
   corpus.add_value("sup_question", sup::Question(sup::AskProof{}), "no_key");
-  corpus.add("sup_question", "unknown_kind", Bytes{4});
+  corpus.add("sup_question", "unknown_kind", Bytes{std::variant_size_v<sup::Question>});
   corpus.add_value("sup_client_request", sup::ClientRequest{1, sup::Submit{chain.body.transactions.items[0]}}, "valid_submit");
   corpus.add_value("sup_client_request", sup::ClientRequest{2, sup::AskProof{sup::SnapshotTrie::state, {account}}}, "valid_proof");
   corpus.add_value("sup_client_request", sup::ClientRequest{3, sup::AskProof{}}, "no_key");
@@ -112,7 +114,7 @@ void add_genesis(const Corpus& corpus, const SupChain& chain) {
   genesis.med = sup::devnet_med;
   for (std::size_t i = 0; i < 2; ++i) {
     const BlsKey key = BlsKey::random(rng);
-    genesis.hospitals.items.push_back({chain.people.hospital(i).identity(), sup::ConsensusKey::of(key)});
+    genesis.hospitals.items.push_back({chain.people.hospital(i).identity(), ConsensusKey::of(key)});
   }
   corpus.add_value("genesis", genesis);
   sup::Genesis listing = genesis;
@@ -131,6 +133,32 @@ void add_genesis(const Corpus& corpus, const SupChain& chain) {
   corpus.add_value("genesis", idle, "no_target");
 }
 
+void add_epochs(const Corpus& corpus) {
+  TestEpochs epochs({7});
+  const EpochEnds all{3, {epochs.end_three()}};
+  corpus.add_value("epoch_ends", all);
+  corpus.add_value("epoch_ends", EpochEnds(), "valid_none");
+  EpochEnds keyless = all;
+  keyless.ends.items[0].closing.change.key.reset();
+  corpus.add_value("epoch_ends", keyless, "join_without_a_key");
+
+  const EpochEnds first{1, {{all.ends.items[0]}}};
+  corpus.add_value("sup_question", sup::Question(AskEpochs{1}), "valid_epochs");
+  corpus.add_value("sup_reply", sup::Reply(first), "valid_epochs");
+  corpus.add_value("sup_message", sup::Message(AskEpochs{1}), "valid_ask_epochs");
+  corpus.add_value("sup_message", sup::Message(first), "valid_epochs");
+  corpus.add_value("med_question", med::Asked{1, AskEpochs{1}}, "valid_epochs");
+  corpus.add_value("med_reply", med::Replied{1, first}, "valid_epochs");
+  corpus.add_value("med_message", med::Message(AskEpochs{1}), "valid_ask_epochs");
+  corpus.add_value("med_message", med::Message(first), "valid_epochs");
+  corpus.add_value("med_message", med::Message(epochs.proof(1, Height(15))), "valid_later_epoch");
+
+  // It is signed for another network than the target's.
+  const Seat& signer = epochs.genesis.newest().seats[0];
+  const SeatTransaction word = sign_seat_change({7}, epochs.join(6), signer.hospital, epochs.secret_of(signer.key), Time(1));
+  corpus.add_value("sup_transaction", SupTransaction(word), "valid_seat");
+}
+
 }  // namespace
 
 void add_sup(const Corpus& corpus) {
@@ -139,6 +167,7 @@ void add_sup(const Corpus& corpus) {
   add_records(corpus, chain);
   add_genesis(corpus, chain);
   add_snapshots(corpus);
+  add_epochs(corpus);
   for (const SupTransaction& transaction : chain.body.transactions.items) {
     corpus.add_value("sup_transaction", transaction,
                      std::string("valid_")
@@ -146,7 +175,7 @@ void add_sup(const Corpus& corpus) {
                          .append("_")
                          .append(to_hex(hash_of(transaction)).substr(0, 4)));
   }
-  corpus.add("sup_transaction", "unknown_kind", Bytes{7});
+  corpus.add("sup_transaction", "unknown_kind", Bytes{std::variant_size_v<SupTransaction> + 1});
   corpus.add_value("relay", Relay{chain.body.transactions.items});
   corpus.add_value("relay", Relay{}, "nothing");
   corpus.add_value("sup_body", chain.body);

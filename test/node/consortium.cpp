@@ -26,7 +26,7 @@ Consortium::Consortium(std::uint64_t seed, std::size_t hospitals, std::size_t do
   genesis.med = sup::devnet_med;
   for (std::size_t i = 0; i < hospitals; ++i) {
     keys.push_back(BlsKey::random(world.rng));
-    genesis.hospitals.items.push_back({world.hospital(i).identity(), sup::ConsensusKey::of(keys[i])});
+    genesis.hospitals.items.push_back({world.hospital(i).identity(), ConsensusKey::of(keys[i])});
   }
   genesis.format = {genesis.newest_format()};
   world.move_to(genesis.network());

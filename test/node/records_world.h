@@ -47,7 +47,8 @@ class RecordsWorld : public testing::Test {
   ~RecordsWorld() override { stop(); }
 
   void start() {
-    auto node = HospitalNode::open(*loop_, genesis(), 0, consortium_.key(0), {sup_store_, med_store_}, {}, mining());
+    auto node =
+        HospitalNode::open(*loop_, genesis(), SupMember::founder(genesis(), 0, consortium_.key(0)), {sup_store_, med_store_}, {}, mining());
     ASSERT_TRUE(node) << node.error().message;
     auto blobs = place_->open();
     ASSERT_TRUE(blobs) << blobs.error().message;

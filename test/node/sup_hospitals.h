@@ -29,7 +29,8 @@ class SupHospitals : public testing::Test {
 
   void start(sup::Place place, std::uint64_t kept_blocks = ~std::uint64_t{0}) { start(place, kept_blocks, *stores_[place]); }
   void start(sup::Place place, std::uint64_t kept_blocks, store::Store& store) {
-    auto server = SupServer::open(loop_, consortium_.genesis, place, consortium_.key(place), store, {1, kept_blocks});
+    auto server = SupServer::open(loop_, consortium_.genesis, SupMember::founder(consortium_.genesis, place, consortium_.key(place)), store,
+                                  {1, kept_blocks});
     ASSERT_TRUE(server) << server.error().message;
     auto hospital = std::make_unique<Hospital>();
     hospital->server = *std::move(server);
@@ -86,7 +87,7 @@ class SupHospitals : public testing::Test {
       const auto* entry = std::get_if<sup::ProvenEntry>(&reply);
       EXPECT_NE(entry, nullptr) << reason(reply);
       if (entry == nullptr) return std::nullopt;
-      const auto value = sup::verify(consortium_.genesis.network(), *committee_, 3, question, *entry);
+      const auto value = sup::verify(consortium_.genesis.committees(), question, *entry);
       EXPECT_TRUE(value) << name(value.error());
       return value.value_or(std::nullopt);
     }
@@ -98,7 +99,6 @@ class SupHospitals : public testing::Test {
   };
 
   Consortium consortium_{5, n};
-  std::unique_ptr<const Committee> committee_ = consortium_.genesis.committee();
   boost::asio::io_context loop_;
   LoopbackNetwork network_;
   std::vector<std::unique_ptr<store::MemoryStore>> stores_;

@@ -36,7 +36,7 @@ TEST_F(Consortia, a_genesis_names_its_hospitals) {
   EXPECT_EQ(json.at("mblock"),
             to_hex(mblock_hash(med_genesis(genesis->network(), sup::devnet_med, genesis->time, MedRules::relative_asert))));
   EXPECT_EQ(genesis->place_of(secrets_of("h2").known.identity), 1);
-  EXPECT_EQ(genesis->hospitals.items[0].consensus, sup::ConsensusKey::of(*secrets_of("h1").consensus));
+  EXPECT_EQ(genesis->hospitals.items[0].consensus, ConsensusKey::of(*secrets_of("h1").consensus));
   EXPECT_EQ(json.at("format"), 4);
   EXPECT_EQ(json.at("hospitals").at(0).at("fingerprint"), fingerprint_of(genesis->hospitals.items[0]));
 

@@ -157,7 +157,9 @@ TEST_F(WithoutNode, a_network_file_says_what_is_wrong_with_it) {
     return complaint(made);
   };
   EXPECT_NE(changed("/hospitals", nlohmann::json::object()).find("names no hospitals"), std::string::npos);
-  EXPECT_NE(changed("/hospitals/h7", {{"sup", "a:1"}}).find("genesis names no hospital h7"), std::string::npos);
+  const nlohmann::json ports{{"sup", "127.0.0.1:1"}, {"med", "127.0.0.1:2"}, {"records", "127.0.0.1:3"}};
+  EXPECT_EQ(changed("/hospitals/h7", ports), "") << "it may have joined since genesis";
+  EXPECT_NE(changed("/hospitals", {{"h7", ports}}).find("names no hospital of this genesis"), std::string::npos);
   EXPECT_NE(changed("/hospitals/h1/med", "127.0.0.1").find("hospitals.h1.med is no address"), std::string::npos);
   EXPECT_NE(changed("/hospitals/h1", {{"sup", "a:1"}, {"med", "a:1"}}).find("hospitals.h1.records is missing"), std::string::npos);
   EXPECT_NE(changed("/miners/m1", 5).find("miners.m1 is no address"), std::string::npos);
@@ -167,15 +169,15 @@ TEST_F(WithoutNode, a_network_file_says_what_is_wrong_with_it) {
 
 TEST_F(OnSup, says_what_is_wrong_before_it_asks_anybody) {
   expect_failure(caduceus("register --dir " + path("h1") + " --pkg " + address() + " --genesis " + path("genesis") +
-                          " --node h7=" + node() + sesame()),
-                 "genesis names no hospital h7");
+                          " --node h_7=" + node() + sesame()),
+                 "h_7");
   expect_failure(
       caduceus("register --dir " + path("h1") + " --pkg " + address() + " --genesis " + path("genesis") + " --node " + node() + sesame()),
       "h2=HOST:PORT");
   // Genesis as a thief would like it: the hospital's name beside another key.
   sup::Genesis changed = genesis_;
   const BlsKey thief = BlsKey::random(random_);
-  changed.hospitals.items[0].consensus = sup::ConsensusKey::of(thief);
+  changed.hospitals.items[0].consensus = ConsensusKey::of(thief);
   ASSERT_TRUE(write_durably(path("genesis"), encode(changed), IfExists::replace));
   expect_failure(register_member("h1"), "ALARM: genesis names hospital:h1#1 with a consensus key that is not yours");
 }

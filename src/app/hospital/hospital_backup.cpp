@@ -147,7 +147,11 @@ class Backup {
     for (const std::string_view name : small_files) {
       if (fs::exists(directory_ / name)) TRY_VOID(copy_file(directory_ / name, manifest_.state + "/" + std::string(name)));
     }
-    return fs::exists(directory_ / "licences") ? copy_folder(directory_ / "licences", manifest_.state + "/licences") : Result<void>();
+    // Keys come last: a rotation meanwhile must not leave an epoch in the backup without its key.
+    for (const std::string folder : {"licences", "epochs", "consensus"}) {
+      if (fs::exists(directory_ / folder)) TRY_VOID(copy_folder(directory_ / folder, manifest_.state + "/" + folder));
+    }
+    return {};
   }
 
   Result<void> copy_folder(const fs::path& from, const std::string& to) {

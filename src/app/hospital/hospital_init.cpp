@@ -1,11 +1,14 @@
 // caduceus hospital init: what a hospital needs beside its keys to serve on both chains, and to doctors, patients and
 // the other hospitals.
+#include <iostream>
+
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
 #include "app/show.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/network/med_peers.h"
 #include "client/network/sup_peers.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 namespace {
@@ -59,11 +62,12 @@ Result<void> init(const InitOptions& options) {
   TRY(const sup::Genesis genesis, options.load_genesis(options.genesis));
   TRY(const Network network, load_network(options.network, genesis));
   TRY(const MemberSecrets secrets, options.open_member(Phrase::hospitals_passphrase));
-  TRY(const sup::Place place, sup_place(secrets, genesis));
+  TRY_VOID(check_sup_member(secrets, genesis));
   const Identity& self = secrets.known.identity;
   const auto own = network.hospitals.find(self.name.value);
   if (own == network.hospitals.end()) return options.fail(Phrase::listens_nowhere, {options.network.string(), to_string(self)});
-  TRY_VOID(sup_peers(genesis, place, network.sup_nodes()));
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
+  TRY_VOID(sup_peers(genesis, committees, self, network.sup_nodes()));
   const HospitalFolder folder(options.directory);
   TRY(const HospitalConfig config, config_of(options, folder));
   TRY_VOID(folder.make(genesis, network, self, config));
@@ -78,6 +82,7 @@ Result<void> init(const InitOptions& options) {
                       {"confirm_emergencies", "", config.confirms_emergencies},
                       {"", options.say(Phrase::pin_is_wanted), yes_or_no(config.confirms_emergencies)},
                       {"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())}});
+  if (!options.json && !committees.newest().place_of(self)) std::cout << options.say(Phrase::seat_none) << '\n';
   return {};
 }
 

@@ -34,7 +34,10 @@ Result<Report> look_around(Desk& desk) {
 Pages<Desk> desk_pages() {
   Pages<Desk> pages;
   pages.operations = desk_operations();
-  pages.changes = {"hire", "revoke", "reinstate", "reset-pin", "erase", "answer", "readmit", "invite"};
+  // These are for the hospital's operator alone.
+  std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
+  pages.changes = {"hire",    "revoke", "reinstate", "reset-pin", "erase",  "answer",
+                   "readmit", "invite", "admit",     "expel",     "rotate", "take-over"};
   pages.round = look_around;
   return pages;
 }

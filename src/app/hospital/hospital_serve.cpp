@@ -6,15 +6,18 @@
 #include "app/hospital/public_door.h"
 #include "app/language_option.h"
 #include "app/node/serve.h"
+#include "app/node/sup_member.h"
 #include "app/passphrase_options.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/network/med_peers.h"
+#include "client/network/sup_client.h"
 #include "client/network/sup_peers.h"
 #include "core/roles/hospital/hospital_pins.h"
 #include "host/hospital/hospital_node.h"
 #include "host/hospital/local_chains.h"
 #include "host/records/record_server.h"
 #include "host/runtime/asio_runtime.h"
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/system_random.h"
 #include "host/store/rocks_store.h"
 
@@ -53,9 +56,9 @@ struct ServeOptions : LanguageOption {
 // The records ports of the other hospitals.
 std::vector<PeerAddress> record_peers(const sup::Genesis& genesis, const Network& network, const Identity& self) {
   std::vector<PeerAddress> peers;
-  for (const sup::Hospital& hospital : genesis.hospitals.items) {
-    const auto ports = network.hospitals.find(hospital.identity.name.value);
-    if (hospital.identity != self && ports != network.hospitals.end()) peers.push_back({hospital.identity, ports->second.records});
+  for (const auto& [name, ports] : network.hospitals) {
+    const auto hospital = hospital_by_name(genesis, name);
+    if (hospital && *hospital != self) peers.push_back({*hospital, ports.records});
   }
   return peers;
 }
@@ -79,8 +82,9 @@ Result<void> serve(const ServeOptions& options) {
   TRY(const HospitalConfig config, folder.config());
   TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
   TRY(MemberSecrets secrets, MemberFolder(options.directory).open(passphrase));
-  TRY(const sup::Place place, sup_place(secrets, genesis));
+  TRY_VOID(check_sup_member(secrets, genesis));
   const Identity self = secrets.known.identity;
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
   TRY(const HospitalPorts ports, [&]() -> Result<HospitalPorts> {
     const auto own = network.hospitals.find(self.name.value);
     if (own == network.hospitals.end()) {
@@ -88,7 +92,7 @@ Result<void> serve(const ServeOptions& options) {
     }
     return own->second;
   }());
-  TRY(std::vector<PeerAddress> sup_peers_of_ours, sup_peers(genesis, place, network.sup_nodes()));
+  TRY(std::vector<PeerAddress> sup_peers_of_ours, sup_peers(genesis, committees, self, network.sup_nodes()));
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
@@ -100,8 +104,8 @@ Result<void> serve(const ServeOptions& options) {
   TRY(const auto sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const auto med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));
-  TRY(const auto door,
-      PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store}, network, secrets.credentials(), options));
+  TRY(const auto door, PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store, options.directory}, network,
+                                        secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY_VOID(keep_rules(*record_store, secrets, config));
@@ -114,8 +118,11 @@ Result<void> serve(const ServeOptions& options) {
   node_options.sup = {options.threads, options.keep_blocks == 0 ? ~std::uint64_t{0} : options.keep_blocks};
   node_options.med.threads = options.threads;
   if (config.mines) node_options.med.mining = MedServer::Mining{self, 1, options.share};
-  TRY(const auto node, HospitalNode::open(loop, genesis, place, *std::move(secrets.consensus), {*sup_store, *med_store},
-                                          identities_of(med_peers_of_ours), std::move(node_options)));
+  node_options.folder = options.directory;
+  SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);
+  TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {*sup_store, *med_store}, identities_of(med_peers_of_ours),
+                                          std::move(node_options)));
+  secrets.consensus.reset();
   LocalChains chains(node->sup(), node->med());
   const auto credentials = [&] { return secrets.credentials(); };
   std::vector<ServedPort> listeners;
@@ -129,6 +136,7 @@ Result<void> serve(const ServeOptions& options) {
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,
                                              *blobs, chains, record_options));
+  node->sup().on_members([&server = *records](const Members& members) { server.meet(members); });
   const auto admits = [&server = *records](const Caller& caller) { return server.admits(caller); };
   listeners.push_back(
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
@@ -148,8 +156,8 @@ Result<void> serve(const ServeOptions& options) {
   return serve_until_stopped(
       loop, std::move(listeners),
       [&](auto transports) {
-        node->start(*transports[0], *transports[1]);
         records->start(*transports[2]);
+        node->start(*transports[0], *transports[1]);
         if (pages) pages->start();
         if (door) door->start();
       },

@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "explorer/priority.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 namespace {
@@ -41,12 +42,17 @@ std::optional<std::string> wallet_link_at(std::string url) {
 // Wallets call a hospital's port by its address in the network file, and the authority "pkg".
 WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital) {
   WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {{"pkg", {network.pkg, Pkg{}}}}};
-  for (const sup::Hospital& one : source.genesis.hospitals.items) {
-    const auto known = network.hospitals.find(one.identity.name.value);
-    if (known == network.hospitals.end()) continue;
-    const HospitalPorts& ports = known->second;
-    for (const std::string& address : {ports.sup, ports.med, ports.records}) setting.servers[address] = {address, one.identity};
-  }
+  setting.add_newcomers = [network, folder = source.folder, known = source.genesis.committees()](auto& servers) mutable {
+    known = load_epochs(folder, known).value_or(known);
+    const Network now = network.of(known, {});
+    for (const Seat& seat : known.newest().seats) {
+      const auto found = now.hospitals.find(seat.hospital.name.value);
+      if (found == now.hospitals.end()) continue;
+      const HospitalPorts& ports = found->second;
+      for (const std::string& address : {ports.sup, ports.med, ports.records}) servers[address] = {address, seat.hospital};
+    }
+  };
+  setting.add_newcomers(setting.servers);
   return setting;
 }
 

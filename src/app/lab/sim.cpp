@@ -30,6 +30,7 @@ struct SupOptions {
   std::optional<unsigned> depth;
   std::optional<unsigned> format;
   std::string faults;
+  std::string members;
   std::string signatures;
   std::string ledger;
   std::string plant;
@@ -47,6 +48,9 @@ SupSetup setup_of(const SupOptions& options, std::uint64_t seed) {
     setup.lists = options.signatures == "list";
   }
   if (!options.ledger.empty()) setup.real_ledger = options.ledger == "real";
+  if (!options.members.empty()) setup.faults.members = options.members == "on";
+  if (setup.faults.members && options.ledger.empty()) setup.real_ledger = false;
+  if (setup.real_ledger) setup.faults.members = false;
   if (options.steps) setup.steps = *options.steps;
   if (!options.plant.empty()) setup.plant = plant_named(options.plant);
   return setup;
@@ -62,6 +66,8 @@ std::string_view word(SupEnd end) {
 }
 
 nlohmann::ordered_json to_json(const SupSetup& setup, const SupReport& report) {
+  std::string changes;
+  for (const caduceus::SeatAction action : report.changes) changes.append(changes.empty() ? "" : ",").append(name(action));
   return {{"seed", setup.seed},
           {"replicas", setup.replicas},
           {"depth", setup.depth},
@@ -76,6 +82,7 @@ nlohmann::ordered_json to_json(const SupSetup& setup, const SupReport& report) {
           {"views", report.views},
           {"snapshots", report.snapshots},
           {"transactions", report.transactions},
+          {"changes", changes},
           {"messages", report.messages},
           {"events", report.events},
           {"simulated_ms", report.milliseconds},
@@ -89,6 +96,7 @@ std::string command_for(const SupOptions& options, std::uint64_t seed) {
   if (options.depth) command += " --depth " + std::to_string(*options.depth);
   if (options.format) command += " --format " + std::to_string(*options.format);
   if (!options.faults.empty()) command += " --faults " + options.faults;
+  if (!options.members.empty()) command += " --members " + options.members;
   if (!options.signatures.empty()) command += " --signatures " + options.signatures;
   if (!options.ledger.empty()) command += " --ledger " + options.ledger;
   if (options.steps) command += " --steps " + std::to_string(*options.steps);
@@ -243,9 +251,12 @@ void add_sim(CLI::App& app, int& status) {
       ->type_name("N")
       ->check(CLI::Range(1, 3));
   sup.add_option("--faults", options->faults,
-                 "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power")
+                 "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power,members")
       ->type_name("LIST")
       ->check([](const std::string& words) { return faults_named(words) ? std::string() : "no such fault in: " + words; });
+  sup.add_option("--members", options->members, "on or off: the fault members, whatever the other faults are; not with the real ledger")
+      ->check(CLI::IsMember({"on", "off"}))
+      ->type_name("SWITCH");
   sup.add_option("--signatures", options->signatures, "bls, list, or stand-in, which is faster")
       ->check(CLI::IsMember({"bls", "list", "stand-in"}))
       ->type_name("KIND");

@@ -4,6 +4,7 @@
 #include "app/commands.h"
 #include "app/node/chain_snapshot.h"
 #include "app/show.h"
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/wall_clock.h"
 #include "host/store/rocks_store.h"
 
@@ -49,8 +50,9 @@ Result<void> export_chains(const ExportOptions& options) {
   }
   TRY(const auto sup_store, store::open_rocks_store(sup.store(), SupStore::columns));
   TRY(const auto med_store, store::open_rocks_store(med.store(), MedStore::columns));
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
   TRY(const SnapshotSummary summary,
-      write_snapshot(options, options.out, genesis, *sup_store, *med_store, tell(options, Phrase::written_up_to)));
+      write_snapshot(options, options.out, genesis, committees, *sup_store, *med_store, tell(options, Phrase::written_up_to)));
   show(options.json, shown_of(options, summary));
   return {};
 }
@@ -98,7 +100,7 @@ Result<void> import_chains(const ImportOptions& options) {
     }
     std::filesystem::remove_all(med_made, error);
     TRY(const auto med_store, store::open_rocks_store(med_made, MedStore::columns));
-    TRY(summary, read_snapshot(options, options.from, genesis, {sup_store.get(), wait, *med_store}, options.threads,
+    TRY(summary, read_snapshot(options, options.from, genesis, {sup_store.get(), wait, *med_store, options.directory}, options.threads,
                                tell(options, Phrase::chain_right_up_to)));
   }
   std::filesystem::rename(med_made, med.store(), error);

@@ -78,14 +78,22 @@ class Nodes {
 using SupNodes = Nodes<sup::ClientRequest, sup::ClientAnswer, &sup::ClientAnswer::reply>;
 using MedNodes = Nodes<med::ClientRequest, med::ClientResponse, &med::ClientResponse::response>;
 
-// Of the newest block that the node knows to be committed; a chain that has just begun has none.
-Result<CommitProof> newest_commit(SupNodes& nodes, const sup::Genesis& genesis, Language language) {
-  const sup::AskProof anything{sup::SnapshotTrie::state, {sup::StateKey::account(genesis.hospitals.items.front().identity)}};
+// Of the newest block that the node knows to be committed; a chain that has just begun has none. The committees grow up
+// to that block's.
+Result<CommitProof> newest_commit(SupNodes& nodes, CommitteeChain& committees, Language language) {
+  const sup::AskProof anything{sup::SnapshotTrie::state, {sup::StateKey::tip()}};
   const auto deadline = std::chrono::steady_clock::now() + 2 * patience;
   for (;;) {
     TRY(const auto reply, nodes.ask<sup::Reply>(anything));
     if (const auto* const entry = std::get_if<sup::ProvenEntry>(&reply)) {
-      const auto good = verify(genesis.network(), *genesis.committee(), genesis.commit_depth, entry->commit);
+      Checked<void> good;
+      for (bool has_grown = true; good && has_grown && committees.lacks(entry->commit);) {
+        const EpochNumber before = committees.epoch();
+        TRY(const auto ends, nodes.ask<EpochEnds>(AskEpochs{before}));
+        good = committees.add(ends);
+        has_grown = committees.epoch() > before;
+      }
+      if (good) good = committees.verify(entry->commit);
       if (!good) return nodes.refused(Phrase::commit_not_proved, in_words(language, good.error()));
       return entry->commit;
     }
@@ -105,10 +113,11 @@ Result<SupChecked> verify_sup_of(const QueryOptions::Opened& who, store::Store& 
   SupNodes nodes(who, std::move(addresses), sup_answer_limit);
   TRY(const auto status, nodes.ask<sup::Status>(sup::AskStatus{}));
   if (status.net != who.genesis.network()) return nodes.fail(Phrase::node_of_other_network, {to_hex(status.net)});
-  TRY(const CommitProof newest, newest_commit(nodes, who.genesis, who.language));
+  CommitteeChain committees = who.genesis.committees();
+  TRY(const CommitProof newest, newest_commit(nodes, committees, who.language));
   const Height last = newest.block.height;
 
-  TRY(const auto replay, SupReplay::open(work, who.genesis, threads));
+  TRY(const auto replay, SupReplay::open(work, who.genesis, committees, threads));
   if (replay->next() > Height(1)) {
     const auto there = nodes.ask<SupBlock>(sup::AskBlock{replay->newest() ? replay->newest()->height : Height(0)});
     const bool is_same = there && replay->state() && block_hash(there->header) == replay->newest_hash();

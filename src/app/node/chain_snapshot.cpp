@@ -4,13 +4,14 @@
 
 #include "core/sup/snapshot.h"
 #include "host/med/med_replay.h"
+#include "host/runtime/epoch_files.h"
 #include "host/store/file_content.h"
 
 namespace caduceus {
 namespace {
 
 // A piece of the file: u32 length, then so many bytes, the first of which says what follows.
-enum class Piece : Byte { head = 0, sup_part = 1, med_block = 2, end = 3 };
+enum class Piece : Byte { head = 0, sup_part = 1, med_block = 2, end = 3, epoch_end = 4 };
 
 struct Head {
   Text<1, 32> kind{"caduceus chains 1"};
@@ -124,6 +125,11 @@ class Taking {
   }
 
   Result<void> take(Piece piece, const Bytes& content) {
+    if (!proof_ && piece == Piece::epoch_end) {
+      const auto end = decode<EpochEnd>(content);
+      const auto good = end ? committees_.add(*end) : reject(end.error());
+      return good ? Result<void>() : words_.refuse(Phrase::proof_in_snapshot, good.error());
+    }
     if (!proof_) return piece == Piece::head ? take_head(content) : misplaced();
     if (piece == Piece::sup_part && !state_) {
       if (const auto good = restorer_.add(content); !good) return words_.refuse(Phrase::state_in_snapshot, good.error());
@@ -147,6 +153,7 @@ class Taking {
       return words_.fail(Phrase::snapshot_ends_elsewhere, {to_hex(anchor.block), std::to_string(anchor.height.value())});
     }
     if (anchor.height != replay_->chain().anchor().height()) TRY_VOID(replay_->settle(anchor.block));
+    TRY_VOID(keep_epochs(to_.folder, committees_));
     if (to_.sup != nullptr) TRY_VOID(keep_state());
     return SnapshotSummary{proof_->block.height, proof_->block.time, anchor.height, 0};
   }
@@ -158,10 +165,10 @@ class Taking {
     const auto head = decode<Head>(content);
     if (!head || head->kind.value != Head{}.kind.value) return misplaced();
     if (head->net != genesis_.network()) return words_.fail(Phrase::snapshot_of_other_network, {to_hex(head->net)});
-    const auto committee = genesis_.committee();
-    auto good = verify(head->net, *committee, genesis_.commit_depth, head->sup);
+    auto good = committees_.verify(head->sup);
     // Of the block itself: with it a replica goes on.
-    if (good) good = verify(head->net, *committee, head->sup.certificate());
+    const Roster& roster = committees_.newest();
+    if (good) good = verify(roster.name, *roster.committee, head->sup.certificate());
     if (!good) return words_.refuse(Phrase::proof_in_snapshot, good.error());
     proof_ = head->sup;
     return {};
@@ -206,6 +213,7 @@ class Taking {
   const SnapshotTarget& to_;
   const Progress& progress_;
   MedTerms terms_ = MedTerms::of(genesis_);
+  CommitteeChain committees_ = terms_.committees;
   std::unique_ptr<MedReplay> replay_;
   sup::SnapshotRestorer restorer_;
   std::optional<CommitProof> proof_;
@@ -223,7 +231,7 @@ std::vector<Shown> shown_of(const LanguageOption& words, const SnapshotSummary& 
 }
 
 Result<SnapshotSummary> write_snapshot(const LanguageOption& words, const std::filesystem::path& file, const sup::Genesis& genesis,
-                                       store::Store& sup, store::Store& med, const Progress& progress) {
+                                       const CommitteeChain& committees, store::Store& sup, store::Store& med, const Progress& progress) {
   if (std::filesystem::exists(file)) return words.fail(Phrase::file_is_there, {file.string()});
   TRY(const auto sup_store, SupStore::open(sup, genesis.network(), ~std::uint64_t{0}));
   TRY(const auto med_store, MedStore::open(med, genesis.network(), genesis.first_mblock()));
@@ -233,6 +241,9 @@ Result<SnapshotSummary> write_snapshot(const LanguageOption& words, const std::f
 
   PieceWriter out(file);
   const auto write = [&]() -> Result<std::uint64_t> {
+    for (EpochNumber epoch = 1; epoch <= std::min(epoch_of(proof->block.view), committees.epoch()); ++epoch) {
+      TRY_VOID(out.write(Piece::epoch_end, encode(*committees.at(epoch).began)));
+    }
     TRY_VOID(out.write(Piece::head, encode(Head{{"caduceus chains 1"}, genesis.network(), *proof})));
     TRY_VOID(write_state(out, *state));
     TRY_VOID(write_blocks(words, out, *med_store, state->anchor(), progress));

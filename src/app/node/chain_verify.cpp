@@ -7,6 +7,7 @@
 #include "app/node/member_options.h"
 #include "app/show.h"
 #include "client/network/med_peers.h"
+#include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
@@ -113,6 +114,17 @@ class Verification {
     return {};
   }
 
+  // Verifies the ends of epochs again, which others take from the folder as they are.
+  Result<CommitteeChain> verified_epochs() {
+    CommitteeChain verified = genesis_.committees();
+    TRY(const CommitteeChain kept, load_epochs(options_.directory, verified));
+    while (verified.epoch() < kept.epoch()) {
+      const EpochNumber next = verified.epoch() + 1;
+      if (const auto good = verified.add(*kept.at(next).began); !good) return refused("epochs/" + std::to_string(next), good.error());
+    }
+    return verified;
+  }
+
   Result<SupChecked> verify_sup(const NodeFolder& folder) {
     TRY(WorkFolder work, WorkFolder::open(options_.directory, "sup", SupReplay::columns));
     if (!options_.sup_nodes.empty()) {
@@ -122,10 +134,9 @@ class Verification {
       return checked;
     }
     TRY(const auto self, load_member(options_.directory / "member"));
-    const auto place = genesis_.place_of(self.identity);
-    if (!place) return options_.fail(Phrase::not_in_genesis, {to_string(self.identity)});
+    TRY(const CommitteeChain committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), SupStore::columns));
-    auto checked = check_sup(*store, work.store(), genesis_, *place, options_.threads, progress_of(options_, "SUP"));
+    auto checked = check_sup(*store, work.store(), genesis_, committees, self.identity, options_.threads, progress_of(options_, "SUP"));
     work.remove();
     return checked;
   }
@@ -138,7 +149,8 @@ class Verification {
       if (checked) work.remove();
       return checked;
     }
-    const MedTerms terms = MedTerms::of(genesis_);
+    MedTerms terms = MedTerms::of(genesis_);
+    TRY(terms.committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), MedStore::columns));
     auto checked = check_med(*store, work.store(), terms, anchor, options_.threads, progress_of(options_, "MED"));
     work.remove();
@@ -157,7 +169,7 @@ Result<void> verify_snapshot(const VerifyOptions& options) {
   std::filesystem::remove_all(options.directory / "verify" / "snapshot", ignored);  // one that was broken off is not gone on with
   TRY(WorkFolder work, WorkFolder::open(options.directory, "snapshot", MedStore::columns));
   auto checked =
-      read_snapshot(options, options.snapshot, genesis, {nullptr, {}, work.store()}, options.threads, progress_of(options, "MED"));
+      read_snapshot(options, options.snapshot, genesis, {nullptr, {}, work.store(), {}}, options.threads, progress_of(options, "MED"));
   work.remove();
   if (!checked) return failure("{0}: {1}", {options.snapshot.string(), checked.error()});
   show(options.json, shown_of(options, *checked));

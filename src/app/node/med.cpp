@@ -104,7 +104,8 @@ Result<void> run_node(const MedServeOptions& options, const MineOptions* mine) {
   MedServer::Options server_options;
   server_options.threads = options.threads;
   if (mine != nullptr) server_options.mining = MedServer::Mining{secrets.known.identity, mine->miners, mine->share};
-  TRY(const auto server, MedServer::open(loop, MedTerms::of(genesis), identities_of(peers), *store, server_options));
+  TRY(const MedTerms terms, MedTerms::of(genesis, options.directory));
+  TRY(const auto server, MedServer::open(loop, terms, identities_of(peers), *store, server_options));
   std::vector<ServedPort> listeners;
   listeners.push_back({"", {secrets.credentials(), config.listen, std::move(peers), {}, MedServer::limits(), {}}, server->events()});
   return serve_until_stopped(

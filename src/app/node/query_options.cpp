@@ -32,7 +32,7 @@ Result<QueryOptions::Opened> QueryOptions::open(const std::string& chain, Langua
 
 Result<QueryContext> QueryOptions::open(Language language) const {
   TRY(Opened opened, open("sup", language));
-  TRY(SupClient client, SupClient::make(opened.genesis, opened.member.credentials(), opened.nodes));
+  TRY(SupClient client, SupClient::make(opened.genesis, opened.member.credentials(), opened.nodes, genesis.empty() ? directory : ""));
   return QueryContext{std::move(opened.genesis), std::move(opened.member), std::move(opened.passphrase), std::move(client)};
 }
 

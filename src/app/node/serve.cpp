@@ -13,12 +13,14 @@ namespace caduceus {
 Result<void> serve_until_stopped(boost::asio::io_context& loop, std::vector<ServedPort> listeners,
                                  const std::function<void(std::span<const std::unique_ptr<TlsTransport>>)>& start,
                                  const std::vector<Shown>& shown, bool json, Language language) {
+  constexpr std::size_t most_later_peers = 4096;  // hospitals that join while the process runs
   SystemRandom random;
   std::vector<Shown> all;
   std::vector<std::unique_ptr<TlsTransport>> transports;
   for (ServedPort& one : listeners) {
     all.push_back({one.name + "listen", say(language, Phrase::listens_on), one.options.listen});
     if (!one.options.admits) one.options.admits = [](const Caller& caller) { return caller && std::holds_alternative<Identity>(*caller); };
+    one.options.limits.later_peers = most_later_peers;
     TRY(auto transport, start_port(loop, std::move(one.options), one.events, random));
     all.push_back({one.name + "port", say(language, Phrase::its_port), transport->port()});
     transports.push_back(std::move(transport));

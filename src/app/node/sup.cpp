@@ -4,10 +4,12 @@
 #include "app/commands.h"
 #include "app/node/member_options.h"
 #include "app/node/serve.h"
+#include "app/node/sup_member.h"
 #include "app/node/sup_query.h"
 #include "app/show.h"
 #include "client/network/node_folder.h"
 #include "client/network/sup_peers.h"
+#include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_server.h"
 
@@ -42,8 +44,10 @@ struct SupServeOptions : MemberOptions {
 Result<void> init(const SupInitOptions& options) {
   TRY(const sup::Genesis genesis, options.load_genesis(options.genesis));
   TRY(const MemberSecrets secrets, options.open_member(Phrase::hospitals_passphrase));
-  TRY(const sup::Place place, sup_place(secrets, genesis));
-  TRY_VOID(sup_peers(genesis, place, options.nodes));
+  TRY_VOID(check_sup_member(secrets, genesis));
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
+  TRY_VOID(sup_peers(genesis, committees, secrets.known.identity, options.nodes));
+  const sup::Place place = committees.newest().place_of(secrets.known.identity).value_or(committees.newest().committee->size());
   TRY_VOID(NodeFolder(options.directory, "sup").make(genesis, {options.listen, options.nodes}));
   show(options.json, {{"identity", options.say(Phrase::hospital), to_string(secrets.known.identity)},
                       {"place", options.say(Phrase::place_on_committee), place},
@@ -55,14 +59,18 @@ Result<void> serve(const SupServeOptions& options) {
   const NodeFolder folder(options.directory, "sup");
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const NodeConfig config, folder.config());
-  TRY(MemberSecrets secrets, options.open_member(Phrase::hospitals_passphrase));
-  TRY(const sup::Place place, sup_place(secrets, genesis));
-  TRY(std::vector<PeerAddress> peers, sup_peers(genesis, place, config.nodes));
+  TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
+  TRY(MemberSecrets secrets, MemberFolder(options.directory).open(passphrase));
+  TRY_VOID(check_sup_member(secrets, genesis));
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
+  TRY(std::vector<PeerAddress> peers, sup_peers(genesis, committees, secrets.known.identity, config.nodes));
 
   TRY(const auto store, store::open_rocks_store(folder.store(), SupStore::columns));
   boost::asio::io_context loop(1);
   const SupServer::Options server_options{options.threads, options.keep_blocks == 0 ? ~std::uint64_t{0} : options.keep_blocks};
-  TRY(const auto server, SupServer::open(loop, genesis, place, *std::move(secrets.consensus), *store, server_options));
+  TRY(const auto server,
+      SupServer::open(loop, genesis, sup_member(options.directory, secrets, passphrase, committees, peers), *store, server_options));
+  secrets.consensus.reset();
   std::vector<ServedPort> listeners;
   listeners.push_back({"", {secrets.credentials(), config.listen, std::move(peers), {}, {}, {}}, server->events()});
   return serve_until_stopped(

@@ -69,11 +69,14 @@ Result<void> sup_status(const QuestionOptions& options) {
   TRY(const sup::Status status, expect<sup::Status>(options, std::move(reply)));
   if (status.net != asker.genesis.network()) return options.fail(Phrase::node_of_other_network, {to_hex(status.net)});
   std::vector<std::string> connected;
+  TRY_VOID(asker.client.reach(epoch_of(status.view)));
+  const std::vector<Seat>& seats = asker.client.committees().at(epoch_of(status.view)).seats;
   for (const sup::Place place : status.connected.items) {
-    if (place < asker.genesis.hospitals.items.size()) connected.push_back(asker.genesis.hospitals.items[place].identity.name.value);
+    if (place < seats.size()) connected.push_back(seats[place].hospital.name.value);
   }
   show(options.json, {{"network", options.say(Phrase::network), to_hex(status.net)},
                       {"place", options.say(Phrase::place_on_committee), status.place},
+                      {"epoch", options.say(Phrase::seat_epoch), epoch_of(status.view)},
                       {"view", options.say(Phrase::sup_view), status.view.value()},
                       {"height", options.say(Phrase::newest_block), status.height.value()},
                       {"block", options.say(Phrase::its_hash), to_hex(status.newest)},
@@ -89,7 +92,7 @@ Result<void> sup_status(const QuestionOptions& options) {
 }
 
 std::string_view kind_of(const SupTransaction& transaction) {
-  constexpr std::array<std::string_view, 6> kinds{"tx_ur", "tx_qr", "tx_dispute", "tx_answer", "tx_reg", "tx_reg.patient"};
+  constexpr std::array<std::string_view, 7> kinds{"tx_ur", "tx_qr", "tx_dispute", "tx_answer", "tx_reg", "tx_reg.patient", "tx_member"};
   return kinds.at(transaction.index());
 }
 

@@ -28,12 +28,9 @@ struct VerifyReceiptOptions : LanguageOption {
   }
 };
 
-std::vector<std::string> signers_of(const sup::Genesis& genesis, const SignerSet& signers) {
-  std::vector<std::string> names;
-  for (std::size_t place = 0; place < signers.size(); ++place) {
-    if (signers.contains(place)) names.push_back(genesis.hospitals.items.at(place).identity.name.value);
-  }
-  return names;
+// REQUIRES: the receipt has an anchor, which holds.
+std::vector<std::string> signers_of(const sup::Genesis& genesis, const med::Receipt& receipt) {
+  return med::committees_of(genesis.committees(), receipt).value().newest().names_of(receipt.anchor->qc.signers);
 }
 
 // Says what each part shows, as people read it: from the record up to who signed.
@@ -56,7 +53,7 @@ class ReceiptWords {
     }
     if (!receipt.anchor) return say(Phrase::receipt_no_anchor);
     const SupHeader& sblock = receipt.anchor->block;
-    const std::string names = ShownValue(signers_of(genesis_, receipt.anchor->qc.signers)).text();
+    const std::string names = ShownValue(signers_of(genesis_, receipt)).text();
     return say(Phrase::receipt_anchor_holds,
                {names, std::to_string(sblock.height.value()), std::to_string(sblock.roots.anchor_height.value())});
   }
@@ -113,7 +110,7 @@ void add_facts(const sup::Genesis& genesis, const med::Receipt& receipt, Report&
   if (!receipt.anchor) return;
   report.add({"sblock_height", "", receipt.anchor->block.height.value()});
   report.add({"confirmed", "", receipt.anchor->block.time});
-  report.add({"signers", "", signers_of(genesis, receipt.anchor->qc.signers)});
+  report.add({"signers", "", signers_of(genesis, receipt)});
 }
 
 Result<void> verify_receipt(const VerifyReceiptOptions& options) {

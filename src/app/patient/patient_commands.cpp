@@ -23,24 +23,13 @@ struct InitOptions : SessionOptions<Wallet> {
   }
 };
 
-// Makes the card once for a relay: those who have it compare it with what they are shown.
-Result<void> make_card(Wallet& wallet, const Identity& relay) {
-  const std::filesystem::path path = wallet.folder() / "card";
-  if (std::filesystem::exists(path)) {
-    TRY(const roles::Card before, wallet.card());
-    if (before.relay == relay) return {};
-  }
-  const roles::patient::PatientSelf& self = wallet.self();
-  const roles::Card card = roles::make_card(self.ppub, self.keys.signing, self.sealing, relay, wallet.rng());
-  return write_durably(path, encode(card), IfExists::replace);
-}
-
 Result<void> init(const InitOptions& options) {
   TRY_VOID(ChainReader::init(options.directory, options.genesis, options.network));
   TRY(const auto wallet, options.open());
   TRY(const PatientAccount* const account, wallet->account());
+  wallet->chains().look_for_epochs(options.relay);
   TRY(const Identity relay, wallet->hospital(options.relay));
-  TRY_VOID(make_card(*wallet, relay));
+  TRY_VOID(wallet->make_card(relay));
   show(options.json, {{"identity", wallet->say(Phrase::identity), to_string(wallet->self().identity())},
                       {"account", wallet->say(Phrase::account), to_string(account->terms.account)},
                       {"relay", wallet->say(Phrase::relay), short_name(relay)},

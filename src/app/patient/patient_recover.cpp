@@ -1,8 +1,9 @@
 // caduceus patient recover: a lost wallet, by the recovery code that she has on paper (docs/protocol.md, "Recovery").
+// caduceus patient replace-keys: the same, to take all from that wallet if somebody else has it.
 #include "app/patient/patient_commands.h"
 #include "app/session_options.h"
 #include "client/patient/recovered_wallet.h"
-#include "client/patient/wallet.h"
+#include "client/patient/replaced_keys.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -47,11 +48,43 @@ Result<void> recover(const RecoverOptions& options) {
   return show_report(options.json, report);
 }
 
+struct ReplaceOptions : RecoverOptions {
+  std::filesystem::path old;
+
+  void declare(const Command& command) {
+    RecoverOptions::declare(command);
+    command.add_option("--old", old, "where the old wallet is, under the same passphrase; or where it is to be recovered by its code")
+        .required();
+  }
+};
+
+Result<void> replace(const ReplaceOptions& options) {
+  TRY(const auto wallet, options.open());
+  const auto passphrase = [&] { return Result<SecretBytes>(SecretBytes(wallet->passphrase().expose())); };
+  if (!std::filesystem::exists(MemberFolder(options.old).keystore())) {
+    TRY(const SecretBytes typed, options.read_code());
+    roles::RecoveryText text = roles::read_recovery_text(typed.expose());
+    text.addresses.insert(text.addresses.end(), options.at.begin(), options.at.end());
+    const Network network = wallet->chains().network();
+    for (const auto& [name, ports] : network.hospitals) text.addresses.push_back(ports.records);
+    TRY_VOID(
+        recover_wallet(text, options.old, {wallet->language(), [&](const std::string& how_far) { wallet->tell(how_far); }, passphrase}));
+  }
+  std::error_code unknown;
+  if (std::filesystem::equivalent(options.old, options.directory, unknown)) return wallet->fail(Phrase::replace_needs_new);
+  TRY(const auto old, Wallet::open(options.old, *passphrase(), wallet->language()));
+  TRY(const Report report, replace_keys(*old, *wallet));
+  return show_report(options.json, report);
+}
+
 }  // namespace
 
 void add_patient_recover(const Command& patient) {
   add_command<RecoverOptions>(patient, "recover", "a lost wallet, by its recovery code, on another phone or computer",
                               "patient recover --dir pat-a --at h1.example:7013", recover);
+  add_command<ReplaceOptions>(patient, "replace-keys",
+                              "take your records from a wallet that was stolen into this new one, and end all its grants",
+                              "patient replace-keys --dir pat-a-new --old pat-a-old", replace);
 }
 
 }  // namespace caduceus

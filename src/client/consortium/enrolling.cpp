@@ -59,7 +59,7 @@ Result<MemberSecrets> ask_for_keys(const EnrolmentToken& token, Pending pending,
   known.certificate = enrolled.certificate;
   known.public_point = secrets.keys.signing.public_point;
   if (secrets.sealing) known.sealing = publish(*secrets.sealing, random);
-  if (secrets.consensus) known.consensus = sup::ConsensusKey::of(*secrets.consensus);
+  if (secrets.consensus) known.consensus = ConsensusKey::of(*secrets.consensus);
   known.sign(secrets.keys.signing, random);
   TRY_VOID(check(secrets.credentials()));
   if (const auto is_right = known.check(); !is_right) return speaker.refuse(Phrase::authoritys_answer, is_right.error());

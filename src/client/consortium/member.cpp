@@ -69,10 +69,18 @@ Result<void> MemberFolder::change_passphrase(const SecretBytes& old, const Secre
   return {};
 }
 
+Result<void> MemberFolder::destroy_consensus_key(const SecretBytes& passphrase) const {
+  TRY(MemberSecrets secrets, open(passphrase));
+  secrets.consensus.reset();
+  SystemRandom random;
+  return write_durably(keystore(), seal_keystore(encode_secret(secrets), passphrase, Argon2Cost{}, random), IfExists::replace);
+}
+
 Result<Member> load_member(const std::filesystem::path& path) { return load<Member>(path, "a member's public file"); }
 
-std::string fingerprint_of(const sup::Hospital& hospital) {
-  const std::string digits = to_hex(sha256(encode(hospital)));
+std::string fingerprint_of(const sup::Hospital& hospital) { return in_groups(to_hex(sha256(encode(hospital)))); }
+
+std::string in_groups(const std::string& digits) {
   std::string groups;
   for (std::size_t at = 0; at < digits.size(); at += 4) {
     if (at > 0) groups.push_back(' ');

@@ -20,7 +20,7 @@ struct Member {
   Blob<1, 4096> certificate;
   G1 public_point;                          // L
   std::optional<SealingPublicKey> sealing;  // E: all but a miner have one
-  std::optional<sup::ConsensusKey> consensus;  // a hospital's
+  std::optional<ConsensusKey> consensus;  // a hospital's
   Signature signature;                      // certificateless, purpose "member", over all that is above
 
   static auto fields(auto& self) {
@@ -38,7 +38,7 @@ struct MemberSecrets {
   IdentityKeys keys;
   TlsKey tls;
   std::optional<SealingKey> sealing;
-  std::optional<BlsKey> consensus;
+  std::optional<BlsKey> consensus;  // a hospital's first, until it has rotated
 
   static auto fields(auto& self) { return std::tie(self.known, self.keys, self.tls, self.sealing, self.consensus); }
   // Returns the key under which the member's tables are sealed (host/runtime/sealed_tables.h).
@@ -63,6 +63,8 @@ class MemberFolder {
   // Seals all keystores under another passphrase. After a crash some open by the old one and some by the new one, and
   // the same call goes on. Errors: neither passphrase opens a keystore; the new one is empty.
   [[nodiscard]] Result<void> change_passphrase(const SecretBytes& old, const SecretBytes& replacement) const;
+  // Seals the keystore again without the consensus key. Errors: as open().
+  [[nodiscard]] Result<void> destroy_consensus_key(const SecretBytes& passphrase) const;
 
  private:
   std::filesystem::path folder_;
@@ -74,5 +76,6 @@ class MemberFolder {
 // Returns what the hospitals of a consortium compare over the phone: SHA-256 of a hospital's name and keys, in groups
 // of four digits.
 [[nodiscard]] std::string fingerprint_of(const sup::Hospital& hospital);
+[[nodiscard]] std::string in_groups(const std::string& digits);
 
 }  // namespace caduceus

@@ -158,7 +158,7 @@ Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std:
 }
 
 // Adds the places of "h2:1.1,H3:2.4", with white space anywhere.
-Result<void> add_named(const DoctorSession& session, const std::string& text, PlacesByHospital& wanted) {
+Result<void> add_named(DoctorSession& session, const std::string& text, PlacesByHospital& wanted) {
   for (std::string_view rest = text; !rest.empty();) {
     const std::string one(rest.substr(0, rest.find(',')));
     rest.remove_prefix(std::min(rest.size(), one.size() + 1));
@@ -179,7 +179,7 @@ bool has(std::string_view text, std::string_view part) {
   return !std::ranges::search(text, part, same).empty();
 }
 
-Result<PlacesByHospital> choose(const DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
+Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
   PlacesByHospital wanted;
   for (const std::string& text : input.records) TRY_VOID(add_named(session, trimmed_id(text) + ",", wanted));
   for (const IndexEntry& entry : opened.entries.items) {

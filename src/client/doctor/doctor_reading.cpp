@@ -121,7 +121,7 @@ Result<bool> verify_anew(DoctorSession& session, const roles::GrantId& id, std::
   std::vector<roles::FetchedFile> files;
   for (std::size_t i = 0; i < open.size(); ++i) {
     if (!found[i]) continue;
-    if (!roles::check_record(open[i]->file.record, open[i]->hospital, found[i]->terms)) return false;
+    if (!session.check_record(open[i]->file.record, open[i]->hospital, found[i]->terms)) return false;
     open[i]->file.on_chain = {found[i]->header.height, found[i]->is_final, found[i]->terms.doctor};
     files.push_back(open[i]->file);
   }

@@ -29,7 +29,7 @@ DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& pa
       passphrase_(passphrase.expose()),
       chains_(std::move(chains)),
       licence_(std::move(licence)),
-      hospitals_(chains_.network(), chains_.member().credentials()),
+      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()),
       self_{chains_.genesis().network(), chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing,
             licence_} {}
 
@@ -55,11 +55,22 @@ Result<void> DoctorSession::enter() {
   return write(old);
 }
 
-Result<Identity> DoctorSession::hospital_named(const std::string& name) const {
-  const auto& all = chains_.genesis().hospitals.items;
-  const auto found = std::ranges::find(all, name, [](const sup::Hospital& one) { return one.identity.name.value; });
-  if (found == all.end()) return fail(Phrase::no_such_hospital, {name});
-  return found->identity;
+Result<Identity> DoctorSession::hospital_named(const std::string& name) {
+  chains_.look_for_epochs(name);
+  const auto found = chains_.hospital_named(name);
+  if (!found) return fail(Phrase::no_such_hospital, {name});
+  return *found;
+}
+
+Checked<void> DoctorSession::check_record(const Bytes32& record, const Identity& keeper, const RecordTerms& on_chain) {
+  if (on_chain.hospital == keeper) return roles::check_record(record, keeper, on_chain);
+  static_cast<void>(chains_.sup().client().catch_up());
+  const CommitteeChain committees = chains_.committees();
+  for (const SeatChange* gone = committees.departure_of(on_chain.hospital); gone != nullptr && gone->successor;
+       gone = committees.departure_of(*gone->successor)) {
+    if (gone->successor == keeper) return roles::check_record(record, on_chain.hospital, on_chain);
+  }
+  return reject(Reject::record_hash);
 }
 
 Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {

@@ -47,7 +47,10 @@ class DoctorSession final : public Session {
   }
 
   // Finds a hospital by the name that commands take, "h2". Failure: genesis names no such hospital.
-  [[nodiscard]] Result<Identity> hospital_named(const std::string& name) const;
+  [[nodiscard]] Result<Identity> hospital_named(const std::string& name);
+  // Checks a record that `keeper` gave against its terms on MED: it was written there, or at a hospital that has closed
+  // and left its records to that one. Errors: Reject::record_hash.
+  [[nodiscard]] Checked<void> check_record(const Bytes32& record, const Identity& keeper, const RecordTerms& on_chain);
   // Reads an account on SUP by a proof. It is asked for once and then kept, since its keys are for ever. Failure: there is
   // none.
   [[nodiscard]] Result<MemberAccount> account_of(const Identity& identity);

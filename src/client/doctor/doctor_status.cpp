@@ -43,7 +43,8 @@ void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorSta
   if (!input.is_offline) {
     const auto found = session.chains().sup().revocation(standing.licence.hospital, standing.licence.doctor);
     if (found) {
-      standing.is_revoked = found->value.has_value();
+      standing.has_hospital_gone = session.chains().sup().client().committees().departure_of(standing.licence.hospital) != nullptr;
+      standing.is_revoked = found->value || standing.has_hospital_gone;
       is_revoked = standing.is_revoked;
       height = found->height.value();
     } else {
@@ -69,7 +70,7 @@ Result<Report> status(DoctorSession& session, const OfflineInput& input) {
   add_counts(session, view, standing, report);
   const std::vector<std::string> warnings = warnings_of(session.language(), standing, session.now());
   std::vector<std::string> hospitals;
-  for (const sup::Hospital& one : session.chains().genesis().hospitals.items) hospitals.push_back(one.identity.name.value);
+  for (const Identity& one : session.chains().hospitals()) hospitals.push_back(one.name.value);
   report.add({"hospitals", "", hospitals}).add({"has_pin", "", roles::has_pin(view)}).add({"warnings", "", warnings});
   for (const std::string& warning : warnings) report.say(warning);
   return report;

@@ -14,7 +14,9 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   const auto warn = [&](Phrase phrase, std::initializer_list<std::string> with) { all.push_back(say(language, phrase, with)); };
   const std::string hospital = standing.licence.hospital.name.value;
   const Time end = standing.licence.expires;
-  if (standing.is_revoked) {
+  if (standing.has_hospital_gone) {
+    warn(Phrase::warns_hospital_gone, {hospital});
+  } else if (standing.is_revoked) {
     warn(Phrase::warns_revoked, {hospital});
   } else if (now >= end) {
     warn(Phrase::warns_licence_ended, {to_text(end), hospital});

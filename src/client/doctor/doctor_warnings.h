@@ -9,6 +9,7 @@ namespace caduceus {
 struct DoctorStanding {
   Licence licence;
   bool is_revoked = false;  // SUP has his hospital's word
+  bool has_hospital_gone = false;
   bool wants_pin = false;  // his hospital backs no emergency of his until he has one
   std::size_t deliveries = 0;  // of records that were signed, and are not in the chart
   std::size_t letters = 0;  // that were not sent

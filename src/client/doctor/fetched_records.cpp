@@ -173,7 +173,7 @@ class Receiver {
   tl::expected<FetchedRecord, Trouble> settle(const RecordsRequest& request, const WantedRecord& wanted, Opened opened,
                                               const Found& found) {
     if (opened && found) {
-      if (const auto good = roles::check_record(opened->record, request.hospital, found->terms); !good) opened = trouble(good.error());
+      if (const auto good = session_.check_record(opened->record, request.hospital, found->terms); !good) opened = trouble(good.error());
     }
     if (!opened) {
       Trouble lost = std::move(opened).error();

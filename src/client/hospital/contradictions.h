@@ -11,14 +11,15 @@
 namespace caduceus {
 
 struct Contradiction {
-  std::string hospital;  // its name in genesis
-  View view;             // the first in which it did
+  std::string hospital;  // its name
+  View view;             // the first of an epoch in which it did
   friend bool operator==(const Contradiction&, const Contradiction&) = default;
 };
 
 // Asks SUP by `prove`, which answers each question as SupClient::prove() does.
 // Failure: prove's own; a record that is no evidence.
 using Prove = std::function<Result<std::vector<Proven>>(std::span<const sup::AskProof>)>;
-[[nodiscard]] Result<std::vector<Contradiction>> find_contradictions(const sup::Genesis& genesis, const Prove& prove, Language language);
+[[nodiscard]] Result<std::vector<Contradiction>> find_contradictions(const CommitteeChain& committees, const Prove& prove,
+                                                                     Language language);
 
 }  // namespace caduceus

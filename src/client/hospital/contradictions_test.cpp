@@ -9,12 +9,12 @@ namespace {
 
 struct contradictions : testing::Test {
   contradictions() {
-    for (const char* name : {"h1", "h2", "h3"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {}});
+    for (const char* name : {"h1", "h2", "h3"}) genesis.hospitals.items.push_back({{Role::hospital, {name}, 1}, {G2::generator(), {}}});
   }
   // As SUP would, whose state has these records.
   Result<std::vector<Contradiction>> find() {
     return find_contradictions(
-        genesis,
+        genesis.committees(),
         [this](std::span<const sup::AskProof> questions) -> Result<std::vector<Proven>> {
           std::vector<Proven> answers;
           for (const sup::AskProof& question : questions) {

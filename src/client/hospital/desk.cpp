@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/consortium/member.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 
@@ -12,7 +13,15 @@ Desk::Desk(HospitalFolder folder, Language language, MemberSecrets member, sup::
       member_(std::move(member)),
       genesis_(std::move(genesis)),
       network_(std::move(network)),
-      records_(network_, member_.credentials()) {}
+      records_(
+          [this](const Identity& hospital) -> Result<std::string> {
+            if (hospital == self()) return network_.records_of(hospital);
+            TRY(const CommitteeChain all, committees());
+            return network_.of(all, self()).records_of(hospital);
+          },
+          member_.credentials()) {}
+
+Result<CommitteeChain> Desk::committees() const { return load_epochs(folder_.path(), genesis_.committees()); }
 
 Result<std::unique_ptr<Desk>> Desk::open(const std::filesystem::path& folder, const SecretBytes& passphrase, Language language) {
   HospitalFolder made(folder);
@@ -26,8 +35,9 @@ Result<std::unique_ptr<Desk>> Desk::open(const std::filesystem::path& folder, co
   }
   std::unique_ptr<Desk> desk(new Desk(std::move(made), language, std::move(member), std::move(genesis), std::move(network)));
   if (has_node) {
-    TRY(SupClient client,
-        SupClient::make(desk->genesis_, desk->member_.credentials(), own_first(desk->self(), desk->network_.sup_nodes())));
+    TRY(const CommitteeChain committees, desk->committees());
+    const auto nodes = own_first(desk->self(), desk->network_.of(committees, desk->self()).sup_nodes());
+    TRY(SupClient client, SupClient::make(desk->genesis_, desk->member_.credentials(), nodes, folder));
     desk->sup_.emplace(std::move(client));
   }
   return desk;

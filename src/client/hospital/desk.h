@@ -31,6 +31,8 @@ class Desk final : public Session {
   // What follows REQUIRES a node.
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }
   [[nodiscard]] const Network& network() const { return network_; }
+  // Returns the committees as the folder has them. Failure: as load_epochs().
+  [[nodiscard]] Result<CommitteeChain> committees() const;
   // SUP, asked by way of all hospitals, this one first.
   [[nodiscard]] SupReader& sup() { return *sup_; }
   // Asks the hospital's own node. T is one of the answers at the end of client/network/records_client.cpp.

@@ -17,6 +17,8 @@ void add_pins(std::vector<Operation<Desk>>& table);             // reset-pin
 void add_record_search(std::vector<Operation<Desk>>& table);    // records, patients, erase
 void add_disputes(std::vector<Operation<Desk>>& table);         // disputes, answer
 void add_readmission(std::vector<Operation<Desk>>& table);      // readmit
+void add_members(std::vector<Operation<Desk>>& table);          // members, apply, admit, expel, rotate
+void add_closing(std::vector<Operation<Desk>>& table);          // take-over, close
 void add_invitations(std::vector<Operation<Desk>>& table);
 
 }  // namespace caduceus

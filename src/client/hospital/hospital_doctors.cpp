@@ -54,7 +54,7 @@ Result<RevocationList> open_list(const Desk& desk, const SupInput& input) {
     TRY(const NodeConfig config, folder.config());
     nodes = own_first(desk.self(), config.nodes);
   }
-  TRY(SupClient sup, SupClient::make(genesis, desk.member().credentials(), nodes));
+  TRY(SupClient sup, SupClient::make(genesis, desk.member().credentials(), nodes, input.genesis.empty() ? desk.folder().path() : ""));
   return RevocationList{genesis.network(), std::move(sup)};
 }
 

@@ -1,6 +1,8 @@
 // A hospital's folder, as `caduceus hospital init` makes it where the hospital enrolled (member.h):
 //
 //   DIR/genesis, DIR/sup.json, DIR/med.json   its nodes (node_folder.h), in DIR/sup and DIR/med
+//   DIR/epochs, DIR/consensus                 the committees since genesis (epoch_files.h); its own later keys
+//                                             (consensus_keys.h)
 //   DIR/network.json                          where all are (network.h)
 //   DIR/hospital.json                         HospitalConfig: {"mine": false, "publish_seconds": 30,
 //                                             "confirm_emergencies": true}; with "blobs" (hospital_blobs.h) where

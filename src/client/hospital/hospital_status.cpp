@@ -7,6 +7,7 @@
 #include "client/hospital/hospital_audit.h"
 #include "client/hospital/pages_certificate.h"
 #include "client/hospital/record_search.h"
+#include "client/hospital/seat_changes.h"
 #include "client/hospital/warnings.h"
 #include "host/runtime/wall_clock.h"
 
@@ -29,9 +30,11 @@ std::optional<Licence> next_to_end(const KeptLicences& kept, Time now) {
 Result<std::vector<Contradiction>> contradictions_by(const Desk& desk, Height newest) {
   if (newest == Height(0)) return std::vector<Contradiction>();
   const std::string& name = desk.self().name.value;
-  TRY(SupClient sup, SupClient::make(desk.genesis(), desk.member().credentials(), {name + "=" + desk.network().hospitals.at(name).sup}));
+  TRY(SupClient sup, SupClient::make(desk.genesis(), desk.member().credentials(), {name + "=" + desk.network().hospitals.at(name).sup},
+                                     desk.folder().path()));
   return find_contradictions(
-      desk.genesis(), [&](std::span<const sup::AskProof> questions) { return sup.prove(questions, Height(0)); }, desk.language());
+      CommitteeChain(sup.committees()), [&](std::span<const sup::AskProof> questions) { return sup.prove(questions, Height(0)); },
+      desk.language());
 }
 
 // Adds who contradicted himself. In JSON it is null when that is unknown: the other figures are of use nevertheless.
@@ -65,6 +68,8 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   if (std::filesystem::exists(desk.folder().restored(), unknown)) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
   }
+  TRY(const CommitteeChain committees, desk.committees());
+  if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
 
   Report report{{"identity", label(Phrase::hospital), to_string(desk.self())},

@@ -2,6 +2,7 @@
 //
 //   DIR/member.keystore             who they are (member.h)
 //   DIR/genesis, DIR/network.json   what is trusted, and where to ask (network.h)
+//   DIR/epochs/                     the committees since genesis (host/runtime/epoch_files.h)
 //   DIR/light.json, DIR/light/      a light client of MED (light_session.h)
 #pragma once
 
@@ -25,7 +26,17 @@ class ChainReader {
   [[nodiscard]] static Result<ChainReader> open(const std::filesystem::path& folder, const SecretBytes& passphrase);
 
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }
-  [[nodiscard]] const Network& network() const { return network_; }
+  // These three are as the folder has them now, and ask nobody. Any thread may call them.
+  [[nodiscard]] CommitteeChain committees() const;
+  [[nodiscard]] Network network() const { return network_.of(committees(), member_.known.identity); }
+  [[nodiscard]] std::vector<Identity> hospitals() const;  // the members
+  // Finds a hospital that is a member or was one, and asks nobody.
+  [[nodiscard]] std::optional<Identity> hospital_named(const std::string& name) const;
+  // Asks SUP whether the members have changed: if the hospital of this name is not known, or else if that was not done lately.
+  // Nothing happens if nobody answers.
+  void look_for_epochs(const std::string& name = "");
+  // Returns where a member's records port listens. Failure: the hospital has gone, or nobody says where it is.
+  [[nodiscard]] Result<std::string> records_of(const Identity& hospital);
   [[nodiscard]] const MemberSecrets& member() const { return member_; }
   [[nodiscard]] SupReader& sup() { return sup_; }
   // Connects with the first call, and is then where the nodes are. No other process of this folder has it at the same time. Failure: as
@@ -40,13 +51,16 @@ class ChainReader {
         genesis_(std::move(genesis)),
         network_(std::move(network)),
         member_(std::move(member)),
-        sup_(std::move(sup)) {}
+        sup_(std::move(sup)),
+        opened_(sup_.client().committees()) {}
 
   std::filesystem::path folder_;
   sup::Genesis genesis_;
   Network network_;
   MemberSecrets member_;
   SupReader sup_;
+  CommitteeChain opened_;  // as the folder had them at first
+  Time looked_;
   std::shared_ptr<LightSession> med_;  // shared with nobody: it only knows how to delete what is declared here
 };
 

@@ -64,7 +64,7 @@ Result<void> join(const StartInvitation& invitation, const std::filesystem::path
   TRY_VOID(ChainReader::init(folder, known.genesis, known.network));
 
   speaker.tell(Phrase::start_registers);
-  TRY(SupClient sup, SupClient::make(known.genesis, member.credentials(), nodes_from(known.network, invitation.hospital)));
+  TRY(SupClient sup, SupClient::make(known.genesis, member.credentials(), nodes_from(known.network, invitation.hospital), folder));
   TRY_VOID(register_member({folder, member, passphrase, invitation.authority.value, known.genesis, sup}, speaker));
   return {};
 }

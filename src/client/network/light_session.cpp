@@ -5,6 +5,7 @@
 
 #include "client/network/chain_reader.h"
 #include "client/network/med_peers.h"
+#include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
@@ -23,14 +24,23 @@ Result<std::unique_ptr<LightSession>> LightSession::open(const std::filesystem::
   TRY(sup::Genesis genesis, kept.genesis());
   if (member.known.authority != genesis.authority) return failure("another authority enrolled you than the one in genesis");
   std::unique_ptr<LightSession> session(new LightSession(std::move(genesis)));
-  TRY_VOID(session->start(member, kept));
+  TRY_VOID(session->start(member, folder));
   return session;
 }
 
-Result<void> LightSession::start(const MemberSecrets& member, const NodeFolder& folder) {
+Result<void> LightSession::start(const MemberSecrets& member, const std::filesystem::path& directory) {
+  const NodeFolder folder(directory, "light");
+  TRY(const CommitteeChain committees, load_epochs(directory, genesis_.committees()));
   TRY(const NodeConfig config, folder.config());
   TRY(std::vector<PeerAddress> addresses, med_addresses(genesis_, config.nodes));
-  std::erase_if(addresses, [&](const PeerAddress& one) { return one.identity == member.known.identity; });
+  for (const Seat& seat : committees.newest().seats) {
+    const SeatAddresses* const joined = committees.addresses_of(seat.hospital);
+    if (joined != nullptr && std::ranges::count(addresses, seat.hospital, &PeerAddress::identity) == 0) {
+      addresses.push_back({seat.hospital, joined->med.value});
+    }
+  }
+  std::erase_if(addresses,
+                [&](const PeerAddress& one) { return one.identity == member.known.identity || committees.departure_of(one.identity); });
   if (addresses.empty()) return failure("there is no node to be asked but you yourself");
   std::vector<Identity> nodes;
   nodes.reserve(addresses.size());
@@ -38,12 +48,13 @@ Result<void> LightSession::start(const MemberSecrets& member, const NodeFolder& 
 
   TRY(store_, store::open_rocks_store(folder.store(), LightStore::columns));
   LightNode::Events events;
-  events.on_changed = [this] {
+  events.on_changed = [this, directory] {
+    static_cast<void>(keep_epochs(directory, node_->client().committees()));  // else they are asked for again
     if (on_changed_) on_changed_();
   };
   events.on_answer = [this](const med::LightClient::Answer& answer) { answers_.emplace(answer.look_up, answer); };
   events.on_found = [this](std::uint64_t find, const auto& found) { found_.emplace(find, found); };
-  const med::LightClient::Trust trust{genesis_.network(), *committee_, genesis_.commit_depth, genesis_.med, genesis_.first_mblock()};
+  const med::LightClient::Trust trust{committees, genesis_.med, genesis_.first_mblock()};
   TRY(node_, LightNode::open(loop_, trust, std::move(nodes), *store_, std::move(events)));
 
   TlsTransportOptions options{member.credentials(), {}, std::move(addresses), {}, LightNode::limits(), {}, true};

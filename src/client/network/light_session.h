@@ -31,11 +31,10 @@ class LightSession {
   void follow(std::function<void()> on_changed);
 
  private:
-  explicit LightSession(sup::Genesis genesis) : genesis_(std::move(genesis)), committee_(genesis_.committee()) {}
-  [[nodiscard]] Result<void> start(const MemberSecrets& member, const NodeFolder& folder);
+  explicit LightSession(sup::Genesis genesis) : genesis_(std::move(genesis)) {}
+  [[nodiscard]] Result<void> start(const MemberSecrets& member, const std::filesystem::path& directory);
 
   sup::Genesis genesis_;
-  std::unique_ptr<const Committee> committee_;
   SystemRandom random_;
   boost::asio::io_context loop_{1};
   std::unique_ptr<store::Store> store_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/network/sup_client.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -16,10 +17,9 @@ Result<Identity> identity_named(const sup::Genesis& genesis, const std::string& 
     return identity;
   }
   const std::string of = name.starts_with(hospital) ? name.substr(hospital.size()) : name;
-  const auto& hospitals = genesis.hospitals.items;
-  const auto found = std::ranges::find(hospitals, of, [](const sup::Hospital& one) { return one.identity.name.value; });
-  if (found == hospitals.end()) return failure("genesis names no hospital {0} (a miner is written miner:{0})", {of});
-  return found->identity;
+  const auto found = hospital_by_name(genesis, of);
+  if (!found) return refused("\"" + name + "\"", found.error());
+  return *found;
 }
 
 }  // namespace

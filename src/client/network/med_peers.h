@@ -7,7 +7,7 @@
 
 namespace caduceus {
 
-// Nodes as "h2=HOST:PORT", a hospital of genesis, or "miner:m1=HOST:PORT". Failure: not of this form, a hospital that genesis does not name.
+// Nodes as "h2=HOST:PORT", a hospital, or "miner:m1=HOST:PORT". Failure: not of this form.
 [[nodiscard]] Result<std::vector<PeerAddress>> med_addresses(const sup::Genesis& genesis, const std::vector<std::string>& nodes);
 // The same, without oneself.
 [[nodiscard]] Result<std::vector<PeerAddress>> med_peers(const sup::Genesis& genesis, const Identity& self,

@@ -1,18 +1,22 @@
 #include "client/network/med_reader.h"
 
 #include "core/med/message.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
 
 using med::AnchoredClient;
 
-MedReader::MedReader(const std::filesystem::path& folder, const ChainReader& chains)
-    : file_(folder / "anchor"), chains_(chains), committee_(chains.genesis().committee()) {
-  const auto& known = chains.network().hospitals;
-  for (const sup::Hospital& one : chains.genesis().hospitals.items) {
-    if (const auto ports = known.find(one.identity.name.value); ports != known.end()) {
-      nodes_.push_back({{one.identity, ports->second.med}, {}});
-    }
+void MedReader::begin() {
+  const sup::Genesis& genesis = chains_.genesis();
+  const med::LightClient::Trust trust{chains_.committees(), genesis.med, genesis.first_mblock()};
+  client_.emplace(trust, load<MblockHeader>(folder_ / "anchor", "a header").value_or(trust.genesis));
+  std::erase_if(nodes_, [&](const Node& node) { return !trust.committees.newest().place_of(node.where.identity); });
+  const Network network = chains_.network();
+  for (const Seat& seat : trust.committees.newest().seats) {
+    const auto ports = network.hospitals.find(seat.hospital.name.value);
+    const bool is_new = std::ranges::none_of(nodes_, [&](const Node& node) { return node.where.identity == seat.hospital; });
+    if (is_new && ports != network.hospitals.end()) nodes_.push_back({{seat.hospital, ports->second.med}, {}});
   }
 }
 
@@ -38,17 +42,14 @@ Result<med::Response> MedReader::ask(Node& node, const med::Request& request) {
 }
 
 Result<void> MedReader::ask_around(const Step& step) {
-  if (!client_) {
-    const sup::Genesis& genesis = chains_.genesis();
-    const med::LightClient::Trust trust{genesis.network(), *committee_, genesis.commit_depth, genesis.med, genesis.first_mblock()};
-    client_.emplace(trust, load<MblockHeader>(file_, "a header").value_or(trust.genesis));
-  }
+  if (!client_) begin();
   std::size_t answers = 0;
   Failure trouble("none of its nodes answers");
   for (Node& node : nodes_) {
     if (node.is_silent || node.has_lied) continue;
     const auto goes_on = step([&](const med::Request& request) { return ask(node, request); });
-    if (goes_on && (!*goes_on || ++answers > committee_->faults())) return {};
+    TRY_VOID(keep_epochs(folder_, client_->committees()));
+    if (goes_on && (!*goes_on || ++answers > faults())) return {};
     if (goes_on || node.is_silent) continue;
     node.has_lied = !goes_on.error().reason.empty();
     const std::vector<Failure::Value> what{node.where.identity.name.value, goes_on.error()};
@@ -71,7 +72,7 @@ Result<std::optional<med::Place>> MedReader::find(const TransactionHash& htxm) {
     found = std::move(shown);
     return !found->is_final;
   }));
-  if (found && !found->is_final && witnesses <= committee_->faults()) found.reset();
+  if (found && !found->is_final && witnesses <= faults()) found.reset();
   return found;
 }
 
@@ -88,7 +89,7 @@ Result<std::optional<Bytes>> MedReader::state(const Bytes& key) {
     TRY(value, client_->state(node, key));
     return false;
   }));
-  if (client_->known().height > before) TRY_VOID(write_durably(file_, encode(client_->known()), IfExists::replace));
+  if (client_->known().height > before) TRY_VOID(write_durably(folder_ / "anchor", encode(client_->known()), IfExists::replace));
   return value;
 }
 

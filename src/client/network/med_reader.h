@@ -12,7 +12,7 @@ namespace caduceus {
 class MedReader {
  public:
   // Nothing is connected yet. REQUIRES: `chains` outlives the reader.
-  MedReader(const std::filesystem::path& folder, const ChainReader& chains);
+  MedReader(const std::filesystem::path& folder, const ChainReader& chains) : folder_(folder), chains_(chains) {}
 
   // Finds the block that has a record: a final one by proof, another one if f + 1 hospitals show it. Errors: nobody
   // answers.
@@ -38,13 +38,15 @@ class MedReader {
   };
   // Step returns whether the next hospital is to be asked, too.
   using Step = std::function<Result<bool>(const med::AnchoredClient::Ask&)>;
+  // Begins with the members of today. Who has lied stays a liar.
+  void begin();
+  [[nodiscard]] std::size_t faults() const { return client_->committees().newest().committee->faults(); }
   // Does the step with f + 1 hospitals at most, not counting those with which it fails. Errors: it fails with all.
   [[nodiscard]] Result<void> ask_around(const Step& step);
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
 
-  std::filesystem::path file_;
+  std::filesystem::path folder_;
   const ChainReader& chains_;
-  std::unique_ptr<const Committee> committee_;
   std::vector<Node> nodes_;
   std::optional<med::AnchoredClient> client_;
   bool has_advanced_ = false;

@@ -53,9 +53,10 @@ Result<Network> parse(const Json& json, const sup::Genesis& genesis) {
   if (!json.contains("hospitals") || !json["hospitals"].is_object() || json["hospitals"].empty()) return failure("it names no hospitals");
   Network network;
   for (const auto& [name, ports] : json["hospitals"].items()) {
-    if (!names_hospital(genesis, name)) return failure("genesis names no hospital {0}", {name});
     TRY(network.hospitals[name], parse_hospital(ports, "hospitals." + name));
   }
+  const auto is_founder = [&](const auto& one) { return names_hospital(genesis, one.first); };
+  if (std::ranges::none_of(network.hospitals, is_founder)) return failure("it names no hospital of this genesis");
   if (json.contains("miners")) {
     if (!json["miners"].is_object()) return failure(R"(miners is not of the form {"m1": "HOST:PORT"})");
     for (const auto& [name, address] : json["miners"].items()) {
@@ -67,6 +68,20 @@ Result<Network> parse(const Json& json, const sup::Genesis& genesis) {
 }
 
 }  // namespace
+
+Network Network::of(const CommitteeChain& committees, const Identity& self) const {
+  Network now = *this;
+  for (EpochNumber epoch = committees.epoch(); epoch > 0; --epoch) {
+    const SeatChange& change = committees.at(epoch).began->closing.change;
+    const std::string& name = change.hospital.name.value;
+    if (change.hospital != self && committees.departure_of(change.hospital) != nullptr) {
+      now.hospitals.erase(name);
+    } else if (const auto& at = change.addresses; at && !now.hospitals.contains(name)) {
+      now.hospitals[name] = {at->sup.value, at->med.value, at->records.value};
+    }
+  }
+  return now;
+}
 
 std::vector<std::string> Network::sup_nodes() const {
   std::vector<std::string> nodes;

@@ -1,5 +1,5 @@
 // The network file: where each hospital and miner of a consortium listens. Whoever runs the consortium makes it, and gives it to those who
-// have no node: doctors, patients. It is not secret, and nobody trusts it: at the other end stands who genesis names, or nobody.
+// have no node: doctors, patients. It is not secret, and nobody trusts it: at the other end stands who is named, or nobody.
 //
 //   {"hospitals": {"h1": {"sup": "HOST:PORT", "med": "HOST:PORT", "records": "HOST:PORT"}, …},
 //    "miners": {"m1": "HOST:PORT", …}, "pkg": "HOST:PORT"}
@@ -22,10 +22,13 @@ struct HospitalPorts {
 };
 
 struct Network {
-  std::map<std::string, HospitalPorts> hospitals;  // by name, of genesis
+  std::map<std::string, HospitalPorts> hospitals;  // by name
   std::map<std::string, std::string> miners;
   std::string pkg;
 
+  // Returns the network as the committees have it: with the hospitals that have joined, where the file does not name them,
+  // and without those that have gone, but for `self`.
+  [[nodiscard]] Network of(const CommitteeChain& committees, const Identity& self) const;
   // As commands take nodes: "h1=HOST:PORT", "miner:m1=HOST:PORT".
   [[nodiscard]] std::vector<std::string> sup_nodes() const;
   [[nodiscard]] std::vector<std::string> med_nodes() const;
@@ -34,8 +37,8 @@ struct Network {
   friend bool operator==(const Network&, const Network&) = default;
 };
 
-// Reads a network file's text. Failure: not of this form (which part), an address that is none, no hospital, or one that
-// genesis does not name.
+// Reads a network file's text. Failure: not of this form (which part), an address that is none, no hospital at
+// all, or none of genesis.
 [[nodiscard]] Result<Network> parse_network(ByteView text, const sup::Genesis& genesis);
 // Failure: not there; as parse_network().
 [[nodiscard]] Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis);

@@ -11,7 +11,6 @@ using med::ReceiptPart;
 
 constexpr std::string_view kind = "receipt";
 constexpr std::uint64_t format = 1;
-constexpr std::uint64_t epoch = 0;  // of the committee: a network has one, from its genesis on
 constexpr std::size_t longest_way = 32;  // a tree has fewer than 2^32 leaves
 
 template <class T>
@@ -72,13 +71,21 @@ Checked<med::WayUp> way_of(const Json& list) {
   return way;
 }
 
-Checked<std::vector<MblockHeader>> headers_of(const Json& list) {
+template <class T>
+Checked<std::vector<T>> list_of(const Json& list) {
   if (!list.is_array()) return reject(Reject::json_structure);
-  std::vector<MblockHeader> headers;
+  std::vector<T> all;
   for (const Json& one : list) {
-    TRY(headers.emplace_back(), value_of<MblockHeader>(one));
+    TRY(all.emplace_back(), value_of<T>(one));
   }
-  return headers;
+  return all;
+}
+
+template <class T>
+Json hex_list(const std::vector<T>& all) {
+  Json list = Json::array();
+  for (const T& one : all) list.push_back(hex_of(one));
+  return list;
 }
 
 // All that a file says is checked: it has no other members than these.
@@ -103,11 +110,13 @@ class ReceiptParser {
 
   CheckedReceipt parse(const NetworkId& net) {
     expect("version", ReceiptPart::version, format);
-    expect("epoch", ReceiptPart::epoch, epoch);
+    if (file_.contains("epochs")) read("epochs", ReceiptPart::epoch, receipt_.epochs, list_of<EpochEnd>);
+    if (file_.contains("epochs") && receipt_.epochs.empty()) blame(ReceiptPart::epoch, Reject::not_canonical);
+    expect("epoch", ReceiptPart::epoch, receipt_.epochs.size());
     expect("network", ReceiptPart::network, to_hex(net));
     if (file_.contains("anchor")) read("anchor", ReceiptPart::anchor, receipt_.anchor.emplace(), value_of<CommitProof>);
     read("block", ReceiptPart::block, receipt_.block, value_of<MblockHeader>);
-    read("above", ReceiptPart::above, receipt_.above, headers_of);
+    read("above", ReceiptPart::above, receipt_.above, list_of<MblockHeader>);
     const Json& proof = member(file_, "proof");
     if (!proof.is_object() || !has_only(proof, {"terms", "in_bundle", "bundle", "in_block"})) {
       blame(ReceiptPart::proof, Reject::json_structure);
@@ -150,15 +159,14 @@ class ReceiptParser {
 }  // namespace
 
 std::string receipt_text(const NetworkId& net, const med::Receipt& receipt) {
-  Json above = Json::array();
-  for (const MblockHeader& header : receipt.above) above.push_back(hex_of(header));
   ObjectText proof, file;
   proof.add("terms", hex_of(receipt.terms)).add("in_bundle", to_json(receipt.in_bundle));
   proof.add("bundle", hex_of(receipt.bundle)).add("in_block", to_json(receipt.in_block));
-  file.add("caduceus", kind).add("version", format).add("epoch", epoch).add("network", to_hex(net));
+  file.add("caduceus", kind).add("version", format).add("epoch", receipt.epochs.size()).add("network", to_hex(net));
   file.add("record", to_hex(receipt.record)).add("salt", to_hex(receipt.salt)).add_text("proof", proof.whole());
-  file.add("block", hex_of(receipt.block)).add("above", above);
+  file.add("block", hex_of(receipt.block)).add("above", hex_list(receipt.above));
   if (receipt.anchor) file.add("anchor", hex_of(*receipt.anchor));
+  if (!receipt.epochs.empty()) file.add("epochs", hex_list(receipt.epochs));
   return file.whole() + "\n";
 }
 
@@ -166,14 +174,13 @@ CheckedReceipt parse_receipt(std::string_view text, const NetworkId& net) {
   const Json file = Json::parse(text, nullptr, false);
   const bool is_receipt =
       file.is_object() && member(file, "caduceus") == Json(kind) &&
-      has_only(file, {"caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor"});
+      has_only(file, {"caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor", "epochs"});
   if (!is_receipt) return tl::unexpected(med::ReceiptFault{ReceiptPart::file, Reject::json_structure});
   return ReceiptParser(file).parse(net);
 }
 
 tl::expected<med::ReceiptStanding, med::ReceiptFault> check_receipt(const sup::Genesis& genesis, const med::Receipt& receipt) {
-  const auto committee = genesis.committee();
-  return med::check({genesis.network(), *committee, genesis.commit_depth, genesis.med, genesis.first_mblock()}, receipt);
+  return med::check({genesis.committees(), genesis.med, genesis.first_mblock()}, receipt);
 }
 
 }  // namespace caduceus

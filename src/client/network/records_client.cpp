@@ -7,7 +7,7 @@ namespace {
 std::chrono::seconds patience_for(const roles::RecordRequest& request) {
   const bool is_long = std::holds_alternative<roles::CompleteBacking>(request) || std::holds_alternative<roles::AnswerDispute>(request) ||
                        std::holds_alternative<roles::Deliver>(request) || std::holds_alternative<roles::MakeCheckpoint>(request) ||
-                       std::holds_alternative<roles::Readmit>(request);
+                       std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::HandOver>(request);
   return std::chrono::seconds(is_long ? 60 : 15);
 }
 
@@ -16,7 +16,7 @@ std::chrono::seconds patience_for(const roles::RecordRequest& request) {
 Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
   auto client = hospitals_.find(hospital);
   if (client == hospitals_.end()) {
-    TRY(const std::string address, network_.records_of(hospital));
+    TRY(const std::string address, address_of_(hospital));
     client = hospitals_
                  .emplace(hospital, NodeClient({SecretBytes(self_.key.expose()), self_.certificate, self_.authority}, {{hospital, address}},
                                                roles::most_record_response))
@@ -58,6 +58,8 @@ tl::unexpected<Failure> RecordsClient::unexpected(const Identity& hospital, cons
 }
 
 template Result<std::variant<roles::Accesses, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<std::variant<roles::Done, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<std::variant<roles::HandedPart, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
 template Result<roles::Accesses> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Backing> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Checkpoint> RecordsClient::ask(const Identity&, roles::RecordRequest);
@@ -65,6 +67,7 @@ template Result<roles::Delivered> RecordsClient::ask(const Identity&, roles::Rec
 template Result<roles::DisputeList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Done> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::ErasureReceipt> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::HandedPart> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::LogList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::MailList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::NetworkFiles> RecordsClient::ask(const Identity&, roles::RecordRequest);

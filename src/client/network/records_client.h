@@ -10,7 +10,11 @@ namespace caduceus {
 
 class RecordsClient {
  public:
-  RecordsClient(const Network& network, TlsCredentials self) : network_(network), self_(std::move(self)) {}
+  // AddressOf returns where a hospital's records port listens.
+  using AddressOf = std::function<Result<std::string>(const Identity& hospital)>;
+  RecordsClient(AddressOf address_of, TlsCredentials self) : address_of_(std::move(address_of)), self_(std::move(self)) {}
+  RecordsClient(const Network& network, TlsCredentials self)
+      : RecordsClient([network](const Identity& hospital) { return network.records_of(hospital); }, std::move(self)) {}
 
   // Returns whatever the hospital answers. A request goes out a second time if the connection breaks, so a hospital may
   // get each one twice. Failure: no node of the hospital answers.
@@ -27,7 +31,7 @@ class RecordsClient {
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
 
  private:
-  Network network_;
+  AddressOf address_of_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
 };

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <thread>
 
+#include "host/runtime/epoch_files.h"
+
 namespace caduceus {
 namespace {
 
@@ -10,18 +12,20 @@ constexpr std::chrono::seconds longest_wait{60};  // for a block
 
 Result<PeerAddress> parse_node(const sup::Genesis& genesis, const std::string& text) {
   const std::size_t at = text.find('=');
-  if (at == std::string::npos) return failure("\"{0}\" is no node: write the hospital's name and its address, h2=HOST:PORT", {text});
-  const std::string name = text.substr(0, at);
-  const auto& hospitals = genesis.hospitals.items;
-  const auto found = std::ranges::find(hospitals, name, [](const sup::Hospital& one) { return one.identity.name.value; });
-  if (found == hospitals.end()) return failure("genesis names no hospital {0}: see caduceus consortium show", {name});
-  return PeerAddress{found->identity, text.substr(at + 1)};
+  const auto hospital = hospital_by_name(genesis, text.substr(0, at));
+  if (at == std::string::npos || !hospital)
+    return failure("\"{0}\" is no node: write the hospital's name and its address, h2=HOST:PORT", {text});
+  return PeerAddress{*hospital, text.substr(at + 1)};
 }
 
 }  // namespace
 
-SupClient::SupClient(const sup::Genesis& genesis, NodeClient nodes)
-    : genesis_(genesis), net_(genesis.network()), committee_(genesis.committee()), nodes_(std::move(nodes)) {}
+Checked<Identity> hospital_by_name(const sup::Genesis& genesis, const std::string& name) {
+  for (const sup::Hospital& founder : genesis.hospitals.items) {
+    if (founder.identity.name.value == name) return founder.identity;
+  }
+  return decode<Identity>(encode(Identity{Role::hospital, {name}, 1}));
+}
 
 Result<std::vector<PeerAddress>> node_addresses(const sup::Genesis& genesis, const std::vector<std::string>& nodes) {
   std::vector<PeerAddress> parsed;
@@ -32,10 +36,32 @@ Result<std::vector<PeerAddress>> node_addresses(const sup::Genesis& genesis, con
   return parsed;
 }
 
-Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials self, const std::vector<std::string>& nodes) {
+Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials self, const std::vector<std::string>& nodes,
+                                  const std::filesystem::path& folder) {
   if (self.authority != genesis.authority.certificate.value) return failure("another authority enrolled you than the one in genesis");
   TRY(std::vector<PeerAddress> parsed, node_addresses(genesis, nodes));
-  return SupClient(genesis, NodeClient(std::move(self), std::move(parsed), sup_answer_limit));
+  TRY(CommitteeChain committees, load_epochs(folder, genesis.committees()));
+  return SupClient(std::move(committees), folder, NodeClient(std::move(self), std::move(parsed), sup_answer_limit));
+}
+
+// A node is asked for epochs only when it has said that there are some: an older program would shut out who asks.
+Result<void> SupClient::catch_up() {
+  TRY(const sup::Reply reply, ask(sup::AskStatus{}, std::chrono::seconds(5)));
+  const auto* const status = std::get_if<sup::Status>(&reply);
+  return status == nullptr ? node_failed("it answered what was not asked") : reach(epoch_of(status->view));
+}
+
+Result<void> SupClient::reach(EpochNumber epoch) {
+  while (committees_.epoch() < epoch) {
+    const EpochNumber before = committees_.epoch();
+    TRY(const sup::Reply reply, ask(AskEpochs{before}));
+    const auto* const ends = std::get_if<EpochEnds>(&reply);
+    auto holds = ends == nullptr ? Checked<void>() : committees_.add(*ends);
+    if (holds && committees_.epoch() == before) holds = reject(Reject::epoch_unknown);
+    TRY_VOID(keep_epochs(folder_, committees_));
+    if (!holds) return node_failed("its proof does not hold: {0}", {Failure::of(holds.error())});
+  }
+  return {};
 }
 
 Result<sup::Reply> SupClient::ask(const sup::Question& question, std::chrono::milliseconds patience) {
@@ -53,7 +79,8 @@ Result<std::variant<sup::Committed, Refusal>> SupClient::submit(const SupTransac
 Result<Proven> SupClient::check(const sup::AskProof& question, const sup::ProvenEntry& entry) {
   const auto wrong = [&](Reject reason) { return node_failed("its proof does not hold: {0}", {Failure::of(reason)}); };
   if (checked_ != entry.commit) {
-    if (const auto holds = verify(net_, *committee_, genesis_.commit_depth, entry.commit); !holds) return wrong(holds.error());
+    TRY_VOID(reach(epoch_of(entry.commit.block.view)));
+    if (const auto holds = committees_.verify(entry.commit); !holds) return wrong(holds.error());
     checked_ = entry.commit;
   }
   auto step = sup::verify_step(question, entry);

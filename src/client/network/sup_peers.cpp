@@ -6,28 +6,36 @@
 
 namespace caduceus {
 
-Result<sup::Place> sup_place(const MemberSecrets& secrets, const sup::Genesis& genesis) {
-  const auto place = genesis.place_of(secrets.known.identity);
-  if (!place || !secrets.consensus) {
-    return failure("{0} is not among the hospitals of this genesis: see caduceus consortium show", {to_string(secrets.known.identity)});
+Result<void> check_sup_member(const MemberSecrets& secrets, const sup::Genesis& genesis) {
+  const Identity& self = secrets.known.identity;
+  const auto place = genesis.place_of(self);
+  // Others find a newcomer by its name alone.
+  if (self.role != Role::hospital || (!place && self.version != 1)) {
+    return failure("{0} is not among the hospitals of this genesis: see caduceus consortium show", {to_string(self)});
   }
-  if (!genesis.hospitals.items[*place].consensus.is_of(*secrets.consensus)) {
-    return failure("ALARM: genesis names {0} with a consensus key that is not yours: do not use it", {to_string(secrets.known.identity)});
+  if (place && secrets.consensus && !genesis.hospitals.items[*place].consensus.is_of(*secrets.consensus)) {
+    return failure("ALARM: genesis names {0} with a consensus key that is not yours: do not use it", {to_string(self)});
   }
   if (secrets.known.authority != genesis.authority) return failure("another authority enrolled you than the one in genesis");
-  return *place;
+  return {};
 }
 
-Result<std::vector<PeerAddress>> sup_peers(const sup::Genesis& genesis, sup::Place self, const std::vector<std::string>& nodes) {
+Result<std::vector<PeerAddress>> sup_peers(const sup::Genesis& genesis, const CommitteeChain& committees, const Identity& self,
+                                           const std::vector<std::string>& nodes) {
   TRY(const std::vector<PeerAddress> known, node_addresses(genesis, nodes));
   std::vector<PeerAddress> peers;
-  for (const sup::Hospital& hospital : genesis.hospitals.items) {
-    if (hospital.identity == genesis.hospitals.items[self].identity) continue;
-    const auto found = std::ranges::find(known, hospital.identity, &PeerAddress::identity);
-    if (found == known.end()) {
-      return failure("no address of {0}: give all hospitals' nodes (--node {0}=HOST:PORT)", {hospital.identity.name.value});
+  const auto lacks = [&](const Identity& one) {
+    return one != self && std::ranges::find(peers, one, &PeerAddress::identity) == peers.end();
+  };
+  for (const PeerAddress& one : known) {
+    if (lacks(one.identity)) peers.push_back(one);
+  }
+  // A newcomer does not know yet which founders have gone.
+  const bool needs_all = genesis.place_of(self) || peers.empty();
+  for (const sup::Hospital& founder : genesis.hospitals.items) {
+    if (needs_all && lacks(founder.identity) && committees.newest().place_of(founder.identity)) {
+      return failure("no address of {0}: give all hospitals' nodes (--node {0}=HOST:PORT)", {founder.identity.name.value});
     }
-    peers.push_back(*found);
   }
   return peers;
 }

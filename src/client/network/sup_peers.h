@@ -7,11 +7,13 @@
 
 namespace caduceus {
 
-// The hospital's place on the committee. Failure: it has none, or genesis has another key of it.
-[[nodiscard]] Result<sup::Place> sup_place(const MemberSecrets& secrets, const sup::Genesis& genesis);
+// Checks that this is a hospital that may have a node of this network: one of genesis, or one that is to join. Failure: it
+// is no hospital, or another authority's; genesis has another key of it.
+[[nodiscard]] Result<void> check_sup_member(const MemberSecrets& secrets, const sup::Genesis& genesis);
 
-// All hospitals' nodes but this one's, by their places; "h2=HOST:PORT". Failure: as node_addresses(); one is missing.
-[[nodiscard]] Result<std::vector<PeerAddress>> sup_peers(const sup::Genesis& genesis, sup::Place self,
-                                                         const std::vector<std::string>& nodes);
+// Returns the nodes but this hospital's own; "h2=HOST:PORT". Failure: as node_addresses(); a founder lacks the address of
+// another one that has a seat, or a newcomer has none at all.
+[[nodiscard]] Result<std::vector<PeerAddress>> sup_peers(const sup::Genesis& genesis, const CommitteeChain& committees,
+                                                         const Identity& self, const std::vector<std::string>& nodes);
 
 }  // namespace caduceus

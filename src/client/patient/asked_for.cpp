@@ -52,7 +52,7 @@ std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::ve
   const auto party = wallet.step().get(pat::correspondents, doctor);
   if (!party) return std::nullopt;
   const auto revocation = wallet.chains().sup().revocation(party->relay, doctor);
-  if (revocation) return revocation->value.has_value();
+  if (revocation) return revocation->value || wallet.chains().sup().client().committees().departure_of(party->relay);
   troubles.push_back(wallet.say(Phrase::licence_not_checked, {short_name(doctor), wallet.say(revocation.error())}));
   return std::nullopt;
 }

@@ -75,8 +75,8 @@ Result<void> pass_over_entries(Wallet& wallet) {
 // does not answer may: every hospital takes the older tokens until it has said otherwise.
 std::set<Identity> older_hospitals(Wallet& wallet, std::span<const pat::HeldRecord> missing, std::span<const pat::HeldRecord> written) {
   std::set<Identity> all;
-  for (const pat::HeldRecord& record : missing) all.insert(record.notice.terms.hospital);
-  for (const pat::HeldRecord& record : written) all.insert(record.notice.terms.hospital);
+  for (const pat::HeldRecord& record : missing) all.insert(record.name().hospital);
+  for (const pat::HeldRecord& record : written) all.insert(record.name().hospital);
   std::erase_if(all, [&](const Identity& hospital) {
     return pat::has_retired_tokens(wallet.step(), hospital) || protocol_of(wallet, hospital).value_or(1) > 1;
   });
@@ -99,7 +99,7 @@ Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
   std::vector<pat::RecordToIndex> records;
   const auto add = [&](pat::HeldRecord& record, std::uint32_t version) {
     auto words = keywords_of(step, record);
-    const bool has_slot_token = !older.contains(record.notice.terms.hospital);
+    const bool has_slot_token = !older.contains(record.name().hospital);
     records.push_back({std::move(record), std::move(words), version, has_slot_token});
   };
   for (pat::HeldRecord& record : missing) add(record, 1);

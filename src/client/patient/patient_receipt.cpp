@@ -55,6 +55,10 @@ Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
   if (found->is_final) {
     TRY(made.anchor, find_certificate(wallet, made.block));
     TRY(made.above, wallet.med().headers(made.block, *made.anchor));
+    TRY_VOID(wallet.chains().sup().client().reach(epoch_of(made.anchor->block.view)));
+    const CommitteeChain& committees = wallet.chains().sup().client().committees();
+    while (made.epochs.size() < epoch_of(made.anchor->block.view))
+      made.epochs.push_back(*committees.at(static_cast<EpochNumber>(made.epochs.size() + 1)).began);
   }
   const auto standing = check_receipt(wallet.genesis(), made);
   if (!standing) return wallet.refused(Phrase::receipt_not_made, standing.error().reason);

@@ -37,7 +37,7 @@ json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const C
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
   return {{"place", to_string(notice.place)},
-          {"hospital", short_name(notice.terms.hospital)},
+          {"hospital", short_name(record.name().hospital)},
           {"htxm", to_hex(record.htxm())},
           {"title", notice.title.value},
           {"date", day_of(notice)},

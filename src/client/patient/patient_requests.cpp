@@ -52,7 +52,7 @@ class Offer {
     std::vector<pat::HeldRecord> records = pat::records_of(step);
     put_newest_first(records);
     for (pat::HeldRecord& record : records) {
-      const auto hospital = at_.find(record.notice.terms.hospital);
+      const auto hospital = at_.find(record.name().hospital);
       if (hospital == at_.end() || record.erased || corrections.contains(record.htxm())) continue;
       hospital->second.push_back(std::move(record.notice));
     }

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "client/patient/departed_hospitals.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_disputed_records.h"
 #include "client/patient/patient_operations.h"
@@ -157,6 +158,7 @@ Result<void> hold_accesses_against_sup(Wallet& wallet) {
 
 Result<Synced> sync(Wallet& wallet) {
   Synced synced;
+  TRY_VOID(follow_departures(wallet, synced.troubles));
   TRY_VOID(read_mail(wallet, synced));
   if (synced.accesses > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
   send_letters(wallet, synced.troubles);

@@ -74,6 +74,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
 namespace {
 
 Result<Report> visit(Wallet& wallet, const VisitInput& input) {
+  wallet.chains().look_for_epochs(input.hospital);
   TRY(const Identity hospital, wallet.hospital(input.hospital));
   const bool was_there = pat::visit_at(wallet.step(), hospital).has_value();
   TRY(const Visited visited, visit_hospital(wallet, hospital));

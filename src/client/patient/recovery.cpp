@@ -24,7 +24,7 @@ Result<void> keep(Wallet& wallet, const pat::Recovery& recovery) {
 }
 
 // A backup is at her relay and one more hospital, if there is one.
-std::size_t wanted_places(const Wallet& wallet) { return std::min<std::size_t>(2, wallet.genesis().hospitals.items.size()); }
+std::size_t wanted_places(Wallet& wallet) { return std::min<std::size_t>(2, wallet.chains().hospitals().size()); }
 
 // Returns what the files of a backup leave for the entries of its tables.
 std::size_t room_for_entries(const Wallet& wallet) {
@@ -101,10 +101,8 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
 Result<std::optional<SealedBackup>> leave(Wallet& wallet, const BackupKeys& keys, const SealedBackup& backup, pat::Recovery& recovery,
                                           std::vector<std::string>& troubles) {
   TRY(const roles::Card card, wallet.card());
-  std::vector<Identity> hospitals;
-  for (const sup::Hospital& one : wallet.genesis().hospitals.items) hospitals.push_back(one.identity);
   std::string reasons;
-  for (const Identity& hospital : pat::places_for_backup(std::move(hospitals), card.relay, keys.locator())) {
+  for (const Identity& hospital : pat::places_for_backup(wallet.chains().hospitals(), card.relay, keys.locator())) {
     if (recovery.places() >= wanted_places(wallet)) return std::nullopt;
     const auto left = leave_at(wallet, hospital, backup);
     if (left && !*left) {
@@ -179,11 +177,11 @@ Result<void> replace_code(Wallet& wallet) {
   const auto empty = roles::seal_backup(keys, recovery->number, {}, wallet.rng());
   if (!empty) return wallet.refused(Phrase::recovery_not_sealed, empty.error());
   // Another copy of the wallet may have left one where this one never did.
-  for (const sup::Hospital& one : wallet.genesis().hospitals.items) {
-    const bool is_known = std::ranges::count(recovery->left.items, one.identity, &pat::LeftBackup::hospital) > 0;
-    if (!is_known && !newer_at(wallet, one.identity, keys, 0)) continue;
-    const auto left = leave_at(wallet, one.identity, *empty);
-    if (!left || *left) return wallet.fail(Phrase::recovery_code_stays, {why_not(wallet, one.identity, left)});
+  for (const Identity& one : wallet.chains().hospitals()) {
+    const bool is_known = std::ranges::count(recovery->left.items, one, &pat::LeftBackup::hospital) > 0;
+    if (!is_known && !newer_at(wallet, one, keys, 0)) continue;
+    const auto left = leave_at(wallet, one, *empty);
+    if (!left || *left) return wallet.fail(Phrase::recovery_code_stays, {why_not(wallet, one, left)});
   }
   return draw_code(wallet, std::move(recovery->to_tell));
 }

@@ -25,7 +25,7 @@ Wallet::Wallet(std::filesystem::path folder, SecretBytes passphrase, Language la
       chains_(std::move(chains)),
       net_(chains_.genesis().network()),
       self_{chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing},
-      hospitals_(chains_.network(), chains_.member().credentials()) {}
+      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()) {}
 
 Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder, SecretBytes passphrase, Language language) {
   TRY(ChainReader chains, ChainReader::open(folder, passphrase));
@@ -56,13 +56,21 @@ Result<roles::Card> Wallet::card() const {
   return load<roles::Card>(folder_ / "card", "a patient's card");
 }
 
+Result<void> Wallet::make_card(const Identity& relay) {
+  if (std::filesystem::exists(folder_ / "card")) {
+    TRY(const roles::Card before, card());
+    if (before.relay == relay) return {};
+  }
+  return write_durably(folder_ / "card", encode(roles::make_card(self_.ppub, self_.keys.signing, self_.sealing, relay, random_)),
+                       IfExists::replace);
+}
+
 Result<Identity> Wallet::hospital(const std::string& name) const {
   const std::string wanted = trimmed_id(name);
+  const auto found = chains_.hospital_named(wanted.substr(0, wanted.find('#')));
+  if (found && (found->name.value == wanted || short_name(*found) == wanted)) return *found;
   std::string all;
-  for (const sup::Hospital& one : genesis().hospitals.items) {
-    if (one.identity.name.value == wanted || short_name(one.identity) == wanted) return one.identity;
-    all += (all.empty() ? "" : ", ") + one.identity.name.value;
-  }
+  for (const Identity& one : chains_.hospitals()) all += (all.empty() ? "" : ", ") + one.name.value;
   return fail(Phrase::hospitals_there_are, {name, all});
 }
 

@@ -45,6 +45,8 @@ class Wallet final : public Session {
   // Errors: she has not registered.
   [[nodiscard]] Result<const PatientAccount*> account();
   [[nodiscard]] Result<roles::Card> card() const;
+  // Makes her card with this keeper of her mail, once for a relay: those who have it compare it with what they are shown.
+  [[nodiscard]] Result<void> make_card(const Identity& relay);
 
   // REQUIRES: the folder is taken (enter()).
   [[nodiscard]] const roles::Tables& tables() const { return *tables_; }
@@ -52,8 +54,8 @@ class Wallet final : public Session {
   [[nodiscard]] roles::WriteSet step() const { return roles::WriteSet(*tables_); }
   [[nodiscard]] Result<void> commit(const roles::WriteSet& step) { return tables_->write(step); }
 
-  // Finds a hospital by its name in genesis, in either case. Errors: there is none, and the message names those that
-  // there are.
+  // Finds a hospital that is or was a member, in either case of its name. Errors: there is none, and the message names
+  // the members.
   [[nodiscard]] Result<Identity> hospital(const std::string& name) const;
   // Returns a hospital or doctor as she knows them already, or as SUP has them, if it does.
   [[nodiscard]] Result<std::optional<roles::Party>> find_party(const Identity& who);

@@ -107,9 +107,9 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"{0} (its files are damaged)", "{0}（文件已损坏）"},
     {"{0} (make room on the disk, then start again)", "{0}（请清理磁盘空间后重新启动）"},
     // The network file.
-    {"genesis names no hospital {0}", "创世配置中没有医院 {0}"},
-    {"genesis names no hospital {0}: see caduceus consortium show", "创世配置中没有医院 {0}：见 caduceus consortium show"},
-    {"genesis names no hospital {0} (a miner is written miner:{0})", "创世配置中没有医院 {0}（矿工请写成 miner:{0}）"},
+    {"it names no hospital of this genesis", "其中没有本创世配置中的任何医院"},
+    {"the end of an epoch", "委员会任期的结束证明"},
+    {"an application", "申请文件"},
     {"it is no JSON object", "它不是 JSON 对象"},
     {"it names no hospitals", "其中没有医院"},
     {"miners is not of the form {\"m1\": \"HOST:PORT\"}", "miners 的格式应为 {\"m1\": \"HOST:PORT\"}"},

@@ -93,8 +93,6 @@
   X(which_node, "which node? Give one: --node h2=HOST:PORT", "询问哪个节点？请给出一个：--node h2=HOST:PORT")                         \
   X(miner_listens_nowhere, "{0} does not say where a miner {1} listens: add it under \"miners\"",                                     \
     "{0} 中没有矿工 {1} 的地址：请加到 \"miners\" 之下")                                                                              \
-  X(not_in_genesis, "{0} is not among the hospitals of this genesis: see caduceus consortium show",                                   \
-    "此创世配置中没有医院 {0}：见 caduceus consortium show")                                                                          \
   X(node_refuses, "the node refuses", "节点拒绝了请求")                                                                               \
   X(node_answers_otherwise, "the node answered what was not asked: is it the same release as this program?",                          \
     "节点答非所问：它与本程序是同一版本吗？")                                                                                         \

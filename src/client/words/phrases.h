@@ -12,6 +12,7 @@
 #include "client/words/hospital_phrases.h"
 #include "client/words/house_phrases.h"
 #include "client/words/invitation_phrases.h"
+#include "client/words/member_phrases.h"
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
 #include "client/words/recovery_phrases.h"
@@ -48,7 +49,7 @@ enum class Language { english, chinese };
   X(letters_waiting, "letters that wait to be sent", "待发信件")                                              \
   /* What went wrong. */                                                                                      \
   X(record_of, "record {0} of {1}", "{1} 的病历 {0}")                                                         \
-  X(no_such_hospital, "genesis names no hospital {0}", "创世配置中没有医院 {0}")                              \
+  X(no_such_hospital, "the consortium has no hospital {0}", "联盟中没有医院 {0}")                             \
   X(no_time, "give a time by --hours or --seconds", "请用 --hours 或 --seconds 指定时间")                     \
   X(bad_place, "\"{0}\" is no record's place: write 1.2, or h2:1.2", "“{0}”不是病历编号：请写 1.2 或 h2:1.2") \
   X(bad_hex, "\"{0}\" is not {1} hexadecimal digits", "“{0}”不是 {1} 位十六进制数")                           \
@@ -64,6 +65,7 @@ enum class Language { english, chinese };
   CADUCEUS_HOSPITAL_PHRASES(X)   \
   CADUCEUS_HOUSE_PHRASES(X)      \
   CADUCEUS_INVITATION_PHRASES(X) \
+  CADUCEUS_MEMBER_PHRASES(X)     \
   CADUCEUS_PAGE_PHRASES(X)       \
   CADUCEUS_PATIENT_PHRASES(X)    \
   CADUCEUS_RECOVERY_PHRASES(X)   \

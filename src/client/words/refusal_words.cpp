@@ -288,6 +288,8 @@ constexpr auto words = std::to_array<RefusalWords>({
     {"hospital_busy", busy, busy_zh},
     {"busy", busy, busy_zh},
     {"dropped", "it waited too long and was not recorded: try again", "等待时间过长，未被记录：请重试"},
+    {"older-release", "a hospital still runs release 0.1.0, which cannot follow a change of members: upgrade it first",
+     "仍有医院在运行 0.1.0 版，无法跟随成员变更：请先为其升级"},
     {"no-commit-yet", "the network has only just begun: try again in a minute", "网络刚刚启动：请一分钟后重试"},
     {"block-not-here", "this node does not have that block: check its height, or ask another node",
      "此节点没有该区块：请核对高度，或询问另一个节点"},
@@ -297,6 +299,18 @@ constexpr auto words = std::to_array<RefusalWords>({
      "注册机构无法写入磁盘：请告知其管理员，稍后重试"},
     {"genesis_hospital", "a hospital is named twice, or is none: give each hospital's public file once",
      "有医院重复，或并非医院：每家医院的公开文件只给一次"},
+
+    // Members.
+    {"seat_signer", "the consortium does not know this hospital by the key that signed: see caduceus hospital members",
+     "签名所用的密钥不是本院在联盟中的现行密钥：见 caduceus hospital members"},
+    {"seat_taken", "the consortium has had this name or key before: a newcomer enrols under another name",
+     "联盟中曾有过此名称或密钥：新成员须以另一个名称注册"},
+    {"seat_unknown", "that hospital is no member: see caduceus hospital members", "该医院不是成员：见 caduceus hospital members"},
+    {"seat_too_few", "too few members would be left: admit another hospital first", "剩余成员将会过少：请先接纳另一家医院"},
+    {"hospital_gone", "the hospital has left the consortium: its patients' records are at its successor",
+     "该医院已退出联盟：其患者的病历由接收医院保管"},
+    {"handover_unwanted", "it has not agreed to keep these records: ask its operator for caduceus hospital take-over",
+     "对方尚未同意保管这些病历：请其管理员执行 caduceus hospital take-over"},
 
     // Import.
     {"json_structure", bad_import, bad_import_zh},

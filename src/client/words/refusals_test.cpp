@@ -18,7 +18,7 @@ constexpr auto rejects = std::to_array<Reject>({
 
 // Reasons of nodes that are no Reject.
 const std::set<std::string_view> other_reasons{
-    "busy", "dropped", "no-commit-yet", "block-not-here", "record-not-here", "authority-failed", "no-network-file"};
+    "busy", "dropped", "no-commit-yet", "block-not-here", "record-not-here", "authority-failed", "no-network-file", "older-release"};
 
 // Rejects that pass between nodes, or that only a faulty program causes. Whoever adds a Reject either gives it words in
 // refusal_words.cpp, or names it here.
@@ -32,7 +32,8 @@ const std::set<Reject> between_programs{
     Reject::block_view, Reject::block_justification, Reject::block_height, Reject::block_time, Reject::block_roots, Reject::block_parent,
     Reject::commit_views, Reject::snapshot_roots, Reject::snapshot_order, Reject::evidence_order, Reject::evidence_known,
     Reject::sender_unknown, Reject::observed_known, Reject::observed_parent, Reject::observed_height, Reject::observed_sblock,
-    Reject::observed_time, Reject::observed_ahead,
+    Reject::observed_time, Reject::observed_ahead, Reject::epoch_other, Reject::epoch_unknown, Reject::epoch_ended, Reject::epoch_end,
+    Reject::block_closing, Reject::seat_change, Reject::seat_changing, Reject::seat_too_soon, Reject::seat_not_approved,
     // MED.
     Reject::mblock_version, Reject::mblock_known, Reject::mblock_parent, Reject::mblock_below_root, Reject::mblock_invalid_ancestor,
     Reject::mblock_height, Reject::mblock_target, Reject::mblock_work, Reject::mblock_time, Reject::mblock_sblock_order,

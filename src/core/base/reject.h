@@ -144,7 +144,7 @@
   /* Consensus, §8. */                                                                            \
   X(genesis_hospital, "a hospital of the genesis that is none, or stands there twice")            \
   X(genesis_parameters, "parameters of the genesis out of their range")                           \
-  X(genesis_certificate, "a QC of view 0 that is not QC0")                                        \
+  X(genesis_certificate, "a QC of an epoch's first view that is not QC0")                         \
   X(timeout_high_views, "high views that do not fit the time-out, or the QC that comes with it")  \
   X(timeout_attachment, "a TC or vote of another view than the time-out's")                       \
   X(block_body, "a body that is not the header's")                                                \
@@ -161,7 +161,7 @@
   X(sender_other, "a message in somebody else's name")                                            \
   X(transaction_parties, "a transaction of parties that do not make such a one")                  \
   X(transaction_known, "committed before")                                                        \
-  X(transaction_time, "a time more than 10 minutes off the Sblock's")                             \
+  X(transaction_time, "a time that is too far off the Sblock's")                                  \
   X(transaction_pkg, "the PKG did not sign this account")                                         \
   X(account_taken, "the identity has an account: the first one wins (R3)")                        \
   X(account_unknown, "a signer without an account (R3)")                                          \
@@ -186,6 +186,22 @@
   X(pool_full, "no room for more of its kind until some are committed")                           \
   X(pool_share, "one signer's share of the pool is used up")                                      \
   X(snapshot_order, "entries that are not in ascending order, or come after the last")            \
+  /* Epochs of the committee, §14. */                                                             \
+  X(epoch_other, "a view of another epoch than that of the committee that is to have signed")     \
+  X(epoch_unknown, "a certificate of an epoch whose committee is not known here")                 \
+  X(epoch_ended, "a block above the last one of its epoch")                                       \
+  X(epoch_end, "what does not end the newest epoch")                                              \
+  X(block_closing, "a closing block where none belongs, or another block where one does")         \
+  X(seat_change, "a change of the committee with other parts than it needs, or past a limit")     \
+  X(seat_changing, "the block has a change of the committee already: to be tried again")          \
+  X(seat_signer, "not signed by a member that may ask for this, under its key of today")          \
+  X(seat_taken, "a key that a member has had, or the name of a hospital that went")               \
+  X(seat_unknown, "a hospital that is no member")                                                 \
+  X(seat_too_few, "too few members would be left")                                                \
+  X(seat_too_soon, "the hospital got its key a short time ago")                                   \
+  X(seat_not_approved, "no quorum of the members approves of this newcomer")                      \
+  X(hospital_gone, "the hospital has left the consortium, or was expelled")                       \
+  X(handover_unwanted, "this hospital has not agreed to take over those records")                 \
   /* MED, §5 and §9. */                                                                           \
   X(mblock_version, "a block of a version that is not known here")                                \
   X(mblock_known, "a block that is held already")                                                 \

@@ -40,7 +40,7 @@ class Weights {
 
 }  // namespace
 
-BlsCommittee::BlsCommittee(std::span<const G2> public_keys) : public_keys_(to_affine(public_keys)) {
+BlsCommittee::BlsCommittee(std::span<const G2> public_keys, EpochNumber epoch) : Committee(epoch), public_keys_(to_affine(public_keys)) {
   CHECK(!public_keys.empty() && public_keys.size() <= SignerSet::most_signers);
 }
 

@@ -11,8 +11,8 @@ namespace caduceus {
 class BlsCommittee final : public Committee {
  public:
   // Takes the members' keys in the order of their places. REQUIRES: 1 to 1024 keys, none of them the identity (CHECK);
-  // genesis proved the possession of each.
-  explicit BlsCommittee(std::span<const G2> public_keys);
+  // the possession of each was proved.
+  explicit BlsCommittee(std::span<const G2> public_keys, EpochNumber epoch = 0);
 
   [[nodiscard]] std::uint16_t size() const override { return static_cast<std::uint16_t>(public_keys_.size()); }
   [[nodiscard]] Checked<void> verify(std::span<const Claim> claims) const override;

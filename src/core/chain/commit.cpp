@@ -15,6 +15,7 @@ Checked<void> verify(const NetworkId& net, const Committee& committee, unsigned 
     if (header.parent() != below) return reject(Reject::block_parent);
     below = block_hash(header);
   }
+  if (epoch_of(proof.block.view) != committee.epoch()) return reject(Reject::epoch_other);
   if (proof.qc.block != below) return reject(Reject::block_parent);
   if (above.empty()) {
     std::vector<Claim> claims;

@@ -44,7 +44,7 @@ struct Codec<CommitProof> {
 };
 
 // Checks the proof. Errors: Reject::block_parent if the blocks do not follow each other, commit_views if they commit
-// nothing, and as verify() of the certificates.
+// nothing, epoch_other, and as verify() of the certificates.
 [[nodiscard]] Checked<void> verify(const NetworkId& net, const Committee& committee, unsigned depth, const CommitProof& proof);
 
 }  // namespace caduceus

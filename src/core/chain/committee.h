@@ -6,11 +6,25 @@
 #include <span>
 #include <vector>
 
+#include "core/base/number.h"
 #include "core/base/result.h"
 #include "core/crypto/ed25519.h"
 #include "core/crypto/multi_signature.h"
 
 namespace caduceus {
+
+// EpochNumber counts the committees from 0, that of genesis (docs/protocol.md §14). Each epoch has views of its own, so
+// that every header, vote and certificate names its epoch.
+using EpochNumber = std::uint32_t;
+constexpr std::uint64_t views_of_an_epoch = 1'000'000'000'000;
+constexpr EpochNumber last_epoch = 8191;  // its views still fit a number of JavaScript
+constexpr EpochNumber epoch_of(View view) { return static_cast<EpochNumber>(view.value() / views_of_an_epoch); }
+// Returns the view of an epoch's QC0. Nobody proposes in it.
+constexpr View first_view_of(EpochNumber epoch) { return View(epoch * views_of_an_epoch); }
+constexpr bool is_first_of_epoch(View view) { return view.value() % views_of_an_epoch == 0; }
+
+// f = ⌊(n−1)/3⌋ of n members may lie, and q = n − f are a quorum.
+constexpr std::size_t quorum_of(std::size_t n) { return n - (n - 1) / 3; }
 
 // SignaturePart is one member's signature, or the sum of several: a point or a list, as the committee has it.
 struct SignaturePart {
@@ -53,7 +67,9 @@ struct Claim {
 // Committee has every member's public key.
 class Committee {
  public:
+  explicit Committee(EpochNumber epoch = 0) : epoch_(epoch) {}
   virtual ~Committee() = default;
+  [[nodiscard]] EpochNumber epoch() const { return epoch_; }
   [[nodiscard]] virtual std::uint16_t size() const = 0;  // n, at least 1
 
   // Checks that all claims are true; with BLS for hardly more than one claim costs. Claims whose errors cancel are found
@@ -71,9 +87,11 @@ class Committee {
     return {{{std::move(statement), std::move(signer)}}, part};
   }
 
-  // f = ⌊(n−1)/3⌋ members may lie, and q = n − f are a quorum.
-  [[nodiscard]] std::size_t faults() const { return (size() - 1U) / 3; }
-  [[nodiscard]] std::size_t quorum() const { return size() - faults(); }
+  [[nodiscard]] std::size_t faults() const { return size() - quorum(); }
+  [[nodiscard]] std::size_t quorum() const { return quorum_of(size()); }
+
+ private:
+  EpochNumber epoch_;
 };
 
 // CommitteeKey is one member's secret key.

@@ -5,7 +5,7 @@
 
 namespace caduceus {
 
-ListCommittee::ListCommittee(std::vector<Bytes32> public_keys) : public_keys_(std::move(public_keys)) {
+ListCommittee::ListCommittee(std::vector<Bytes32> public_keys, EpochNumber epoch) : Committee(epoch), public_keys_(std::move(public_keys)) {
   CHECK(!public_keys_.empty() && public_keys_.size() <= SignaturePart::most_listed);
 }
 

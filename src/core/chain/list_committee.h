@@ -27,7 +27,7 @@ template <class Holds>
 class ListCommittee final : public Committee {
  public:
   // Takes the members' keys in the order of their places. REQUIRES: 1 to SignaturePart::most_listed keys (CHECK).
-  explicit ListCommittee(std::vector<Bytes32> public_keys);
+  explicit ListCommittee(std::vector<Bytes32> public_keys, EpochNumber epoch = 0);
 
   [[nodiscard]] std::uint16_t size() const override { return static_cast<std::uint16_t>(public_keys_.size()); }
   [[nodiscard]] Checked<void> verify(std::span<const Claim> claims) const override;

@@ -15,7 +15,8 @@ Bytes consensus_statement(std::string_view tag, const Fields&... fields) {
   return writer.take();
 }
 
-Checked<void> check_quorum(const Committee& committee, const SignerSet& signers) {
+Checked<void> check_quorum(const Committee& committee, View view, const SignerSet& signers) {
+  if (epoch_of(view) != committee.epoch()) return reject(Reject::epoch_other);
   if (signers.size() != committee.size()) return reject(Reject::signer_set_size);
   if (signers.count() < committee.quorum()) return reject(Reject::quorum_too_small);
   return {};
@@ -43,20 +44,22 @@ Bytes order_statement(const NetworkId& net, View view, const BlockHash& block) {
   return consensus_statement("CADUCEUS-V1-ORDER", net, view, block);
 }
 
-QuorumCertificate genesis_certificate(const NetworkId& net, std::uint16_t n) { return {View(0), net, SignerSet(n), {}}; }
+QuorumCertificate genesis_certificate(const NetworkId& net, std::uint16_t n, EpochNumber epoch) {
+  return {first_view_of(epoch), net, SignerSet(n), {}};
+}
 
 Checked<void> add_claims(const NetworkId& net, const Committee& committee, const QuorumCertificate& qc, std::vector<Claim>& claims) {
-  if (qc.view == View(0)) {
-    if (qc != genesis_certificate(net, committee.size())) return reject(Reject::genesis_certificate);
+  if (is_first_of_epoch(qc.view)) {
+    if (qc != genesis_certificate(net, committee.size(), committee.epoch())) return reject(Reject::genesis_certificate);
     return {};
   }
-  TRY_VOID(check_quorum(committee, qc.signers));
+  TRY_VOID(check_quorum(committee, qc.view, qc.signers));
   add(claims, {{{vote_statement(net, qc.view, qc.block), qc.signers}}, qc.sum});
   return {};
 }
 
 Checked<void> add_claims(const NetworkId& net, const Committee& committee, const TimeoutCertificate& tc, std::vector<Claim>& claims) {
-  TRY_VOID(check_quorum(committee, tc.signers));
+  TRY_VOID(check_quorum(committee, tc.view, tc.signers));
   const auto& high_views = tc.high_views.items;
   if (high_views.size() != tc.signers.count()) return reject(Reject::timeout_high_views);
   const View highest = *std::ranges::max_element(high_views);
@@ -75,7 +78,7 @@ Checked<void> add_claims(const NetworkId& net, const Committee& committee, const
 }
 
 Checked<void> add_claims(const NetworkId& net, const Committee& committee, const OrderCertificate& ordered, std::vector<Claim>& claims) {
-  TRY_VOID(check_quorum(committee, ordered.signers));
+  TRY_VOID(check_quorum(committee, ordered.view, ordered.signers));
   add(claims, {{{order_statement(net, ordered.view, ordered.block), ordered.signers}}, ordered.sum});
   return {};
 }

@@ -14,7 +14,8 @@ namespace caduceus {
 
 using BlockHash = Bytes32;
 
-// Return what replicas sign. Each statement has a tag of its own, so that no signature passes for another.
+// Return what replicas sign. Each statement has a tag of its own, so that no signature passes for another. Here and
+// below `net` is the name of the committee's epoch (committee_chain.h).
 Bytes vote_statement(const NetworkId& net, View view, const BlockHash& block);
 Bytes timeout_statement(const NetworkId& net, View view, View high_view);
 Bytes proposal_statement(const NetworkId& net, View view, const BlockHash& block);
@@ -42,8 +43,8 @@ struct OrderCertificate {
   friend bool operator==(const OrderCertificate&, const OrderCertificate&) = default;
 };
 
-// Returns QC0 = (0, H(genesis), empty).
-QuorumCertificate genesis_certificate(const NetworkId& net, std::uint16_t n);
+// Returns QC0 = (the epoch's first view, its name, empty). The name of epoch 0 is H(genesis).
+QuorumCertificate genesis_certificate(const NetworkId& net, std::uint16_t n, EpochNumber epoch = 0);
 
 // TimeoutCertificate, TC(v), says that q replicas gave up on view v. It has the view of each one's high QC, and the
 // highest of these QCs.
@@ -59,8 +60,8 @@ struct TimeoutCertificate {
 };
 
 // Checks all but the signatures. Adds what the certificate claims of these to `claims`, unless that is claimed already,
-// for Committee::verify(). Errors: Reject::genesis_certificate for a QC of view 0 that is not QC0, signer_set_size,
-// quorum_too_small.
+// for Committee::verify(). Errors: Reject::genesis_certificate for a QC of an epoch's first view that is not QC0,
+// epoch_other, signer_set_size, quorum_too_small.
 [[nodiscard]] Checked<void> add_claims(const NetworkId& net, const Committee& committee, const QuorumCertificate& qc,
                                        std::vector<Claim>& claims);
 // Does the same for a TC and the QC in it. Errors: as for the QC, and Reject::timeout_high_views if there is not one

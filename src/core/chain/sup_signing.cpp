@@ -49,6 +49,14 @@ struct AloneCheck {
     return check_pkg(patient_account_statement(keys.net, transaction.terms), transaction.terms.pkg_signature);
   }
 
+  Checked<void> operator()(const SeatTransaction& transaction) const {
+    const SeatTerms& terms = transaction.terms;
+    TRY(const G2 key, terms.key.value());
+    TRY(const G1 signature, transaction.signature.value());
+    TRY_VOID(verify_part(AffineG2(key), seat_statement(keys.net, terms), signature));
+    return terms.change.key ? terms.change.key->verify() : Checked<void>();
+  }
+
   [[nodiscard]] Checked<void> check_pkg(const Bytes& statement, const EncodedG1& encoded) const {
     TRY(const G1 signature, encoded.value());
     if (!verify_part(AffineG2(keys.pkg), statement, signature)) return reject(Reject::transaction_pkg);
@@ -77,6 +85,12 @@ Checked<EncodedSum> sum_parts(std::span<const IndividualSignature> parts) {
 Registration sign_registration(const NetworkId& net, const G1& ppub, const RegistrationTerms& terms, const SigningKey& signer, Rng& rng) {
   CHECK(signer.identity == terms.identity);
   return {terms, EncodedSignature::of(sign(ppub, signer, registration_purpose, registration_message(net, terms), rng))};
+}
+
+SeatTransaction sign_seat_change(const NetworkId& net, SeatChange change, const Identity& hospital, const BlsKey& key, Time ts,
+                                 bool withdraws) {
+  const SeatTerms terms{std::move(change), hospital, EncodedG2::of(key.public_key), withdraws, ts};
+  return {terms, EncodedG1::of(sign_part(key, seat_statement(net, terms)))};
 }
 
 std::optional<Bytes32> SignatureCache::find(const Bytes32& digest) const {

@@ -63,6 +63,10 @@ template <class Terms>
 [[nodiscard]] Registration sign_registration(const NetworkId& net, const G1& ppub, const RegistrationTerms& terms, const SigningKey& signer,
                                              Rng& rng);
 
+// Signs a hospital's word for a change of the committee, or against its own approval of one.
+[[nodiscard]] SeatTransaction sign_seat_change(const NetworkId& net, SeatChange change, const Identity& hospital, const BlsKey& key,
+                                               Time ts, bool withdraws = false);
+
 // TransactionKeys are what every transaction is verified against. They come from genesis.
 struct TransactionKeys {
   NetworkId net{};
@@ -121,7 +125,8 @@ class TransactionVerifier {
   // Verifies every signature in these transactions, all identity-based ones as one batch with fresh weights. A licence
   // is checked against the L in its signature; the state compares that L with the account's. Errors:
   // Reject::aggregate_w_reused (also for one w in two transactions, R4), aggregate_invalid, transaction_pkg,
-  // possession_of_sealing_key, signature_other_key, signature_invalid, point_…, scalar_….
+  // possession_of_sealing_key, signature_other_key, signature_invalid, multi_signature_invalid, possession_invalid,
+  // point_…, scalar_….
   [[nodiscard]] Checked<void> verify(std::span<const SupTransaction> transactions, Rng& rng);
 
   // Verifies each transaction by itself, and gives each its own reason. It verifies batches, and halves one that fails

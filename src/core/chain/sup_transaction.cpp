@@ -78,6 +78,8 @@ Bytes patient_account_statement(const NetworkId& net, const PatientRegistrationT
   return statement("CADUCEUS-V1-PATIENT-ACCOUNT", net, terms.account, terms.key_hash);
 }
 
+Bytes seat_statement(const NetworkId& net, const SeatTerms& terms) { return statement("CADUCEUS-V1-MEMBER", net, hash_of(terms)); }
+
 Bytes32 patient_key_hash(const Identity& patient, const G1& public_point) { return hash({encode(patient), public_point.encode()}); }
 
 Checked<void> Codec<SupTransaction>::read(Reader& reader, SupTransaction& transaction) {

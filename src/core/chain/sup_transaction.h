@@ -1,4 +1,5 @@
-// Defines SUP's transactions (docs/protocol.md §2 R3, §7, §8): accounts, emergency requests, revocations, disputes.
+// Defines SUP's transactions (docs/protocol.md §2 R3, §7, §8): accounts, emergency requests, revocations, disputes,
+// and changes of the committee (§14).
 //
 // A transaction is what it says (its terms) and the signatures of who stands for it. Its hash htx is taken over the
 // terms, and names the transaction: it is not sent, and a transaction that was signed again is the same one. Group
@@ -7,6 +8,7 @@
 
 #include <variant>
 
+#include "core/chain/seat.h"
 #include "core/crypto/aggregate_signature.h"
 #include "core/crypto/emergency.h"
 #include "core/crypto/hash.h"
@@ -170,6 +172,33 @@ struct PatientRegistrationTerms {
   friend bool operator==(const PatientRegistrationTerms&, const PatientRegistrationTerms&) = default;
 };
 
+// SeatTerms are the terms of tx_member: a hospital's word for a change of the committee. A member's word approves of a
+// join or an expulsion, and makes its own rotation or leave. A newcomer's word, under its new key, says that it is ready.
+struct SeatTerms {
+  static constexpr Byte lambda = 7;
+
+  SeatChange change;
+  Identity hospital;       // who says so
+  EncodedG2 key;           // the consensus key that signs
+  bool withdraws = false;  // takes an approval back
+  Time ts;
+
+  static auto fields(auto& self) { return std::tie(self.change, self.hospital, self.key, self.withdraws, self.ts); }
+  [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
+  friend bool operator==(const SeatTerms&, const SeatTerms&) = default;
+};
+
+// A consensus key signs it, and no identity-based one: the PKG knows those, and has no say in who the members are.
+struct SeatTransaction {
+  using Terms = SeatTerms;
+
+  SeatTerms terms;
+  EncodedG1 signature;  // BLS, over seat_statement()
+
+  static auto fields(auto& self) { return std::tie(self.terms, self.signature); }
+  friend bool operator==(const SeatTransaction&, const SeatTransaction&) = default;
+};
+
 using EmergencyTransaction = SupSigned<EmergencyTerms>;
 using RevocationTransaction = SupSigned<RevocationTerms>;
 using Dispute = SupSigned<DisputeTerms>;
@@ -177,7 +206,8 @@ using DisputeAnswer = SupSigned<DisputeAnswerTerms>;
 using PatientRegistration = SupSigned<PatientRegistrationTerms>;
 
 // SupTransaction lists the types in the order of λ, from 1. λ0 is MED's tx_mr.
-using SupTransaction = std::variant<EmergencyTransaction, RevocationTransaction, Dispute, DisputeAnswer, Registration, PatientRegistration>;
+using SupTransaction =
+    std::variant<EmergencyTransaction, RevocationTransaction, Dispute, DisputeAnswer, Registration, PatientRegistration, SeatTransaction>;
 
 // Returns htx = H(λ, the terms one by one).
 template <class Terms>
@@ -196,6 +226,8 @@ template <class Terms>
 // Return what the PKG's BLS key signs for each account.
 Bytes account_statement(const NetworkId& net, const RegistrationTerms& terms);
 Bytes patient_account_statement(const NetworkId& net, const PatientRegistrationTerms& terms);
+// Returns what a consensus key signs for a tx_member.
+Bytes seat_statement(const NetworkId& net, const SeatTerms& terms);
 // Returns H(ID_C, L_C). Whoever is told L_C can check it against the account.
 Bytes32 patient_key_hash(const Identity& patient, const G1& public_point);
 

@@ -26,7 +26,13 @@ AnchoredClient::AnchoredClient(const LightClient::Trust& trust, const MblockHead
 Result<std::optional<CommitProof>> AnchoredClient::certificate(const Ask& ask, Height most) {
   TRY(auto proof, reply_to<CommitProof>(ask, AskAnchor{most}));
   if (!proof || proof == verified_) return proof;
-  if (const auto holds = verify(trust_.net, trust_.committee, trust_.commit_depth, *proof); !holds) return lied(holds.error());
+  for (CommitteeChain& committees = trust_.committees; committees.lacks(*proof);) {
+    const EpochNumber before = committees.epoch();
+    TRY(const auto ends, reply_to<EpochEnds>(ask, AskEpochs{before}));
+    if (const auto holds = committees.add(ends.value_or(EpochEnds())); !holds) return lied(holds.error());
+    if (committees.epoch() == before) return lied(Reject::epoch_unknown);
+  }
+  if (const auto holds = trust_.committees.verify(*proof); !holds) return lied(holds.error());
   return verified_ = std::move(proof);
 }
 

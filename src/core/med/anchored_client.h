@@ -29,6 +29,8 @@ class AnchoredClient {
   [[nodiscard]] Result<std::optional<Bytes>> state(const Ask& ask, const Bytes& key);
   // Returns the newest anchor whose state was read.
   [[nodiscard]] const MblockHeader& known() const { return known_; }
+  // Returns the committees, which grow as nodes show certificates of newer ones.
+  [[nodiscard]] const CommitteeChain& committees() const { return trust_.committees; }
 
   struct Block {
     MblockHash hash{};

@@ -34,7 +34,7 @@ class anchored_client : public testing::Test {
   static constexpr NetworkId net{7};
   MedMiner miner = MedMiner::easy();
   TestCommittee hospitals;
-  const LightClient::Trust trust{net, hospitals.committee(), 3, miner.parameters, miner.genesis};
+  const LightClient::Trust trust{hospitals.chain(net), miner.parameters, miner.genesis};
   AnchoredClient client{trust, miner.genesis};
   TestNode node;
   MedBody body;

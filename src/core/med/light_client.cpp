@@ -102,6 +102,9 @@ Checked<void> LightClient::on_reply(Peer peer, const Open& open, const Reply& re
   if (list != nullptr && std::holds_alternative<AskHeaders>(open.question)) return on_headers(state, open, *list);
   const auto* proof = std::get_if<CommitProof>(&reply);
   if (proof != nullptr && std::holds_alternative<AskAnchor>(open.question)) return on_anchor(state, *proof);
+  const auto* ends = std::get_if<EpochEnds>(&reply);
+  const auto* asked = std::get_if<AskEpochs>(&open.question);
+  if (ends != nullptr && asked != nullptr) return on_epochs(state, *asked, *ends);
   return on_proof(open, reply);
 }
 
@@ -109,6 +112,10 @@ void LightClient::has_nothing(Peer peer, const Open& open) {
   PeerState& state = peers_.at(peer);
   if (std::holds_alternative<AskHeaders>(open.question)) state.is_headers_due = false;
   if (std::holds_alternative<AskAnchor>(open.question)) state.is_anchor_due = false;
+  if (std::holds_alternative<AskEpochs>(open.question)) {
+    state.is_anchor_due = false;
+    state.asks_epochs.reset();
+  }
   if (const auto look_up = look_ups_.find(open.look_up); look_up != look_ups_.end()) look_up->second.asked.insert(peer);
 }
 
@@ -136,8 +143,19 @@ Checked<void> LightClient::on_headers(PeerState& peer, const Open& open, const H
   return {};
 }
 
+// A node that has shown a certificate of a newer committee knows how the epoch before it ended.
+Checked<void> LightClient::on_epochs(PeerState& peer, const AskEpochs& asked, const EpochEnds& ends) {
+  peer.asks_epochs.reset();
+  TRY_VOID(trust_.committees.add(ends));
+  return trust_.committees.epoch() > asked.from ? Checked<void>() : reject(Reject::epoch_unknown);
+}
+
 Checked<void> LightClient::on_anchor(PeerState& peer, const CommitProof& proof) {
-  peer.is_anchor_due = false;
+  peer.is_anchor_due = trust_.committees.lacks(proof);
+  if (peer.is_anchor_due) {
+    peer.asks_epochs = AskEpochs{trust_.committees.epoch()};
+    return {};
+  }
   const auto& [block, height] = std::tie(proof.block.roots.anchor, proof.block.roots.anchor_height);
   const HeldHeader& root = tree_.root();
   const bool is_newer = !anchor_ || proof.block.height > anchor_->block.height;
@@ -145,7 +163,7 @@ Checked<void> LightClient::on_anchor(PeerState& peer, const CommitProof& proof) 
   const bool is_awaited = same != awaited_.end() && same->second.block.roots.anchor == block;
   if (height < root.height() || is_awaited || (block == root.hash && !is_newer)) return {};
 
-  TRY_VOID(verify(trust_.net, trust_.committee, trust_.commit_depth, proof));
+  TRY_VOID(trust_.committees.verify(proof));
   if (block == root.hash) {
     output_.anchor = anchor_ = proof;  // of the same anchor, the newest certificate is kept
   } else if (height == root.height() || same != awaited_.end()) {
@@ -230,6 +248,7 @@ std::optional<LightClient::Open> LightClient::next_question(Peer id, const PeerS
   const auto open = [&](Question question, std::uint64_t look_up = 0) {
     return Open{++numbers_, std::move(question), look_up, tree_.root().hash, now_ + patience};
   };
+  if (peer.asks_epochs) return open(*peer.asks_epochs);
   if (peer.is_anchor_due) return open(AskAnchor{tree_.root().height() + anchor_step});
   for (const auto& [number, look_up] : look_ups_) {
     const bool is_asked = look_up.asked.contains(id) || is_open([&](const Open& other) { return other.look_up == number; });

@@ -24,11 +24,9 @@ class LightClient {
   static constexpr std::uint64_t anchor_step = 20'000;  // headers: see AskAnchor
   static constexpr std::size_t most_awaited = 16;  // anchors whose headers are still to come
 
-  // Trust is what the client takes from the consortium's genesis. REQUIRES: the committee outlives the client.
+  // Trust is what the client takes from the consortium's genesis, and the ends of epochs that it has verified.
   struct Trust {
-    NetworkId net{};
-    const Committee& committee;
-    unsigned commit_depth = 3;
+    CommitteeChain committees;
     MedParameters parameters;
     MblockHeader genesis;
   };
@@ -80,6 +78,8 @@ class LightClient {
   };
   [[nodiscard]] Output take_output() { return std::exchange(output_, {}); }
 
+  // Returns the committees, which grow as nodes show certificates of newer ones.
+  [[nodiscard]] const CommitteeChain& committees() const { return trust_.committees; }
   [[nodiscard]] const HeaderTree& headers() const { return tree_; }
   // Returns the certificate of the root. The time of its block says how new that is.
   [[nodiscard]] const std::optional<CommitProof>& anchor() const { return anchor_; }
@@ -113,6 +113,7 @@ class LightClient {
   struct PeerState {
     bool is_headers_due = true;
     bool is_anchor_due = true;
+    std::optional<AskEpochs> asks_epochs;  // set when its certificate is of a committee that was not known here
     std::optional<Open> open;
     MblockHash tip{};  // the tip that the node named
     MblockHash last{};  // the last header that the node sent
@@ -128,6 +129,7 @@ class LightClient {
   [[nodiscard]] Checked<void> on_reply(Peer peer, const Open& open, const Reply& reply);
   [[nodiscard]] Checked<void> on_headers(PeerState& peer, const Open& open, const HeaderList& list);
   [[nodiscard]] Checked<void> on_anchor(PeerState& peer, const CommitProof& proof);
+  [[nodiscard]] Checked<void> on_epochs(PeerState& peer, const AskEpochs& asked, const EpochEnds& ends);
   [[nodiscard]] Checked<void> on_proof(const Open& open, const Reply& reply);
 
   // Notes that the node did not answer, or cannot.

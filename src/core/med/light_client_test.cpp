@@ -14,7 +14,7 @@ class light_client : public testing::Test {
     static const TestCommittee instance;
     return instance;
   }
-  [[nodiscard]] LightClient::Trust trust() const { return {net_id, hospitals().committee(), 3, miner.parameters, miner.genesis}; }
+  [[nodiscard]] LightClient::Trust trust() const { return {hospitals().chain(net_id), miner.parameters, miner.genesis}; }
   [[nodiscard]] LightNet network() const { return {trust(), {&miner.genesis, 1}}; }
   // Makes a node with the genesis block and this many above it.
   [[nodiscard]] TestNode node(std::size_t blocks, std::uint64_t later = 1000) {

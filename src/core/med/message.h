@@ -8,6 +8,7 @@
 //   items     Have → GetItems ⇄ ItemMessage
 //   anchors   CommitProof: SUP's newest block, by which all of MED follows SUP (R17.1)
 //             GetSblock ⇄ CommitProof: an Sblock that a header names
+//             AskEpochs ⇄ EpochEnds: the committees up to that of a certificate
 #pragma once
 
 #include "core/med/mempool.h"
@@ -80,7 +81,7 @@ struct ItemMessage {
 };
 
 using Message = std::variant<AskHeaders, HeaderList, GetBody, Body, GetSketch, Sketch, GetParts, Parts, NotHere, Have, GetItems,
-                             ItemMessage, CommitProof, GetSblock>;
+                             ItemMessage, CommitProof, GetSblock, AskEpochs, EpochEnds>;
 
 // Limits a frame: the largest message, and room for what stands around it.
 constexpr std::size_t most_message_bytes = MedBody::most_bytes + (64U << 10U);

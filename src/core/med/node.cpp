@@ -22,10 +22,10 @@ Chain restored(const MedParameters& parameters, const MblockHeader& genesis, con
 
 }  // namespace
 
-JobResult run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng) {
-  if (auto* proof = std::get_if<CommitProof>(&job.what)) {
-    const auto good = caduceus::verify(sup.net, sup.committee, sup.commit_depth, *proof);
-    return {job.peer, VerifiedCommit{good ? Checked<CommitProof>(std::move(*proof)) : tl::unexpected(good.error())}};
+JobResult run(Job job, SignatureVerifier& verifier, Rng& rng) {
+  if (auto* commit = std::get_if<CommitJob>(&job.what)) {
+    const auto good = commit->committees.verify(commit->proof);
+    return {job.peer, VerifiedCommit{good ? Checked<CommitProof>(std::move(commit->proof)) : tl::unexpected(good.error())}};
   }
   if (auto* body = std::get_if<BodyJob>(&job.what)) {
     return {job.peer, VerifiedBody{body->block, verifier.verify(body->transactions, std::move(body->body), rng)}};
@@ -42,13 +42,14 @@ JobResult run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rn
 }
 
 bool Output::is_empty() const {
-  return executed.empty() && final.empty() && !anchor && !is_best_changed && jobs.empty() && sends.empty() && banned.empty() &&
-         given_up.empty() && !is_diverged;
+  return executed.empty() && final.empty() && !anchor && !has_new_epoch && !is_best_changed && jobs.empty() && sends.empty() &&
+         banned.empty() && given_up.empty() && !is_diverged;
 }
 
-Node::Node(const NetworkId& net, const MedParameters& parameters, const MblockHeader& genesis, Recovered recovered, const Archive& archive,
-           Tick now, Time wall)
-    : net_(net),
+Node::Node(CommitteeChain committees, const MedParameters& parameters, const MblockHeader& genesis, Recovered recovered,
+           const Archive& archive, Tick now, Time wall)
+    : committees_(std::move(committees)),
+      net_(committees_.at(0).name),
       chain_(restored(parameters, genesis, recovered)),
       archive_(archive),
       best_(chain_.best().hash),

@@ -37,22 +37,19 @@ class Archive {
   [[nodiscard]] virtual std::optional<RecordPlace> place_of(const MblockHash& block, const TransactionHash& htxm) const = 0;
 };
 
-// SupTrust says whose certificates come with anchors. REQUIRES: the committee outlives this value.
-struct SupTrust {
-  NetworkId net{};
-  const Committee& committee;
-  unsigned commit_depth = 3;
-};
-
 // A Job has something of a peer's whose signatures are to be verified, on any thread.
 struct BodyJob {
   MblockHash block{};
   Bytes32 transactions{};  // the header's root
   MedBody body;
 };
+struct CommitJob {
+  CommitProof proof;
+  CommitteeChain committees;  // as the node knew them
+};
 struct Job {
   Peer peer;
-  std::variant<BodyJob, SignedBundle, SignedCall, ReuseEvidence, CommitProof> what;
+  std::variant<BodyJob, SignedBundle, SignedCall, ReuseEvidence, CommitJob> what;
 };
 // These are the results of jobs.
 struct VerifiedBody {
@@ -71,7 +68,7 @@ struct JobResult {
   Peer peer;
   std::variant<VerifiedBody, VerifiedItem, VerifiedCommit> what;
 };
-[[nodiscard]] JobResult run(Job job, SignatureVerifier& verifier, const SupTrust& sup, Rng& rng);
+[[nodiscard]] JobResult run(Job job, SignatureVerifier& verifier, Rng& rng);
 
 struct Send {
   Peer peer;
@@ -87,6 +84,7 @@ struct Output {
   std::vector<CommitProof> named;
   std::vector<MblockHeader> final;  // newly anchored headers, lowest first; to be stored with the blocks
   std::optional<CommitProof> anchor;  // SUP's certificate over the newest final block; to be stored, too
+  bool has_new_epoch = false;  // committees() has grown; to be stored before all else
   bool is_best_changed = false;
   std::vector<Job> jobs;
   std::vector<Send> sends;
@@ -124,8 +122,8 @@ class Node {
     std::vector<CommitProof> named;  // Sblocks that the blocks of `above` name, as they came out
     std::optional<CommitProof> anchor;  // the certificate that came last
   };
-  // REQUIRES: the archive outlives the node.
-  Node(const NetworkId& net, const MedParameters& parameters, const MblockHeader& genesis, Recovered recovered, const Archive& archive,
+  // The network is that of `committees`, whose certificates come with anchors. REQUIRES: the archive outlives the node.
+  Node(CommitteeChain committees, const MedParameters& parameters, const MblockHeader& genesis, Recovered recovered, const Archive& archive,
        Tick now, Time wall);
 
   void connected(Peer peer);
@@ -137,6 +135,8 @@ class Node {
   // Takes SUP's newest committed block. Its anchor binds, blocks that are mined here name it, and peers are told. One
   // that is not newer does nothing. REQUIRES: the certificate was verified, or the node's own hospital made it.
   void follow(const CommitProof& newest);
+  // Takes the committees as the node's own hospital knows them. A chain that is not longer does nothing.
+  void follow(const CommitteeChain& committees);
   // Takes an Mblock that SUP anchored, without its certificate.
   void set_anchor(const MblockHash& block, Height height);
   // Takes a header that SUP's hospitals are about to observe. Fetches its body if that is not here. Errors:
@@ -158,6 +158,7 @@ class Node {
   [[nodiscard]] Checked<void> mined(Candidate candidate, Time wall);
 
   [[nodiscard]] const Chain& chain() const { return chain_; }
+  [[nodiscard]] const CommitteeChain& committees() const { return committees_; }
   [[nodiscard]] const Mempool& pool() const { return pool_; }
   // Returns SUP's newest block that the node knows.
   [[nodiscard]] const std::optional<CommitProof>& sup() const { return sup_; }
@@ -168,6 +169,7 @@ class Node {
     bool asked_headers = false;
     bool has_proof_under_way = false;  // one of its CommitProofs is being verified
     std::optional<Height> asked_sblock;
+    std::optional<CommitProof> held_back;  // its newest one of an epoch that was asked for
     Height sup;  // height of the newest Sblock that the peer told of
     std::optional<MblockHash> last;  // where its answer ended, if that was not its tip
     std::size_t asked_items = 0;
@@ -200,11 +202,14 @@ class Node {
   void on(Peer peer, ItemMessage message);
   void on(Peer peer, CommitProof message);
   void on(Peer peer, const GetSblock& message);
+  void on(Peer peer, const AskEpochs& message) { send(peer, committees_.answer(message)); }
+  void on(Peer peer, const EpochEnds& message);
 
   [[nodiscard]] Reply reply(const AskHeaders& asked) const;
   [[nodiscard]] Reply reply(const AskAnchor& asked) const;
   [[nodiscard]] Reply reply(const AskState& asked) const;
   [[nodiscard]] Reply reply(const AskRecord& asked) const;
+  [[nodiscard]] Reply reply(const AskEpochs& asked) const { return committees_.answer(asked); }
   // Returns nothing if none of these blocks is known here.
   [[nodiscard]] std::optional<HeaderList> headers_after(std::span<const MblockHash> locator) const;
 
@@ -236,6 +241,7 @@ class Node {
   // ago, today's epochs were far ahead.
   [[nodiscard]] const HeldHeader& settled() const;
 
+  CommitteeChain committees_;
   NetworkId net_;
   Chain chain_;
   const Archive& archive_;

@@ -170,7 +170,7 @@ TEST_F(med_node_items, what_waits_is_told_again) {
 struct med_node_answers : med_node_items {
   TestCommittee hospitals;
 
-  [[nodiscard]] LightClient::Trust trust() const { return {{7}, hospitals.committee(), 3, miner.parameters, miner.genesis}; }
+  [[nodiscard]] LightClient::Trust trust() const { return {hospitals.chain({7}), miner.parameters, miner.genesis}; }
   void anchor(const MblockHeader& header) {
     a.set_anchor(header);
     a.anchors.push_back(hospitals.anchor({7}, header, Height(10 * (a.anchors.size() + 1))));

@@ -15,14 +15,34 @@ void Node::follow(const CommitProof& newest) {
   set_anchor(newest.block.roots.anchor, newest.block.roots.anchor_height);
 }
 
+void Node::follow(const CommitteeChain& committees) {
+  if (committees.epoch() <= committees_.epoch()) return;
+  committees_ = committees;
+  output_.has_new_epoch = true;
+}
+
+void Node::on(Peer peer, const EpochEnds& message) {
+  auto proof = std::exchange(peers_.at(peer).held_back, std::nullopt);
+  if (!proof) return;  // not asked for
+  CommitteeChain longer = committees_;
+  if (const auto good = longer.add(message); !good) return ban(peer, good.error());
+  if (longer.epoch() == committees_.epoch() && longer.lacks(*proof)) return;  // the next certificate asks again
+  follow(longer);
+  on(peer, *std::move(proof));
+}
+
 void Node::on(Peer peer, CommitProof message) {
   PeerState& state = peers_.at(peer);
   state.sup = std::max(state.sup, message.block.height);
+  if (committees_.lacks(message)) {
+    state.held_back = std::move(message);
+    return send(peer, AskEpochs{committees_.epoch()});
+  }
   const bool is_newer = !sup_ || message.block.height > sup_->block.height;
   // One certificate is verified at a time. What is passed over comes again, or a newer one does.
   if (state.has_proof_under_way || (!is_newer && message.block.height != state.asked_sblock)) return;
   state.has_proof_under_way = true;
-  output_.jobs.push_back({peer, std::move(message)});
+  output_.jobs.push_back({peer, CommitJob{std::move(message), committees_}});
 }
 
 void Node::done(Peer peer, VerifiedCommit result) {

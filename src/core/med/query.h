@@ -5,7 +5,7 @@
 
 #include <variant>
 
-#include "core/chain/commit.h"
+#include "core/chain/committee_chain.h"
 #include "core/chain/med_body.h"
 #include "core/trie/trie_proof.h"
 
@@ -43,7 +43,7 @@ struct AskRecord {
   static auto fields(auto& self) { return std::tie(self.block, self.htxm); }
   friend bool operator==(const AskRecord&, const AskRecord&) = default;
 };
-using Question = std::variant<AskHeaders, AskAnchor, AskState, AskRecord>;
+using Question = std::variant<AskHeaders, AskAnchor, AskState, AskRecord, AskEpochs>;
 
 // NotHeld says that the node does not have, or no longer keeps, what it was asked for.
 struct NotHeld {
@@ -59,7 +59,7 @@ struct HeaderList {
   static auto fields(auto& self) { return std::tie(self.tip, self.headers); }
   friend bool operator==(const HeaderList&, const HeaderList&) = default;
 };
-using Reply = std::variant<NotHeld, HeaderList, CommitProof, TrieProof, RecordProof>;
+using Reply = std::variant<NotHeld, HeaderList, CommitProof, TrieProof, RecordProof, EpochEnds>;
 
 // Asked and Replied have the same number, which the asker chose.
 struct Asked {

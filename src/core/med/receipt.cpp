@@ -83,7 +83,7 @@ WayUp way_up(const MerkleProof& proof) {
 }
 
 Receipt make_receipt(Bytes record, const Bytes32& salt, const RecordProof& proof, const MblockHeader& block) {
-  return {std::move(record), salt, proof.terms, way_up(proof.in_bundle), proof.bundle, way_up(proof.in_block), block, {}, {}};
+  return {std::move(record), salt, proof.terms, way_up(proof.in_bundle), proof.bundle, way_up(proof.in_block), block, {}, {}, {}};
 }
 
 std::string_view name(ReceiptPart part) {
@@ -96,10 +96,20 @@ std::string_view name(ReceiptStanding standing) {
   return names.at(static_cast<std::size_t>(standing));
 }
 
+Checked<CommitteeChain> committees_of(CommitteeChain genesis, const Receipt& receipt) {
+  for (const EpochEnd& end : receipt.epochs) TRY_VOID(genesis.add(end));
+  if (genesis.epoch() != (receipt.anchor ? epoch_of(receipt.anchor->block.view) : 0) && !receipt.epochs.empty()) {
+    return reject(Reject::epoch_other);
+  }
+  return genesis;
+}
+
 tl::expected<ReceiptStanding, ReceiptFault> check(const LightClient::Trust& trust, const Receipt& receipt) {
   const auto fault = [](ReceiptPart part, Reject reason) { return tl::unexpected(ReceiptFault{part, reason}); };
+  const auto committees = committees_of(trust.committees, receipt);
+  if (!committees) return fault(ReceiptPart::epoch, committees.error());
   if (receipt.anchor) {
-    const auto is_signed = verify(trust.net, trust.committee, trust.commit_depth, *receipt.anchor);
+    const auto is_signed = committees->verify(*receipt.anchor);
     if (!is_signed) return fault(ReceiptPart::anchor, is_signed.error());
   }
   if (const auto block = check_work(trust, receipt.block); !block) return fault(ReceiptPart::block, block.error());

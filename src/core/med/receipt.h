@@ -27,6 +27,7 @@ struct Receipt {
   // MED's headers above the block's height, lowest first, up to the one that the anchor names.
   std::vector<MblockHeader> above;
   std::optional<CommitProof> anchor;  // nothing: no hospital has confirmed a block as high
+  std::vector<EpochEnd> epochs{};  // lead from genesis to the committee that signed the anchor
 
   friend bool operator==(const Receipt&, const Receipt&) = default;
 };
@@ -53,8 +54,11 @@ enum class ReceiptStanding : std::uint8_t {
 };
 [[nodiscard]] std::string_view name(ReceiptStanding standing);
 
-// Checks a receipt, part by part, in the order of ReceiptPart: so of several faults the one is named on which the others
-// rest. Errors: of the anchor as verify() of a CommitProof; of headers Reject::mblock_version, mblock_target,
+// Returns the committees from genesis up to the receipt's own. Errors: as CommitteeChain::add().
+[[nodiscard]] Checked<CommitteeChain> committees_of(CommitteeChain genesis, const Receipt& receipt);
+
+// Checks a receipt against genesis alone, part by part, in the order of ReceiptPart: so of several faults the one is named on which the others
+// rest. Errors: of the epoch as CommitteeChain::add(); of the anchor as verify() of a CommitProof; of headers Reject::mblock_version, mblock_target,
 // mblock_work, mblock_height, mblock_parent; of the proof merkle_root and record_proof_other; of the record record_hash.
 [[nodiscard]] tl::expected<ReceiptStanding, ReceiptFault> check(const LightClient::Trust& trust, const Receipt& receipt);
 

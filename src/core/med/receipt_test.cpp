@@ -34,7 +34,7 @@ class receipts : public testing::Test {
     static const TestCommittee instance;
     return instance;
   }
-  [[nodiscard]] auto checked() const { return check({receipts_net, hospitals().committee(), 3, miner.parameters, miner.genesis}, receipt); }
+  [[nodiscard]] auto checked() const { return check({hospitals().chain(receipts_net), miner.parameters, miner.genesis}, receipt); }
   // The last record is the one that the receipt is of.
   Bundle bundle(const std::string& hospital, std::size_t records) {
     RecordGroup group{{Role::doctor, {"dr-lee"}, 1}, {Epoch(1), 0}, {}};

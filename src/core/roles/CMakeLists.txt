@@ -1,5 +1,5 @@
 caduceus_library(roles
-  HEADERS access_log.h card.h emergency_reasons.h index_entry_id.h letter.h mailbox.h newcomer_request.h
+  HEADERS access_log.h card.h emergency_reasons.h handover_request.h index_entry_id.h letter.h mailbox.h newcomer_request.h
           record_request.h recovery_code.h sealed_backup.h tables.h
   SOURCES access_log.cpp card.cpp index_entry_id.cpp letter.cpp mailbox.cpp record_request.cpp
           recovery_code.cpp sealed_backup.cpp tables.cpp

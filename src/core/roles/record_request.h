@@ -6,6 +6,7 @@
 #include "core/base/tail.h"
 #include "core/crypto/vault.h"
 #include "core/med/signing.h"
+#include "core/roles/handover_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
 #include "core/sup/state_entries.h"
@@ -38,7 +39,7 @@ struct ConfirmMeeting {
   static auto fields(auto& self) { return std::tie(self.confirm); }
 };
 
-// A doctor's of this hospital: a record's bytes, in their order, before it is delivered. Whole once offset + bytes = size; a part that came
+// A doctor's of this hospital, or that of a hospital which it takes over: a record's bytes, in their order, before it is delivered. Whole once offset + bytes = size; a part that came
 // already is answered again. Kept for an hour.
 struct Upload {
   static constexpr std::size_t most_bytes = 768 * 1024;
@@ -206,12 +207,15 @@ struct AnswerDispute {
 
 // A patient who stands at the desk without her keys, or with an old copy of them: her next first visit is taken (R7 holds again from then
 // on), and all her records here are hers anew, under new places. `before`: who she was, if she is enrolled under another name now.
+// A patient who still has her keys may order it herself, as `before`, for another name: so she replaces keys that were stolen.
 struct Readmit {
   Identity patient;
   Identity before;
   Text<1, 256> reason;
   static auto fields(auto& self) { return std::tie(self.patient, self.before, self.reason); }
 };
+// Is the reason of an order that a patient gives herself.
+constexpr std::string_view own_order = "She asked for it herself, by her keys. / 患者本人凭密钥申请。";
 // The doctor chooses a PIN anew.
 struct ResetPinKey {
   Identity doctor;
@@ -223,10 +227,11 @@ struct AskRecordList {
   static auto fields(auto& self) { return std::tie(self.after); }
 };
 
-using RecordRequest = std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart,
-                                   BeginBacking, CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus,
-                                   EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens,
-                                   DisputedRecords, Readmit, ResetPinKey, AskRecordList, NamePatient, AskPatientNames, AskNetwork>;
+using RecordRequest =
+    std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
+                 CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
+                 AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
+                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 
@@ -339,7 +344,7 @@ struct RecordList {
 
 using RecordResponse =
     std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
-                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles>;
+                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

@@ -8,6 +8,13 @@
 
 namespace caduceus::sup {
 
+std::optional<Bytes> closing_above(const Ledger& ledger, const HeldBlock& parent, EpochNumber epoch) {
+  if (is_closing(parent.block.header)) return parent.block.body.value;
+  auto change = ledger.change_into(parent.state, epoch + 1);
+  if (!change) return std::nullopt;
+  return encode(Closing{parent.hash, parent.height(), parent.block.header.time, *std::move(change)});
+}
+
 std::size_t BlockTree::HashOf::operator()(const BlockHash& hash) const noexcept {
   std::size_t first = 0;
   std::memcpy(&first, hash.data(), sizeof first);
@@ -52,12 +59,17 @@ const HeldBlock& BlockTree::add(const SupBlock& block, const BlockHash& hash, St
   return *blocks_.emplace(hash, std::make_unique<HeldBlock>(HeldBlock{block, hash, parent, std::move(state)})).first->second;
 }
 
-Checked<const HeldBlock*> BlockTree::insert(Ledger& ledger, const SupBlock& block, const BlockHash& hash) {
+Checked<const HeldBlock*> BlockTree::insert(Ledger& ledger, const Rules& rules, const SupBlock& block, const BlockHash& hash) {
   if (const HeldBlock* held = find(hash)) return held;
   const HeldBlock* parent = find(block.header.parent());
   CHECK(parent != nullptr);
   if (block.header.height != parent->height() + 1) return reject(Reject::block_height);
   if (block.header.time < parent->block.header.time) return reject(Reject::block_time);
+  const auto closing = closing_above(ledger, *parent, epoch_of(block.header.view));
+  if (is_closing(block.header) || (closing && rules.must_close(block.header))) {
+    if (!is_closing(block.header) || block.body.value != closing) return reject(Reject::block_closing);
+    return &add(block, hash, parent->state);
+  }
   TRY(StateRef state, ledger.execute(parent->state, {parent->hash, block.header.height, block.header.time}, block.body.value));
   if (state->roots != block.header.roots) return reject(Reject::block_roots);
   return &add(block, hash, std::move(state));

@@ -4,7 +4,7 @@
 
 #include <unordered_map>
 
-#include "core/sup/ledger.h"
+#include "core/sup/rules.h"
 
 namespace caduceus::sup {
 
@@ -17,6 +17,9 @@ struct HeldBlock {
   [[nodiscard]] View view() const { return block.header.view; }
   [[nodiscard]] Height height() const { return block.header.height; }
 };
+
+// Returns the body that a block of this epoch on top of `parent` must have, if the epoch has had its last block.
+[[nodiscard]] std::optional<Bytes> closing_above(const Ledger& ledger, const HeldBlock& parent, EpochNumber epoch);
 
 class BlockTree {
  public:
@@ -35,9 +38,10 @@ class BlockTree {
 
   // Keeps a block whose state is known, because this replica made the block.
   const HeldBlock& add(const SupBlock& block, const BlockHash& hash, StateRef state);
-  // Executes a block and keeps it. Returns the held one if the block is held already. REQUIRES: the block's parent is
-  // held (CHECK). Errors: Reject::block_height, block_time, block_roots, and the ledger's.
-  [[nodiscard]] Checked<const HeldBlock*> insert(Ledger& ledger, const SupBlock& block, const BlockHash& hash);
+  // Executes a block and keeps it. Returns the held one if the block is held already. A closing block has the state of
+  // its parent. REQUIRES: the block's parent is held (CHECK). Errors: Reject::block_height, block_time, block_roots,
+  // block_closing, and the ledger's.
+  [[nodiscard]] Checked<const HeldBlock*> insert(Ledger& ledger, const Rules& rules, const SupBlock& block, const BlockHash& hash);
 
   // Makes a block the root, and drops all that do not descend from it.
   void commit(const HeldBlock& block);

@@ -41,7 +41,8 @@ Result<std::optional<CommitProof>> prove_commit(Height from, unsigned depth, con
     if (row.size() <= depth) continue;
     // The last one carries the certificate of the one before it.
     const auto is_gap = [](const SupHeader& lower, const SupHeader& upper) { return lower.view + 1 != upper.view; };
-    if (std::adjacent_find(row.begin(), std::prev(row.end()), is_gap) == std::prev(row.end())) {
+    const bool is_signed = !is_first_of_epoch(row.back().justify.view);
+    if (is_signed && std::adjacent_find(row.begin(), std::prev(row.end()), is_gap) == std::prev(row.end())) {
       return CommitProof{row.front(), {{std::next(row.begin()), std::prev(row.end())}}, row.back().justify};
     }
     row.pop_front();

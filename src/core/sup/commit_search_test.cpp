@@ -9,6 +9,7 @@ namespace {
 struct LongChain {
   std::uint64_t newest = 100;
   std::uint64_t fails_at = 0;  // a view that timed out before the block of this height
+  std::uint64_t epoch_begins_at = 0;  // the block of this height carries a QC0
   std::size_t reads = 0;
 
   [[nodiscard]] HeaderAt headers() {
@@ -18,6 +19,7 @@ struct LongChain {
       SupHeader header;
       header.height = height;
       header.view = View(height.value() + (fails_at != 0 && height.value() >= fails_at ? 1 : 0));
+      header.justify.view = height.value() == epoch_begins_at ? first_view_of(1) : View(header.view.value() - 1);
       header.roots.anchor_height = Height((height.value() + 25) / 30);
       return header;
     };
@@ -80,6 +82,10 @@ TEST(commit_search, proves_a_commit_by_views_in_a_row) {
   // The newest have no block above them that certifies them.
   EXPECT_FALSE(*prove_commit(Height(98), 3, chain.headers()));
   EXPECT_TRUE(*prove_commit(Height(97), 3, chain.headers()));
+
+  // Nobody has signed the certificate on which an epoch begins.
+  chain.epoch_begins_at = 23;
+  EXPECT_NE((*prove_commit(Height(20), 3, chain.headers()))->block.height, Height(20));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "core/chain/list_committee.h"
 #include "core/crypto/hash.h"
 #include "core/sup/rules.h"
+#include "core/sup/seating.h"
 
 namespace caduceus::sup {
 namespace {
@@ -78,24 +79,24 @@ std::unique_ptr<const Committee> Genesis::committee() const {
   return std::make_unique<BlsCommittee>(keys);
 }
 
-std::unique_ptr<const CommitteeKey> Genesis::committee_key(BlsKey secret) const {
-  if (format.value == with_lists) return std::make_unique<ListCommitteeKey>(secret);
+CommitteeChain Genesis::committees() const { return {{network(), seat_rules().founders, committee()}, commit_depth}; }
+
+std::unique_ptr<const CommitteeKey> Genesis::committee_key(const Roster& roster, BlsKey secret) const {
+  if (roster.epoch() == 0 ? format.value == with_lists : signs_by_lists(roster.seats)) return std::make_unique<ListCommitteeKey>(secret);
   return std::make_unique<BlsCommitteeKey>(std::move(secret));
 }
 
-Rules Genesis::rules() const {
-  Rules rules;
-  const std::size_t n = hospitals.items.size();
-  rules.names_proposers = format.value.has_value();
-  if (rules.names_proposers) {
-    rules.leader = [n](View view, const SupHeader* below) { return leader_of_late(n, view, below); };
-  } else {
-    rules.leader = [n](View view, const SupHeader* /*below*/) { return leader_in_turn(n, view); };
+Rules Genesis::rules(const Roster& roster) const {
+  return rules_of(roster.epoch() == 0 ? format.value.value_or(1) : newest_rules, roster.committee->size(), commit_depth);
+}
+
+SeatRules Genesis::seat_rules() const {
+  constexpr std::uint64_t slot_epochs = 6;  // an hour in production
+  SeatRules rules{{}, slot_epochs * med.epoch_length};
+  for (const Hospital& one : hospitals.items) {
+    const auto& listed = one.consensus.for_lists;
+    rules.founders.push_back({one.identity, EncodedG2::of(one.consensus.key), listed ? std::optional(listed->key) : std::nullopt, {}});
   }
-  rules.commit_depth = commit_depth;
-  // Orders go from each to each: among many hospitals one more block costs less.
-  constexpr std::size_t most_that_order = 40;
-  rules.orders = format.value >= with_orders && n <= most_that_order;
   return rules;
 }
 

@@ -7,16 +7,17 @@
 #include <tuple>
 
 #include "core/base/codec.h"
+#include "core/chain/consensus_key.h"
 #include "core/chain/med_parameters.h"
 #include "core/chain/sup_signing.h"
 #include "core/sup/anchoring.h"
-#include "core/sup/consensus_key.h"
 #include "core/sup/message.h"
 #include "core/sup/timing.h"
 
 namespace caduceus::sup {
 
 struct Rules;
+struct SeatRules;
 
 // Authority is what everybody knows of the PKG.
 struct Authority {
@@ -71,10 +72,14 @@ struct Genesis {
   // Returns MED's block 0, which is the first anchor.
   [[nodiscard]] MblockHeader first_mblock() const;
   [[nodiscard]] TransactionKeys transaction_keys() const;
+  // Returns the committee of epoch 0.
   [[nodiscard]] std::unique_ptr<const Committee> committee() const;
-  // Returns the key by which the owner of this secret signs on that committee.
-  [[nodiscard]] std::unique_ptr<const CommitteeKey> committee_key(BlsKey secret) const;
-  [[nodiscard]] Rules rules() const;
+  // Returns the chain of committees before any epoch has ended.
+  [[nodiscard]] CommitteeChain committees() const;
+  // Returns the key by which the owner of this secret signs in an epoch.
+  [[nodiscard]] std::unique_ptr<const CommitteeKey> committee_key(const Roster& roster, BlsKey secret) const;
+  [[nodiscard]] Rules rules(const Roster& roster) const;
+  [[nodiscard]] SeatRules seat_rules() const;
   [[nodiscard]] std::optional<Place> place_of(const Identity& hospital) const;
 };
 

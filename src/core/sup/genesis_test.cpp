@@ -27,8 +27,8 @@ TEST(genesis_format, up_to_sixteen_hospitals_have_lists) {
   for (const auto& [hospitals, format] : {std::pair(1U, 4), std::pair(16U, 4), std::pair(17U, 3)}) {
     const Genesis genesis = genesis_with(hospitals);
     EXPECT_EQ(genesis.format.value, format);
-    EXPECT_TRUE(genesis.check() && genesis.rules().orders);
-    const SignaturePart part = genesis.committee_key(listed_key(0))->sign(Bytes{1});
+    EXPECT_TRUE(genesis.check() && genesis.rules(genesis.committees().newest()).orders);
+    const SignaturePart part = genesis.committee_key(genesis.committees().newest(), listed_key(0))->sign(Bytes{1});
     EXPECT_EQ(part.list.empty(), format == 3);
     EXPECT_TRUE(genesis.committee()->verify(std::array{genesis.committee()->part_of(0, Bytes{1}, part)}));
   }
@@ -88,7 +88,8 @@ TEST(genesis_format, lists_have_the_bytes_of_the_vectors_in_whatever_order_votes
   const auto block = value_at<BlockHash>(listed(), "block");
   std::vector<Vote> votes;
   for (const Place voter : std::array<Place, 3>{3, 0, 2}) {
-    votes.push_back({View(7), block, voter, genesis.committee_key(listed_key(voter))->sign(vote_statement(net, View(7), block))});
+    votes.push_back({View(7), block, voter,
+                     genesis.committee_key(genesis.committees().newest(), listed_key(voter))->sign(vote_statement(net, View(7), block))});
   }
   EXPECT_EQ(encode(certificate_of(*committee, votes).value()), bytes_at(listed(), "qc"));
   std::vector<Claim> claims;

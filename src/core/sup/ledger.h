@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "core/chain/sup_block.h"
+#include "core/chain/committee_chain.h"
 #include "core/trie/trie_proof.h"
 
 namespace caduceus::sup {
@@ -73,7 +73,9 @@ class Ledger {
   // itself.
   virtual void tick(Tick now) = 0;
   [[nodiscard]] virtual std::optional<Tick> next_tick() const = 0;
-  // Takes two proposals of one replica in one view, which are to be put into a block.
+  // Returns the change of the committee by which this epoch begins, if the state has it.
+  [[nodiscard]] virtual std::optional<SeatChange> change_into(const StateRef& /*state*/, EpochNumber /*epoch*/) const { return {}; }
+  // Takes two verified proposals of one replica in one view, which are to be put into a block.
   virtual void equivocation(std::uint16_t replica, const Equivocation& evidence) = 0;
   // Takes each committed block once, in the order of heights.
   virtual void committed(const SupBlock& block, const StateRef& state) = 0;

@@ -32,8 +32,8 @@ constexpr std::size_t slots_of(std::size_t size) { return (size + PoolLimits::sl
 }  // namespace
 
 std::size_t Mempool::lane_of(const SupTransaction& transaction) {
-  const bool is_urgent =
-      std::holds_alternative<EmergencyTransaction>(transaction) || std::holds_alternative<RevocationTransaction>(transaction);
+  const bool is_urgent = std::holds_alternative<EmergencyTransaction>(transaction) ||
+                         std::holds_alternative<RevocationTransaction>(transaction) || std::holds_alternative<SeatTransaction>(transaction);
   return is_urgent ? urgent : ordinary;
 }
 

@@ -3,7 +3,7 @@
 namespace caduceus::sup {
 
 std::optional<Message> for_protocol_1(Message message) {
-  if (std::holds_alternative<QuorumCertificate>(message) || std::holds_alternative<Order>(message)) return std::nullopt;
+  if (message.index() >= Message(QuorumCertificate()).index()) return std::nullopt;
   if (auto* response = std::get_if<FetchResponse>(&message)) response->last.value.reset();
   if (auto* part = std::get_if<SnapshotPart>(&message)) part->proof.value.reset();
   return message;

@@ -4,12 +4,13 @@
 #include <variant>
 
 #include "core/base/tail.h"
-#include "core/chain/commit.h"
+#include "core/chain/committee_chain.h"
 #include "core/sup/ledger.h"
 
 namespace caduceus::sup {
 
-// Place is a replica's place on the committee.
+// Place is a replica's place on the committee of its epoch. A host gives places from n on to hospitals without a seat,
+// which follow the chain and may ask for blocks.
 using Place = std::uint16_t;
 
 // Proposal goes from the leader of its view to all.
@@ -108,9 +109,10 @@ struct SnapshotPart {
   friend bool operator==(const SnapshotPart&, const SnapshotPart&) = default;
 };
 
-// A QuorumCertificate alone shows how the sender of a TIMEOUT came into its view (R18).
+// A QuorumCertificate alone shows how the sender of a TIMEOUT came into its view (R18). AskEpochs and EpochEnds are for
+// a replica's host (epoch_gossip.h).
 using Message = std::variant<Proposal, Vote, Timeout, FetchRequest, FetchResponse, SnapshotOffer, SnapshotRequest, SnapshotPart,
-                             QuorumCertificate, Order>;
+                             QuorumCertificate, Order, AskEpochs, EpochEnds>;
 
 // Returns what a peer of protocol 1 (host/net/transport.h) can read of a message, or nothing if it knows none of the
 // kind.

@@ -2,9 +2,8 @@
 
 namespace caduceus::sup {
 
-Checked<std::optional<Bytes>> verify(const NetworkId& net, const Committee& committee, unsigned depth, const AskProof& question,
-                                     const ProvenEntry& entry) {
-  TRY_VOID(caduceus::verify(net, committee, depth, entry.commit));
+Checked<std::optional<Bytes>> verify(const CommitteeChain& committees, const AskProof& question, const ProvenEntry& entry) {
+  TRY_VOID(committees.verify(entry.commit));
   return verify_step(question, entry).map([](ProvenStep step) { return std::move(step.value); });
 }
 

@@ -38,11 +38,11 @@ struct AskProof {
   static auto fields(auto& self) { return std::tie(self.trie, self.key); }
 };
 
-using Question = std::variant<Submit, AskStatus, AskBlock, AskProof>;
+using Question = std::variant<Submit, AskStatus, AskBlock, AskProof, AskEpochs>;
 
 struct Status {
   NetworkId net{};
-  Place place = 0;
+  Place place = 0;  // in the epoch of `view`, as those of `connected`; n for a hospital without a seat
   View view;
   BlockHash newest{};  // the newest committed block
   Height height;       // of `newest`
@@ -65,7 +65,7 @@ struct ProvenEntry {
   static auto fields(auto& self) { return std::tie(self.commit, self.proof); }
 };
 
-using Reply = std::variant<Refusal, Committed, Status, SupBlock, ProvenEntry>;
+using Reply = std::variant<Refusal, Committed, Status, SupBlock, ProvenEntry, EpochEnds>;
 
 // ClientRequest has a number of the client's choice. Answers come in any order, each with its request's number.
 struct ClientRequest {
@@ -83,8 +83,7 @@ struct ClientAnswer {
 
 // Returns the value that the proof shows as of its block, or nothing if there is none. Errors: as verify() of a
 // CommitProof, and of a TrieProof.
-[[nodiscard]] Checked<std::optional<Bytes>> verify(const NetworkId& net, const Committee& committee, unsigned depth,
-                                                   const AskProof& question, const ProvenEntry& entry);
+[[nodiscard]] Checked<std::optional<Bytes>> verify(const CommitteeChain& committees, const AskProof& question, const ProvenEntry& entry);
 
 // Returns an entry's value, and how far nothing follows it. REQUIRES: the entry's commit was verified. Errors: as
 // verify() of a TrieProof.

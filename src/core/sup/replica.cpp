@@ -3,15 +3,16 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/sup/epoch_gossip.h"
 
 namespace caduceus::sup {
 namespace {
 
 HeldBlock genesis_block(const Membership& me, const Ledger& ledger) {
   HeldBlock genesis;
-  genesis.hash = me.net;
+  genesis.hash = me.genesis;
   genesis.state = ledger.genesis();
-  genesis.block.header.justify = genesis_certificate(me.net, me.committee.size());
+  genesis.block.header.justify = genesis_certificate(me.genesis, me.committee.size());
   genesis.block.header.time = me.genesis_time;
   genesis.block.header.roots = genesis.state->roots;
   return genesis;
@@ -22,6 +23,13 @@ HeldBlock root_block(const SupHeader& header, StateRef state) { return {{header,
 
 HeldBlock recovered_root(const Membership& me, Ledger& ledger, const std::optional<CommitProof>& committed) {
   return committed ? root_block(committed->block, ledger.load(committed->block)) : genesis_block(me, ledger);
+}
+
+// Nothing that was said in an earlier epoch binds in this one.
+SafetyState safety_in(const Membership& me, SafetyState found) {
+  const EpochNumber epoch = me.committee.epoch();
+  CHECK(epoch_of(found.high_qc.view) <= epoch);
+  return epoch_of(found.high_qc.view) == epoch ? found : initial_safety(genesis_certificate(me.net, me.committee.size(), epoch));
 }
 
 }  // namespace
@@ -37,14 +45,21 @@ std::vector<Send> take_urgent(Output& output, View fence) {
 }
 
 Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, Tick now, Time wall)
+    : Replica(membership, ledger, archive, recovered, BlockTree(recovered_root(membership, ledger, recovered.committed)), now, wall) {}
+
+Replica::Replica(Membership membership, Replica&& before)
+    : Replica(std::move(membership), before.ledger_, before.archive_, {before.safety_, before.proof_, {}, before.abstention_},
+              std::move(before.tree_), before.now_, before.wall_) {}
+
+Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, BlockTree tree, Tick now, Time wall)
     : me_(std::move(membership)),
       ledger_(ledger),
       archive_(archive),
       now_(now),
       wall_(wall),
-      safety_(std::move(recovered.safety)),
+      safety_(safety_in(me_, recovered.safety)),
       abstention_(recovered.abstention),
-      tree_(recovered_root(me_, ledger_, recovered.committed)),
+      tree_(std::move(tree)),
       pacemaker_(safety_.first_view(), now),
       votes_(me_.committee),
       orders_(me_.committee, me_.rules.enough_orders(me_.committee)),
@@ -52,13 +67,14 @@ Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, 
       fetch_(me_.self, me_.timing.base),
       state_sync_(ledger_, me_.timing.base, me_.committee.faults() + 1U),
       proof_(std::move(recovered.committed)),
-      fence_(me_.rules.fence(safety_)) {
+      fence_(me_.rules.fence(safety_)),
+      is_safety_changed_(safety_ != recovered.safety) {
   for (const SupBlock& block : recovered.uncommitted) {
-    if (tree_.find(block.header.parent()) != nullptr) (void)tree_.insert(ledger_, block, block_hash(block.header));
+    if (tree_.find(block.header.parent()) != nullptr) (void)tree_.insert(ledger_, me_.rules, block, block_hash(block.header));
   }
   votes_.raise(safety_.high_qc.view);
   learn(safety_.high_qc);
-  if (tree_.find(safety_.high_qc.block) == nullptr) fetch_.want(safety_.high_qc);  // the disk lost the block
+  if (tree_.find(safety_.high_qc.block) == nullptr) fetch_.want(safety_.high_qc);  // the disk lost the block, or the epoch begins on it
   if (safety_.entered.value) learn(QuorumCertificate(*safety_.entered.value));
   timeouts_.enter(view());
   // Repeats what this replica said in this view, and may not have got out.
@@ -105,11 +121,16 @@ Output Replica::take_output() {
   if (is_safety_changed_) output_.safety = safety_;
   is_safety_changed_ = false;
   if (output_.joined || !output_.committed.empty()) output_.proof = proof_;
+  if (has_ended_) {
+    output_.send.clear();
+    output_.own.clear();
+  }
   return std::exchange(output_, {});
 }
 
 void Replica::written(const Output& output) {
   for (const Message& own : output.own) {
+    if (epoch_shown(own) != me_.committee.epoch()) continue;  // the replica before this one said it
     if (const auto* vote = std::get_if<Vote>(&own)) receive(*vote);
     if (const auto* order = std::get_if<Order>(&own)) receive(*order);
   }
@@ -136,7 +157,10 @@ SafetyState& Replica::change_safety() {
   return safety_;
 }
 
-std::uint64_t Replica::patience() const { return view_patience(me_.timing.base, me_.committee.size(), view(), tree_.root().view()); }
+std::uint64_t Replica::patience() const {
+  const View committed = std::max(tree_.root().view(), first_view_of(me_.committee.epoch()));
+  return view_patience(me_.timing.base, me_.committee.size(), view(), committed);
+}
 
 // Messages.
 
@@ -212,6 +236,10 @@ void Replica::enter(View view) {
 
 void Replica::act() {
   while (const auto tc = timeouts_.certificate()) learn(*tc);
+  if (const auto& wanted = fetch_.wanted(); wanted && is_first_of_epoch(wanted->view) && tree_.find(wanted->block) != nullptr) {
+    fetch_.done();
+    state_sync_.stop();
+  }
   if (ledger_.pooled() == Pooled::nothing) {
     pooled_since_.reset();
   } else if (!pooled_since_) {
@@ -225,7 +253,7 @@ void Replica::act() {
 
 bool Replica::is_my_turn() const {
   const HeldBlock* parent = tree_.find(safety_.high_qc.block);
-  if (abstention_ || parent == nullptr || std::max(safety_.proposed(), fence_) >= view()) return false;
+  if (is_silent() || parent == nullptr || std::max(safety_.proposed(), fence_) >= view()) return false;
   if (safety_.high_qc.view + 1 == view()) return leader(view(), parent) == me_.self;
   if (!safety_.tc || safety_.tc->view + 1 != view() || leader(view(), nullptr) != me_.self) return false;
   return std::ranges::all_of(safety_.tc->high_views.items, [&](View high) { return high <= safety_.high_qc.view; });
@@ -233,6 +261,9 @@ bool Replica::is_my_turn() const {
 
 Tick Replica::proposal_due() const {
   const HeldBlock* parent = tree_.find(safety_.high_qc.block);
+  const EpochNumber epoch = me_.committee.epoch();
+  // Everything waits while an epoch ends, and until the next one has committed the last block of it.
+  if (parent != nullptr && (epoch_of(parent->view()) < epoch || closing_above(ledger_, *parent, epoch))) return pacemaker_.entered();
   const bool is_under_way = parent != nullptr && tree_.has_uncommitted_body(*parent);
   if (me_.rules.orders) {
     // The Orders that commit it are on their way. What comes meanwhile fills the next block, which has to commit it
@@ -256,11 +287,12 @@ void Replica::propose() {
   if (header.justify.view + 1 != header.view) header.tc = safety_.tc;
   header.time = std::max(wall_, parent->block.header.time);
   const BlockPlace place{parent->hash, header.height, header.time};
-  block.body.value = ledger_.assemble(parent->state, place);
+  const auto closing = closing_above(ledger_, *parent, me_.committee.epoch());
+  block.body.value = closing ? *closing : ledger_.assemble(parent->state, place);
   header.body = body_hash(block.body.value);
-  const auto state = ledger_.execute(parent->state, place, block.body.value);
+  const auto state = closing ? Checked<StateRef>(parent->state) : ledger_.execute(parent->state, place, block.body.value);
   CHECK(state.has_value());
-  header.roots = (*state)->roots;
+  header.roots = closing ? closing_roots() : (*state)->roots;
 
   const BlockHash hash = block_hash(header);
   const SignaturePart signature = me_.key.sign(proposal_statement(me_.net, header.view, hash));
@@ -272,7 +304,7 @@ void Replica::propose() {
 }
 
 void Replica::vote() {
-  if (abstention_) return;
+  if (is_silent()) return;
   for (Candidate& candidate : proposed_) {
     const HeldBlock* block = candidate.has_vote ? nullptr : tree_.find(candidate.hash);
     if (block == nullptr || block->block.header.time > wall_ + me_.timing.ahead) continue;
@@ -280,7 +312,7 @@ void Replica::vote() {
     if (!me_.rules.may_vote(safety_, question)) continue;
     CHECK(block->parent != nullptr);
     const BlockPlace place{block->parent->hash, block->height(), block->block.header.time};
-    if (!ledger_.may_vote(block->parent->state, place, block->block.body.value)) continue;
+    if (!is_closing(block->block.header) && !ledger_.may_vote(block->parent->state, place, block->block.body.value)) continue;
     const Vote vote{block->view(), block->hash, me_.self, me_.key.sign(vote_statement(me_.net, block->view(), block->hash))};
     candidate.has_vote = true;
     change_safety().last_vote = vote;
@@ -296,7 +328,7 @@ void Replica::vote() {
 }
 
 void Replica::time_out() {
-  if (abstention_) return;
+  if (is_silent()) return;
   if (safety_.timed_out() < view()) {
     const View high = safety_.high_qc.view;
     Timeout timeout{view(), me_.self, high, me_.key.sign(timeout_statement(me_.net, view(), high)), safety_.high_qc, {}, {}};

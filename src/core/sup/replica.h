@@ -6,6 +6,9 @@
 //   Output output = replica.take_output();
 //   hand on what was committed; send take_urgent(); persist in one write, fsync; send the rest
 //   replica.written(output);
+//
+// A replica lives for one epoch (§14). When that has ended, the host makes the end durable, and then the next replica
+// out of this one.
 #pragma once
 
 #include <map>
@@ -23,13 +26,14 @@ namespace caduceus::sup {
 
 // Membership says who this replica is, and among whom. REQUIRES: what it refers to outlives the replica.
 struct Membership {
-  NetworkId net{};
+  NetworkId net{};  // the epoch's name
   const Committee& committee;
   const CommitteeKey& key;
-  Place self = 0;
+  Place self = 0;  // n or more for a learner, which follows the chain and signs nothing
   Rules rules;
   Timing timing;
   Time genesis_time;
+  BlockHash genesis = net;  // the network's name
 };
 
 // Recovered is what a replica finds on its disk.
@@ -61,9 +65,11 @@ struct Output {
   // These messages are sent after that, but for the urgent ones.
   std::vector<Send> send;
   std::vector<Message> own;  // this replica's vote and Order, which it counts after that
+  // Says that the epoch has ended. The replica says nothing any more.
+  std::optional<EpochEnd> ended;
 
   [[nodiscard]] bool is_empty() const {
-    return !diverged && !safety && !abstention && held.empty() && !joined && committed.empty() && send.empty() && own.empty();
+    return !diverged && !safety && !abstention && held.empty() && !joined && committed.empty() && send.empty() && own.empty() && !ended;
   }
 };
 
@@ -83,7 +89,10 @@ class Archive {
 
 class Replica {
  public:
+  // A safety state of an earlier epoch is replaced by a fresh one. REQUIRES: it is of no later epoch (CHECK).
   Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, Tick now, Time wall);
+  // Goes on in a later epoch, with the blocks of the replica before. REQUIRES: that one's output was taken.
+  Replica(Membership membership, Replica&& before);
 
   void step(const Verified<Message>& message);
   // Takes a certificate that the host made of others' votes.
@@ -120,6 +129,8 @@ class Replica {
   [[nodiscard]] const std::optional<CommitProof>& proof() const { return proof_; }
 
  private:
+  Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, BlockTree tree, Tick now, Time wall);
+
   void receive(Place sender, const Proposal& proposal);
   void receive(const Vote& vote);
   void receive(const Order& order);
@@ -130,6 +141,8 @@ class Replica {
   void receive(Place sender, const SnapshotOffer& offer);
   void receive(Place sender, const SnapshotRequest& request);
   void receive(Place sender, const SnapshotPart& part);
+  void receive(const AskEpochs& /*asked*/) {}
+  void receive(const EpochEnds& /*ends*/) {}
 
   // Take a certificate, from whatever source.
   void learn(const QuorumCertificate& qc);
@@ -141,7 +154,7 @@ class Replica {
   // Applies a QC. REQUIRES: its block and that block's ancestors are held.
   void apply(const QuorumCertificate& qc, const HeldBlock& block);
   void commit(const HeldBlock& block, const HeldBlock& certified, const QuorumCertificate& qc);
-  // Commits a block above the newest committed one, with its ancestors.
+  // Commits a block above the newest committed one, with its ancestors. A closing block ends the epoch instead.
   void commit(const HeldBlock& block, CommitProof proof);
   // Ends the abstention if, after this block, nothing that the replica has forgotten can be contradicted any more.
   void reconsider_abstention(const QuorumCertificate& qc, const HeldBlock& block);
@@ -158,6 +171,7 @@ class Replica {
   void vote();
   void time_out();
 
+  [[nodiscard]] bool is_silent() const { return abstention_ || has_ended_ || me_.self >= me_.committee.size(); }
   [[nodiscard]] bool is_my_turn() const;  // true if this replica is to propose in this view, sooner or later
   // Returns when the leader of this view should propose, as far as this replica knows.
   [[nodiscard]] Tick proposal_due() const;
@@ -209,6 +223,7 @@ class Replica {
   // proposal is how the others learn of the commit.
   View news_;
   bool is_safety_changed_ = false;
+  bool has_ended_ = false;
   Output output_;
 };
 

@@ -8,7 +8,7 @@
 namespace caduceus::sup {
 
 void Replica::learn(const QuorumCertificate& qc) {
-  if (qc.view == View(0)) return;
+  if (is_first_of_epoch(qc.view)) return;
   if (const HeldBlock* block = tree_.find(qc.block)) {
     const bool is_newest = qc.view > safety_.high_qc.view;
     apply(qc, *block);
@@ -31,7 +31,7 @@ void Replica::learn(const TimeoutCertificate& tc) {
 }
 
 void Replica::order(const QuorumCertificate& qc) {
-  if (!me_.rules.orders || abstention_ || qc.view + 1 < view() || !me_.rules.may_order(safety_, qc.view)) return;
+  if (!me_.rules.orders || is_silent() || qc.view + 1 < view() || !me_.rules.may_order(safety_, qc.view)) return;
   const Order order{{qc.view, qc.block, me_.self, me_.key.sign(order_statement(me_.net, qc.view, qc.block))}};
   output_.own.emplace_back(order);
   send(std::nullopt, order);
@@ -64,7 +64,8 @@ void Replica::apply(const QuorumCertificate& qc, const HeldBlock& block) {
     fetch_.done();
     state_sync_.stop();
   }
-  if (abstention_) reconsider_abstention(qc, block);
+  // A closing block may be certified after its epoch has ended for others, and for this replica before it forgot.
+  if (abstention_ && epoch_of(qc.view) == me_.committee.epoch() && !is_closing(block.block.header)) reconsider_abstention(qc, block);
 
   const HeldBlock* parent = block.parent;
   const HeldBlock* grandparent = parent == nullptr ? nullptr : parent->parent;
@@ -89,7 +90,7 @@ void Replica::reconsider_abstention(const QuorumCertificate& qc, const HeldBlock
   // run for `now_`, began no earlier than that before the block's time, and neither does the wait.
   waits.until = std::max(waits.until, Time(time.value() - std::min(time.value(), now_.value())) + 2 * waits.quiet);
   if (time + waits.quiet < waits.until) return;
-  if (qc.signers.contains(me_.self)) {
+  if (me_.self < me_.committee.size() && qc.signers.contains(me_.self)) {
     waits = abstain_from(time, waits.quiet);
     waits.is_another_seen = true;
     output_.abstention = waits;
@@ -109,6 +110,13 @@ void Replica::commit(const HeldBlock& block, const HeldBlock& certified, const Q
 }
 
 void Replica::commit(const HeldBlock& block, CommitProof proof) {
+  if (is_closing(block.block.header)) {
+    // The blocks below stay as they are. The next committee builds on the last of them, and commits them with its own.
+    if (has_ended_ || epoch_of(block.view()) != me_.committee.epoch()) return;
+    has_ended_ = true;
+    output_.ended = EpochEnd{decode<Closing>(block.block.body.value).value(), std::move(proof)};
+    return;
+  }
   for (const HeldBlock* one : BlockTree::path(block, tree_.root().height())) {
     if (!one->block.body.value.empty()) news_ = proof.qc.view;
     output_.committed.push_back(one->block);
@@ -121,7 +129,7 @@ void Replica::commit(const HeldBlock& block, CommitProof proof) {
 
 Checked<void> Replica::keep(const SupBlock& block, const BlockHash& hash) {
   if (tree_.find(hash) != nullptr) return {};
-  TRY_VOID(tree_.insert(ledger_, block, hash));
+  TRY_VOID(tree_.insert(ledger_, me_.rules, block, hash));
   output_.held.push_back(block);
   learn(block.header.justify);  // the certificate's block may be held only now
   if (fetch_.wanted() && fetch_.wanted()->block == hash) learn(QuorumCertificate(*fetch_.wanted()));

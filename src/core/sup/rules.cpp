@@ -20,8 +20,9 @@ Place leader_in_turn(std::size_t n, View view) { return static_cast<Place>(view.
 
 Place leader_of_late(std::size_t n, View view, const SupHeader* below) {
   const Place in_turn = leader_in_turn(n, view);
-  // The certificate of genesis has no signers.
-  if (below == nullptr || below->justify.signers.count() == 0 || below->justify.signers.contains(in_turn)) return in_turn;
+  if (below == nullptr || epoch_of(below->view) != epoch_of(view)) return in_turn;
+  // QC0 has no signers.
+  if (below->justify.signers.count() == 0 || below->justify.signers.contains(in_turn)) return in_turn;
   std::size_t to_pass = view.value() / n % below->justify.signers.count();
   for (Place place = 0;; ++place) {
     if (below->justify.signers.contains(place) && to_pass-- == 0) return place;
@@ -35,6 +36,21 @@ bool may_propose(const Rules& rules, const SupHeader& block, const SupHeader& pa
 Checked<void> check_high_qc(const Timeout& timeout) {
   if (timeout.high_qc.view != timeout.high_view || timeout.high_view >= timeout.view) return reject(Reject::timeout_high_views);
   return {};
+}
+
+Rules rules_of(unsigned format, std::size_t n, unsigned commit_depth) {
+  Rules rules;
+  rules.names_proposers = format >= 2;
+  if (rules.names_proposers) {
+    rules.leader = [n](View view, const SupHeader* below) { return leader_of_late(n, view, below); };
+  } else {
+    rules.leader = [n](View view, const SupHeader* /*below*/) { return leader_in_turn(n, view); };
+  }
+  rules.commit_depth = commit_depth;
+  // Orders go from each to each: among many hospitals one more block costs less.
+  constexpr std::size_t most_that_order = 40;
+  rules.orders = format >= 3 && n <= most_that_order;
+  return rules;
 }
 
 }  // namespace caduceus::sup

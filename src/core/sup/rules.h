@@ -41,7 +41,8 @@ Place leader_in_turn(std::size_t n, View view);
 // Returns the leader by R27, in networks of genesis format 2. `below` is the block whose certificate, of the view
 // before, began this view; it is null if a TC did. Leaders are in turn, but a replica whose signature is not in the
 // newest certificate that all see alike, the one in `below`, is passed over. Another of the signers takes its place in
-// each round. So no replica gets much more than its share of the views, however it chooses whose votes it counts.
+// each round. So no replica gets much more than its share of the views, however it chooses whose votes it counts. Above
+// a block of an earlier epoch leaders are in turn.
 Place leader_of_late(std::size_t n, View view, const SupHeader* below);
 
 struct Rules;
@@ -64,6 +65,12 @@ struct Rules {
   // Says whether a block may be this replica's proposal.
   bool (*may_propose)(const Rules& rules, const SupHeader& block, const SupHeader& parent, Place place) = sup::may_propose;
   Checked<void> (*check_high_qc)(const Timeout&) = sup::check_high_qc;
+  // Says whether a block above the last one of its epoch has to close that epoch.
+  bool (*must_close)(const SupHeader& block) = [](const SupHeader& /*block*/) { return true; };
 };
+
+// Returns the rules of a committee of n by a format of genesis. Every epoch after the first has the newest rules.
+constexpr unsigned newest_rules = 3;
+[[nodiscard]] Rules rules_of(unsigned format, std::size_t n, unsigned commit_depth);
 
 }  // namespace caduceus::sup

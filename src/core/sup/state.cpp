@@ -58,7 +58,7 @@ std::optional<DisputeRecord> SupState::dispute(const TransactionHash& dispute) c
 }
 
 bool SupState::is_revoked(const Identity& hospital, const Identity& doctor) const {
-  return revocations_.get(revocation_key(hospital, doctor)).has_value();
+  return revocations_.get(revocation_key(hospital, doctor)).has_value() || departure(hospital);
 }
 
 TrieProof SupState::prove_revocation(const Identity& hospital, const Identity& doctor) const {
@@ -93,7 +93,18 @@ std::optional<Committed> SupState::committed(const TransactionHash& htx) const {
   return record_in<Committed>(state_, StateKey::transaction(htx));
 }
 
-std::optional<Equivocation> SupState::evidence(Place replica) const { return record_in<Equivocation>(state_, StateKey::evidence(replica)); }
+std::optional<Equivocation> SupState::evidence(Place replica, EpochNumber epoch) const {
+  return record_in<Equivocation>(state_, StateKey::evidence(replica, epoch));
+}
+
+std::optional<SeatChange> SupState::change_into(EpochNumber epoch) const {
+  auto record = record_in<ChangeRecord>(state_, StateKey::change_into(epoch));
+  return record ? std::optional(std::move(record->change)) : std::nullopt;
+}
+
+std::optional<SeatChange> SupState::departure(const Identity& hospital) const {
+  return record_in<SeatChange>(state_, StateKey::departure(hospital));
+}
 
 const SupState& as_sup(const StateRef& state) {
   const auto* sup = dynamic_cast<const SupState*>(state.get());

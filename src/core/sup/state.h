@@ -35,8 +35,8 @@ class SupState final : public LedgerState {
   void for_each_emergency(Height since, const std::function<bool(const TransactionHash& htxu, const EmergencyRecord& record)>& visit) const;
   [[nodiscard]] std::optional<DisputeRecord> dispute(const TransactionHash& dispute) const;
 
-  // Says whether the doctor is on its hospital's revocation list. prove_revocation() proves it to who has only the root
-  // (verify_revocation()).
+  // Says whether the doctor is on his hospital's revocation list, or that hospital is gone. prove_revocation() proves the
+  // list to who has only the root (verify_revocation()).
   [[nodiscard]] bool is_revoked(const Identity& hospital, const Identity& doctor) const;
   [[nodiscard]] TrieProof prove_revocation(const Identity& hospital, const Identity& doctor) const;
 
@@ -52,7 +52,11 @@ class SupState final : public LedgerState {
 
   // Returns when a transaction of any kind was committed. It is the answer to a client that asks again.
   [[nodiscard]] std::optional<Committed> committed(const TransactionHash& htx) const;
-  [[nodiscard]] std::optional<Equivocation> evidence(Place replica) const;
+  [[nodiscard]] std::optional<Equivocation> evidence(Place replica, EpochNumber epoch = 0) const;
+  // Returns the change of the committee by which this epoch begins, once a block has it.
+  [[nodiscard]] std::optional<SeatChange> change_into(EpochNumber epoch) const;
+  // Returns the change by which a hospital left, or was expelled.
+  [[nodiscard]] std::optional<SeatChange> departure(const Identity& hospital) const;
 
   [[nodiscard]] const PatriciaTrie& state() const { return state_; }
   [[nodiscard]] const PatriciaTrie& revocations() const { return revocations_; }

@@ -34,9 +34,14 @@ Bytes StateKey::disputed_by(const TransactionHash& htxu, const Identity& account
 }
 
 Bytes StateKey::expiry(Time expires, const Bytes32& revocation) { return key(Table::expiry, expires, revocation); }
-Bytes StateKey::evidence(Place replica) { return key(Table::evidence, replica); }
+Bytes StateKey::evidence(Place replica, EpochNumber epoch) {
+  return epoch == 0 ? key(Table::evidence, replica) : key(Table::evidence, replica, epoch);
+}
 Bytes StateKey::observed(std::uint64_t number) { return key(Table::observed, number); }
 Bytes StateKey::sblock(Height height) { return key(Table::sblock, height); }
+Bytes StateKey::change_into(EpochNumber epoch) { return key(Table::change, epoch); }
+Bytes StateKey::approvals(const Identity& member) { return key(Table::approvals, hashed(member)); }
+Bytes StateKey::departure(const Identity& hospital) { return key(Table::departure, hashed(hospital)); }
 
 Checked<void> check_named(const std::optional<SblockRecord>& named, const MblockHeader& header) {
   if (!named || named->hash != header.sblock) return reject(Reject::observed_sblock);

@@ -82,6 +82,24 @@ struct SblockTip {
   static auto fields(auto& self) { return std::tie(self.height, self.time, self.beacon, self.oldest); }
 };
 
+// ChangeRecord is the change of the committee by which an epoch begins. Its block is the last of the epoch before.
+struct ChangeRecord {
+  Committed committed;
+  SeatChange change;
+
+  static auto fields(auto& self) { return std::tie(self.committed, self.change); }
+};
+
+// Approval is a member's word for a join or an expulsion.
+struct Approval {
+  SeatChange change;
+  Time time;
+
+  static auto fields(auto& self) { return std::tie(self.change, self.time); }
+};
+constexpr std::size_t most_approvals = 8;
+using Approvals = List<Approval, most_approvals>;  // of one member, the oldest first
+
 // EmergencyPage has hashes of a block's tx_ur, ascending. A patient reads them through to find her marks.
 constexpr std::size_t most_in_page = 1024;
 using EmergencyPage = List<TransactionHash, most_in_page, 1>;
@@ -105,6 +123,9 @@ enum class Table : Byte {
   observed = 10,
   tip = 11,
   sblock = 12,
+  change = 13,
+  approvals = 14,
+  departure = 15,
 };
 
 // StateKey makes keys of up to 63 bytes, so that a snapshot's cursor has room for one more.
@@ -119,10 +140,14 @@ struct StateKey {
   static Bytes disputed_by(const TransactionHash& htxu, const Identity& account);
   // Makes a key in the order of time: what the next Sblock has to take off the list stands first.
   static Bytes expiry(Time expires, const Bytes32& revocation);
-  static Bytes evidence(Place replica);
+  static Bytes evidence(Place replica, EpochNumber epoch = 0);
   static Bytes observed(std::uint64_t number);
   static Bytes tip() { return table(Table::tip); }
   static Bytes sblock(Height height);
+  static Bytes change_into(EpochNumber epoch);
+  static Bytes approvals(const Identity& member);
+  // Makes the key of the SeatChange by which a hospital left, or was expelled.
+  static Bytes departure(const Identity& hospital);
 
   // Returns the byte with which all keys of a table begin.
   static Bytes table(Table table) { return {static_cast<Byte>(table)}; }

@@ -17,7 +17,7 @@ class BodyBuilder {
   void add(Place replica, const Equivocation& evidence) {
     if (body_.evidence.items.size() == SupBody::most_evidence || !after_.apply(replica, evidence)) return;
     put(body_.evidence.items, evidence);
-    if (!names_proposers_) return;
+    if (!names_proposers_ && epoch_of(evidence.view) == 0) return;
     if (!body_.accused.value) body_.accused.value.emplace();
     body_.accused.value->items.push_back(replica);
     // An entry takes no more than this.
@@ -52,6 +52,14 @@ class BodyBuilder {
   std::size_t size_ = encode(SupBody()).size();
 };
 
+// Returns whom a body's evidence accuses. After epoch 0 a body always names them, and its voters have checked the places.
+Checked<std::vector<Place>> accused_in(const SupTerms& terms, const SupBody& body) {
+  if (body.evidence.items.empty() || epoch_of(body.evidence.items.front().view) == 0) {
+    return accused(terms.rules, terms.committee.size(), body);
+  }
+  return accused(rules_of(newest_rules, SignerSet::most_signers, 2), SignerSet::most_signers, body);
+}
+
 }  // namespace
 
 std::span<const MblockHeader> ListedMblocks::of(ByteView body) {
@@ -77,9 +85,12 @@ SupLedger::SupLedger(SupTerms terms, StateArchive& archive, const PoolLimits& li
 }
 
 Checked<void> SupLedger::submit(VerifiedTransaction transaction, Time now) {
-  Transition trial(*newest_, {{}, {}, now}, terms_.anchoring);
-  TRY_VOID(trial.apply(transaction.value()));
+  TRY_VOID(try_out(transaction.value(), now));
   return pool_.add(std::move(transaction));
+}
+
+Checked<void> SupLedger::try_out(const SupTransaction& transaction, Time now) const {
+  return Transition(*newest_, {{}, {}, now}, terms_.anchoring, &terms_.seats).apply(transaction);
 }
 
 void SupLedger::step(const MblockSeen& seen) {
@@ -88,8 +99,8 @@ void SupLedger::step(const MblockSeen& seen) {
 
 Checked<std::shared_ptr<const SupState>> execute(const SupTerms& terms, const SupState& parent, const BlockPlace& place, ByteView body) {
   TRY(const SupBody decoded, decode_body(body));
-  Transition after(parent, place, terms.anchoring);
-  TRY(const std::vector<Place> places, accused(terms.rules, terms.committee.size(), decoded));
+  Transition after(parent, place, terms.anchoring, &terms.seats);
+  TRY(const std::vector<Place> places, accused_in(terms, decoded));
   for (std::size_t i = 0; i < places.size(); ++i) TRY_VOID(after.apply(places[i], decoded.evidence.items[i]));
   for (const MblockHeader& header : decoded.observed.items) TRY_VOID(after.observe(header));
   for (const SupTransaction& transaction : decoded.transactions.items) TRY_VOID(after.apply(transaction));
@@ -101,7 +112,7 @@ Checked<StateRef> SupLedger::execute(const StateRef& parent, const BlockPlace& p
 }
 
 Bytes SupLedger::assemble(const StateRef& parent, const BlockPlace& place) {
-  Transition after(as_sup(parent), place, terms_.anchoring);
+  Transition after(as_sup(parent), place, terms_.anchoring, &terms_.seats);
   BodyBuilder body(after, terms_.rules.names_proposers, terms_.most_transactions);
   for (const auto& [replica, evidence] : evidence_) body.add(replica, evidence);
   observations_.list(now_, [&](const MblockHeader& header) { return body.add(header); });
@@ -109,9 +120,10 @@ Bytes SupLedger::assemble(const StateRef& parent, const BlockPlace& place) {
   pool_.for_each([&](const VerifiedTransaction& transaction, std::size_t size) {
     if (!body.has_room(size)) return false;
     const auto valid = body.add(transaction.value(), size);
-    // A transaction that an ancestor carries stays until that block is committed. Any other one waited too long, or for
-    // what will not come.
-    if (!valid && valid.error() != Reject::transaction_known) invalid.push_back(transaction.hash());
+    // A transaction that an ancestor carries stays until that block is committed, and a change of the committee waits
+    // for the one before it. Any other one waited too long, or for what will not come.
+    if (!valid && valid.error() != Reject::transaction_known && valid.error() != Reject::seat_changing)
+      invalid.push_back(transaction.hash());
     return true;
   });
   for (const TransactionHash& htx : invalid) pool_.remove(htx);
@@ -137,9 +149,14 @@ bool SupLedger::may_vote(const StateRef& parent, const BlockPlace& place, ByteVi
 
 void SupLedger::equivocation(Place replica, const Equivocation& evidence) {
   // If evidence names nobody, it cannot show a proposal out of turn.
-  if (!terms_.rules.names_proposers && replica != leader_in_turn(terms_.committee.size(), evidence.view)) return;
-  if (newest_->evidence(replica) || !verify(terms_.net, terms_.committee, replica, evidence)) return;
-  evidence_.emplace(replica, evidence);
+  const bool names_nobody = !terms_.rules.names_proposers && epoch_of(evidence.view) == 0;
+  if (names_nobody && replica != leader_in_turn(terms_.committee.size(), evidence.view)) return;
+  if (is_wanted(replica, evidence)) evidence_.emplace(replica, evidence);
+}
+
+bool SupLedger::is_wanted(Place replica, const Equivocation& evidence) const {
+  const EpochNumber epoch = epoch_of(evidence.view);
+  return !newest_->evidence(replica, epoch) && !newest_->change_into(epoch + 1);
 }
 
 void SupLedger::committed(const SupBlock& block, const StateRef& state) {
@@ -163,7 +180,7 @@ void SupLedger::renew(const SupHeader& block, const StateRef& state) {
   newest_ = std::dynamic_pointer_cast<const SupState>(state);
   CHECK(newest_ != nullptr);
   pool_.expire(block.time);
-  std::erase_if(evidence_, [&](const auto& one) { return newest_->evidence(one.first).has_value(); });
+  std::erase_if(evidence_, [&](const auto& one) { return !is_wanted(one.first, one.second); });
   observations_.renew(*newest_);
   archive_.keep(block, newest_);
 }

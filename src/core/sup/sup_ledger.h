@@ -28,7 +28,7 @@ constexpr std::size_t most_verified_in_time(std::uint64_t base) {
   return std::clamp<std::uint64_t>(base * 1000 / 4 / microseconds_each, 64, SupBody::most_transactions);
 }
 
-// SupTerms say who takes part, and by which rules. REQUIRES: what they refer to outlives the ledger.
+// SupTerms say who takes part in epoch 0, and by which rules. REQUIRES: what they refer to outlives the ledger.
 struct SupTerms {
   NetworkId net{};
   const Committee& committee;
@@ -38,6 +38,7 @@ struct SupTerms {
   std::uint64_t observe = 2000;  // Δ (R17.2), ms
   // Limits what this hospital puts into a block when it leads.
   std::size_t most_transactions = SupBody::most_transactions;
+  SeatRules seats{};
 };
 
 // Returns the state after this body, on top of the parent's. REQUIRES: the body's signatures were verified. Errors: as
@@ -68,6 +69,8 @@ class SupLedger : public Ledger {
   // Reject::transaction_known for one that was committed before, and state().committed() says when; as
   // Transition::apply() and Mempool::add().
   [[nodiscard]] Checked<void> submit(VerifiedTransaction transaction, Time now);
+  // Checks only that: what submit() asks of the state, which needs no signature. Errors: as Transition::apply().
+  [[nodiscard]] Checked<void> try_out(const SupTransaction& transaction, Time now) const;
   // Notes that MED's node here holds this block, with a valid body. The block is to be observed, and voted for.
   void step(const MblockSeen& seen);
   // Returns the blocks that were proposed to be observed, and are not held here, since the last call.
@@ -85,6 +88,9 @@ class SupLedger : public Ledger {
   [[nodiscard]] bool may_vote(const StateRef& parent, const BlockPlace& place, ByteView body) override;
   void tick(Tick now) override { now_ = now; }
   [[nodiscard]] std::optional<Tick> next_tick() const override { return observations_.next_due(); }
+  [[nodiscard]] std::optional<SeatChange> change_into(const StateRef& state, EpochNumber epoch) const override {
+    return as_sup(state).change_into(epoch);
+  }
   void equivocation(Place replica, const Equivocation& evidence) override;
   void committed(const SupBlock& block, const StateRef& state) override;
   [[nodiscard]] StateRef load(const SupHeader& committed) override;
@@ -93,6 +99,8 @@ class SupLedger : public Ledger {
   void joined(const SupHeader& block, const StateRef& state) override;
 
  private:
+  // Says that the committed state could still take this evidence.
+  [[nodiscard]] bool is_wanted(Place replica, const Equivocation& evidence) const;
   void renew(const SupHeader& block, const StateRef& state);
 
   SupTerms terms_;

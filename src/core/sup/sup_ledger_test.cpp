@@ -221,7 +221,7 @@ TEST_F(sup_ledger, equivocations_are_put_into_a_block_once) {
   const Equivocation first = equivocation(View(5), 1);
   ledger.equivocation(1, first);
   ledger.equivocation(1, equivocation(View(7), 1));
-  ledger.equivocation(1, equivocation(View(8), 1));  // forged: another replica leads that view
+  ledger.equivocation(1, equivocation(View(8), 1));  // another replica leads that view
   EXPECT_EQ(ledger.pooled(), Pooled::partial);
   EXPECT_THAT(commit().evidence.items, testing::ElementsAre(first));
   EXPECT_EQ(ledger.state().evidence(1), first);

@@ -12,8 +12,9 @@ namespace caduceus::sup {
 // all go.
 constexpr std::size_t most_forgotten = 64;
 
-Transition::Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules)
+Transition::Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules, const SeatRules* seats)
     : place_(place),
+      seats_(seats),
       state_(parent.state()),
       revocations_(parent.revocations()),
       tip_(parent.tip()),
@@ -86,6 +87,7 @@ Checked<const Transition::Signer*> Transition::signer(const Identity& identity) 
   if (const auto known = signers_.find(identity); known != signers_.end()) return &known->second;
   auto account = state_.record<Account>(StateKey::account(identity));
   if (!account) return reject(Reject::account_unknown);
+  if (identity.role == Role::hospital && state_.contains(StateKey::departure(identity))) return reject(Reject::hospital_gone);
   const Bytes32 revocation = revocation_key(account->hospital, identity);
   return &signers_.emplace(identity, Signer{*std::move(account), {revocation.begin(), revocation.end()}}).first->second;
 }
@@ -182,8 +184,17 @@ Checked<void> Transition::apply(const PatientRegistrationTerms& terms, const Tra
   return {};
 }
 
+Checked<void> Transition::apply(const SeatTerms& terms, const TransactionHash& /*htx*/) {
+  if (seats_ == nullptr) return reject(Reject::seat_signer);
+  signers_.erase(terms.change.hospital);  // it may be gone after this
+  return apply_to_seats(state_, *seats_, terms, now());
+}
+
 Checked<void> Transition::apply(Place replica, const Equivocation& evidence) {
-  Bytes key = StateKey::evidence(replica);
+  const EpochNumber epoch = epoch_of(evidence.view);
+  const bool has_begun = epoch == 0 || state_.contains(StateKey::change_into(epoch));
+  if (!has_begun || state_.contains(StateKey::change_into(epoch + 1))) return reject(Reject::epoch_other);
+  Bytes key = StateKey::evidence(replica, epoch);
   if (state_.contains(key)) return reject(Reject::evidence_known);
   state_.put(std::move(key), encode(evidence));
   return {};

@@ -10,6 +10,7 @@
 #include <map>
 #include <unordered_map>
 
+#include "core/sup/seating.h"
 #include "core/sup/state.h"
 
 namespace caduceus::sup {
@@ -23,18 +24,21 @@ constexpr std::uint64_t observed_window = 120'000;
 class Transition {
  public:
   // Takes off revocations whose time is over, and then anchors the branch that was observed before this block.
-  Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules);
+  // Without `seats` nobody is a member. REQUIRES: `seats` outlives the transition.
+  Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules, const SeatRules* seats = nullptr);
 
-  // Applies a transaction. REQUIRES: its signatures were verified. Errors: Reject::transaction_known, account_…, and by
-  // kind:
+  // Applies a transaction. REQUIRES: its signatures were verified. Errors: Reject::transaction_known, account_…,
+  // hospital_gone, and by kind:
   //   tx_ur       transaction_time, account_hospital, doctor_revoked
   //   tx_qr       signature_other_key (ρ is under another L than the hospital's account holds), revocation_redundant,
   //               revocation_expired
   //   tx_reg      account_taken
   //   tx_dispute  dispute_request, dispute_repeated
   //   tx_answer   dispute_unknown, dispute_hospital, dispute_answered
+  //   tx_member   as apply_to_seats()
   [[nodiscard]] Checked<void> apply(const SupTransaction& transaction);
-  // Applies evidence against this replica. REQUIRES: the evidence was verified. Errors: Reject::evidence_known.
+  // Applies evidence against this replica. REQUIRES: the evidence was verified. Errors: Reject::evidence_known;
+  // epoch_other if it is not of this block's epoch.
   [[nodiscard]] Checked<void> apply(Place replica, const Equivocation& evidence);
   // Observes an Mblock. may_observe() only checks it. Errors: Reject::observed_known, observed_parent, observed_height,
   // observed_sblock, observed_time, observed_ahead.
@@ -51,12 +55,13 @@ class Transition {
   [[nodiscard]] Checked<void> apply(const DisputeAnswerTerms& terms, const TransactionHash& htx);
   [[nodiscard]] Checked<void> apply(const RegistrationTerms& terms, const TransactionHash& htx);
   [[nodiscard]] Checked<void> apply(const PatientRegistrationTerms& terms, const TransactionHash& htx);
+  [[nodiscard]] Checked<void> apply(const SeatTerms& terms, const TransactionHash& htx);
   // Signer is an account that was looked up in this block. An account stays as it is for ever.
   struct Signer {
     Account account;
     Bytes revocation;  // a doctor's key on the revocation list
   };
-  // Errors: Reject::account_unknown.
+  // Errors: Reject::account_unknown, hospital_gone.
   [[nodiscard]] Checked<const Signer*> signer(const Identity& identity);
 
   void expire();
@@ -66,6 +71,7 @@ class Transition {
   [[nodiscard]] Committed now() const { return {place_.height, place_.time}; }
 
   BlockPlace place_;
+  const SeatRules* seats_;
   TrieDraft state_;
   TrieDraft revocations_;
   SblockTip tip_;                    // this block

@@ -2,12 +2,15 @@
 
 #include <array>
 
+#include "core/sup/epoch_gossip.h"
 #include "core/sup/quorum.h"
 
 namespace caduceus::sup {
 
 Checked<Verified<Message>> Verifier::verify(Place sender, Message message) const {
-  if (sender >= committee_.size()) return reject(Reject::sender_unknown);
+  const bool is_question = std::holds_alternative<FetchRequest>(message) || std::holds_alternative<SnapshotRequest>(message);
+  if (sender >= committee_.size() && !is_question) return reject(Reject::sender_unknown);
+  if (is_of_one_epoch(message) && epoch_shown(message) != committee_.epoch()) return reject(Reject::epoch_other);
   TRY_VOID(std::visit([&](const auto& one) { return check(sender, one); }, message));
   return Verified<Message>(std::move(message), sender);
 }
@@ -35,7 +38,7 @@ Checked<void> Verifier::check(Place sender, const Proposal& proposal) const {
 
   claims.push_back(committee_.part_of(sender, proposal_statement(net_, header.view, block_hash(header)), proposal.signature));
   TRY_VOID(committee_.verify(claims));
-  return check_body_(proposal.block.body.value);
+  return is_closing(header) ? Checked<void>() : check_body_(proposal.block.body.value);
 }
 
 Claim Verifier::claim(const Vote& vote) const {
@@ -75,6 +78,8 @@ Checked<void> Verifier::check(Place /*sender*/, const SnapshotRequest& /*request
 Checked<void> Verifier::check(Place /*sender*/, const SnapshotPart& /*part*/) const { return {}; }
 
 Checked<void> Verifier::check(Place /*sender*/, const SnapshotOffer& offer) const {
+  if (is_closing(offer.proof.block)) return reject(Reject::block_closing);
+  if (chain_ != nullptr && epoch_of(offer.proof.block.view) < committee_.epoch()) return chain_->verify(offer.proof);
   return caduceus::verify(net_, committee_, rules_.commit_depth, offer.proof);
 }
 
@@ -87,9 +92,19 @@ Checked<void> Verifier::check(Place /*sender*/, const FetchResponse& response) c
     TRY_VOID(check_justification(blocks[i].header));
     if (i > 0 && blocks[i].header.parent() != block_hash(blocks[i - 1].header)) return reject(Reject::block_parent);
   }
-  if (!response.last.value) return caduceus::verify(net_, committee_, blocks.back().header.justify);
-  if (response.last.value->block != block_hash(blocks.back().header)) return reject(Reject::block_parent);
-  return caduceus::verify(net_, committee_, *response.last.value);
+  const SupHeader& last = blocks.back().header;
+  if (!response.last.value) return check_fetched(last.justify, Height(last.height.value() - 1));
+  if (response.last.value->block != block_hash(last)) return reject(Reject::block_parent);
+  return check_fetched(*response.last.value, last.height);
+}
+
+Checked<void> Verifier::check_fetched(const QuorumCertificate& qc, Height height) const {
+  if (chain_ == nullptr || epoch_of(qc.view) >= committee_.epoch()) return caduceus::verify(net_, committee_, qc);
+  SupHeader certified;
+  certified.view = qc.view;
+  certified.height = height;
+  TRY(const Roster* const earlier, chain_->roster_of(certified));
+  return caduceus::verify(earlier->name, *earlier->committee, qc);
 }
 
 }  // namespace caduceus::sup

@@ -11,15 +11,16 @@ using BodyCheck = std::function<Checked<void>(ByteView body)>;
 class Verifier {
  public:
   // REQUIRES: all arguments outlive the verifier. Several threads may use it at once if they may use its body check at
-  // once.
-  Verifier(const NetworkId& net, const Committee& committee, const Rules& rules, BodyCheck check_body)
-      : net_(net), committee_(committee), rules_(rules), check_body_(std::move(check_body)) {}
+  // once. `chain` ends with the committee's epoch: by it, blocks and snapshots of earlier epochs are verified.
+  Verifier(const NetworkId& net, const Committee& committee, const Rules& rules, BodyCheck check_body,
+           const CommitteeChain* chain = nullptr)
+      : net_(net), committee_(committee), rules_(rules), check_body_(std::move(check_body)), chain_(chain) {}
 
   // Verifies a message. `sender` is who the channel says sent it. Proposals and time-outs have to be the sender's own;
   // votes, certificates and blocks may be of others. Errors: Reject::sender_unknown, sender_other, signer_set_size,
   // quorum_too_small, multi_signature_invalid, point_…, genesis_certificate, block_view, block_justification,
-  // block_parent, timeout_high_views, timeout_attachment, commit_views; and for proposals the body check's. The quorum
-  // that certified a fetched block has checked its body.
+  // block_parent, timeout_high_views, timeout_attachment, commit_views, epoch_other, epoch_ended, block_closing; and
+  // for proposals the body check's. A sender without a seat may only ask. The quorum that certified a fetched block has checked its body.
   [[nodiscard]] Checked<Verified<Message>> verify(Place sender, Message message) const;
 
   // Verifies a quorum's votes of one view and block, which `self` collected (unverified_votes.h), by their sum.
@@ -40,12 +41,18 @@ class Verifier {
   [[nodiscard]] Checked<void> check(Place sender, const SnapshotPart& part) const;
   [[nodiscard]] Checked<void> check(Place sender, const QuorumCertificate& qc) const;
   [[nodiscard]] Checked<void> check(Place sender, const Order& order) const;
+  // These are the host's to verify, before they would come here.
+  [[nodiscard]] Checked<void> check(Place /*sender*/, const AskEpochs& /*asked*/) const { return reject(Reject::unknown_value); }
+  [[nodiscard]] Checked<void> check(Place /*sender*/, const EpochEnds& /*ends*/) const { return reject(Reject::unknown_value); }
+  // Checks a certificate of this epoch or an earlier one, for the block of this height.
+  [[nodiscard]] Checked<void> check_fetched(const QuorumCertificate& qc, Height height) const;
   [[nodiscard]] Claim claim(const Vote& vote) const;
 
   const NetworkId& net_;
   const Committee& committee_;
   const Rules& rules_;
   BodyCheck check_body_;
+  const CommitteeChain* chain_;
 };
 
 }  // namespace caduceus::sup

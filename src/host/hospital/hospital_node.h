@@ -23,13 +23,14 @@ class HospitalNode {
   struct Options {
     SupServer::Options sup;
     MedServer::Options med;
+    std::filesystem::path folder{};  // where the ends of epochs are kept
   };
 
   // Opens both nodes. `med_peers` are the peers of MED's transport. Failure: as SupServer::open() and
   // MedServer::open().
   [[nodiscard]] static Result<std::unique_ptr<HospitalNode>> open(boost::asio::io_context& loop, const sup::Genesis& genesis,
-                                                                  sup::Place self, BlsKey key, Stores stores,
-                                                                  std::vector<Identity> med_peers, Options options);
+                                                                  SupMember member, Stores stores, std::vector<Identity> med_peers,
+                                                                  Options options);
 
   [[nodiscard]] SupServer& sup() { return *sup_; }
   [[nodiscard]] MedServer& med() { return *med_; }

@@ -48,8 +48,9 @@ class hospital_node : public testing::Test {
   static bool admit(const Caller& /*caller*/) { return true; }
 
   void start(std::size_t i) {
-    auto opened = HospitalNode::open(loop_, consortium_.genesis, static_cast<sup::Place>(i), consortium_.key(i),
-                                     {*sup_stores_[i], *med_stores_[i]}, med_peers(identity(i)), {});
+    SupMember member = SupMember::founder(consortium_.genesis, static_cast<sup::Place>(i), consortium_.key(i));
+    auto opened =
+        HospitalNode::open(loop_, consortium_.genesis, std::move(member), {*sup_stores_[i], *med_stores_[i]}, med_peers(identity(i)), {});
     ASSERT_TRUE(opened) << opened.error().message;
     auto one = std::make_unique<Hospital>();
     one->node = *std::move(opened);

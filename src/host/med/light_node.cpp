@@ -19,7 +19,7 @@ constexpr std::size_t most_reply = 1U << 20U;
 
 Result<std::unique_ptr<LightNode>> LightNode::open(boost::asio::io_context& loop, const med::LightClient::Trust& trust,
                                                    std::vector<Identity> nodes, store::Store& store, Events events) {
-  TRY(LightStore light_store, LightStore::open(store, trust.net, trust.genesis));
+  TRY(LightStore light_store, LightStore::open(store, trust.committees.at(0).name, trust.genesis));
   return std::unique_ptr<LightNode>(new LightNode(loop, trust, std::move(nodes), store, std::move(light_store), std::move(events)));
 }
 

@@ -90,7 +90,7 @@ class light_node : public testing::Test {
     LightNode::Events events;
     events.on_answer = [this](const auto& answer) { answers.push_back(answer); };
     events.on_found = [this](std::uint64_t find, const auto& where) { found.emplace(find, where); };
-    auto opened = LightNode::open(world.loop, {net, hospitals.committee(), 3, miner.parameters, miner.genesis}, nodes, store, events);
+    auto opened = LightNode::open(world.loop, {hospitals.chain(net), miner.parameters, miner.genesis}, nodes, store, events);
     ASSERT_TRUE(opened) << opened.error().message;
     light = *std::move(opened);
     auto options = world.options(doctor(1), nodes, LightNode::limits());

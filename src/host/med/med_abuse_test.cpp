@@ -32,7 +32,7 @@ class med_abuse : public testing::Test {
     terms_.parameters = {200, 5'000, MedWorld::epoch_length, {0, 0, 0x80}};
     terms_.genesis = med_genesis(terms_.net, terms_.parameters, NodeClock::wall());
     terms_.keys = med_.keys().parameters;
-    terms_.hospitals = std::shared_ptr<const Committee>(std::shared_ptr<void>(), &committee_.committee());
+    terms_.committees = committee_.chain(terms_.net);
   }
   ~med_abuse() override { std::clog.rdbuf(clog_); }
   med_abuse(const med_abuse&) = delete;

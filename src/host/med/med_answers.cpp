@@ -8,7 +8,8 @@ std::size_t size_of_answer(const med::Message& message) {
   if (const auto* items = std::get_if<GetItems>(&message)) return items->items.items.size();
   if (std::holds_alternative<GetSblock>(message)) return 1;
   const bool is_long = std::holds_alternative<GetBody>(message) || std::holds_alternative<GetSketch>(message) ||
-                       std::holds_alternative<GetParts>(message) || std::holds_alternative<AskHeaders>(message);
+                       std::holds_alternative<GetParts>(message) || std::holds_alternative<AskHeaders>(message) ||
+                       std::holds_alternative<AskEpochs>(message);
   return is_long ? 256 : 0;
 }
 

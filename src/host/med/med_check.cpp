@@ -123,7 +123,7 @@ class Check {
       if (!proof) return failure(what + " is no certificate: " + std::string(explain(proof.error())));
       const Height height = proof->block.roots.anchor_height;
       if (MedStore::anchor_key(height) != key) return failure(what + " is of block " + std::to_string(height.value()));
-      const auto good = verify(terms_.net, *terms_.hospitals, terms_.commit_depth, *proof);
+      const auto good = terms_.committees.verify(*proof);
       if (!good) return failure(what + " does not hold: " + std::string(explain(good.error())));
       if (height > replay_.chain().anchor().height() || replay_.at(height) != proof->block.roots.anchor)
         return failure(what + " is of a block that is not final here");
@@ -148,7 +148,7 @@ class Check {
         found = failure(what + " is no certificate: " + std::string(explain(proof.error())));
       } else if (!std::ranges::equal(encode(proof->block.height), key) || name == named.end() || name->second != block_hash(proof->block)) {
         found = failure(what + " is of a block that none here names");
-      } else if (const auto good = verify(terms_.net, *terms_.hospitals, terms_.commit_depth, *proof); !good) {
+      } else if (const auto good = terms_.committees.verify(*proof); !good) {
         found = failure(what + " does not hold: " + std::string(explain(good.error())));
       }
       return found.has_value();

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "host/runtime/epoch_files.h"
 #include "host/runtime/halt.h"
 
 namespace caduceus {
@@ -24,7 +25,14 @@ std::size_t size_of(const med::Job& job) {
 }  // namespace
 
 MedTerms MedTerms::of(const sup::Genesis& genesis) {
-  return {genesis.network(), genesis.med, genesis.first_mblock(), genesis.authority.parameters, genesis.committee(), genesis.commit_depth};
+  return {genesis.network(), genesis.med, genesis.first_mblock(), genesis.authority.parameters, genesis.committees()};
+}
+
+Result<MedTerms> MedTerms::of(const sup::Genesis& genesis, const std::filesystem::path& folder) {
+  MedTerms terms = of(genesis);
+  TRY(terms.committees, load_epochs(folder, terms.committees));
+  terms.folder = folder;
+  return terms;
 }
 
 MedNode::MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers, store::Store& store,
@@ -45,14 +53,20 @@ MedNode::MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vect
       unverified_(most_unverified),
       questions_(loop) {
   for (std::size_t i = 0; i < threads; ++i) workers_.push_back(std::make_unique<Worker>(terms));
-  node_.emplace(terms.net, terms.parameters, terms.genesis, store_.recover(), store_, clock_.now(), NodeClock::wall());
+  node_.emplace(terms.committees, terms.parameters, terms.genesis, store_.recover(), store_, clock_.now(), NodeClock::wall());
 }
 
 MedNode::~MedNode() { *lives_ = false; }
 
 void MedNode::start(Transport& transport) {
   transport_ = &transport;
+  meet({node_->committees(), {}});
   flush();
+}
+
+void MedNode::meet(const Members& members) {
+  node_->follow(members.committees);
+  caduceus::meet(*transport_, peers_, members, &SeatAddresses::med);
 }
 
 void MedNode::follow(const CommitProof& newest) {
@@ -175,7 +189,7 @@ void MedNode::verify(med::Job job) {
   const std::size_t size = from == connections_.end() ? 0 : size_of(job);  // a peer that is gone is not paused
   const PeerId peer = from == connections_.end() ? PeerId() : from->second;
   work(peer, size, [this, job = std::make_shared<med::Job>(std::move(job))](Worker& own) -> Then {
-    auto result = std::make_shared<med::JobResult>(med::run(std::move(*job), own.verifier, terms_.sup(), own.random));
+    auto result = std::make_shared<med::JobResult>(med::run(std::move(*job), own.verifier, own.random));
     return [this, result = std::move(result)] {
       node_->verified(std::move(*result));
       clock_.flush_soon();
@@ -186,6 +200,10 @@ void MedNode::verify(med::Job job) {
 void MedNode::flush() {
   med::Output output = node_->take_output();
   if (output.is_diverged) halt("SUP anchored a block of MED that is invalid here, or not on the branch that it anchored before");
+  if (output.has_new_epoch) {
+    if (const auto kept = keep_epochs(terms_.folder, node_->committees()); !kept) halt(kept.error().message);
+    meet({node_->committees(), {}});
+  }
   for (med::Job& job : output.jobs) verify(std::move(job));
   output.jobs.clear();
   const bool is_best_changed = output.is_best_changed;

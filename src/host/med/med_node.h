@@ -5,6 +5,7 @@
 //   → loop: send
 #pragma once
 
+#include <filesystem>
 #include <map>
 
 #include "core/sup/genesis.h"
@@ -14,6 +15,7 @@
 #include "host/runtime/disk_writer.h"
 #include "host/runtime/fair_queue.h"
 #include "host/runtime/flow_control.h"
+#include "host/runtime/member_peers.h"
 #include "host/runtime/node_clock.h"
 #include "host/runtime/system_random.h"
 #include "host/runtime/worker_pool.h"
@@ -26,11 +28,12 @@ struct MedTerms {
   MedParameters parameters;
   MblockHeader genesis;
   SystemParameters keys;
-  std::shared_ptr<const Committee> hospitals;  // their certificates bind; null for a chain that is only replayed
-  unsigned commit_depth = 3;
+  CommitteeChain committees{};  // whose certificates bind; a chain that is only replayed needs none
+  std::filesystem::path folder{};  // where the ends of epochs are kept (host/runtime/epoch_files.h)
 
   [[nodiscard]] static MedTerms of(const sup::Genesis& genesis);
-  [[nodiscard]] med::SupTrust sup() const { return {net, *hospitals, commit_depth}; }
+  // Adds the epochs that this folder has. Failure: as load_epochs().
+  [[nodiscard]] static Result<MedTerms> of(const sup::Genesis& genesis, const std::filesystem::path& folder);
 };
 
 class MedNode final : public TransportEvents {
@@ -59,6 +62,8 @@ class MedNode final : public TransportEvents {
   ~MedNode() override;
 
   void start(Transport& transport);
+  // Takes the members as the node's own hospital knows them. REQUIRES: start() was called.
+  void meet(const Members& members);
 
   // Do what med::Node's functions of these names do.
   void follow(const CommitProof& newest);

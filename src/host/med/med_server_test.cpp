@@ -29,7 +29,7 @@ class med_server : public testing::Test {
     terms_.parameters = {200, 5'000, MedWorld::epoch_length, {0, 0, 0x80}};  // 2^17 hashes
     terms_.genesis = med_genesis(terms_.net, terms_.parameters, now());
     terms_.keys = world_.keys().parameters;
-    terms_.hospitals = std::shared_ptr<const Committee>(std::shared_ptr<void>(), &committee_.committee());
+    terms_.committees = committee_.chain(terms_.net);
     for (std::size_t i = 0; i < n; ++i) stores_.push_back(std::make_unique<store::MemoryStore>(MedStore::columns.size()));
     for (std::size_t i = 0; i < n; ++i) start(i);
   }

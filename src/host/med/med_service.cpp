@@ -8,9 +8,9 @@ namespace {
 Refusal refusal(std::string reason, std::string explanation) { return {{std::move(reason)}, {std::move(explanation)}}; }
 
 // Verifies an item. It runs on a worker.
-std::shared_ptr<Checked<med::SignedItem>> verified(med::Item item, const MedTerms& terms, MedNode::Worker& own) {
+std::shared_ptr<Checked<med::SignedItem>> verified(med::Item item, MedNode::Worker& own) {
   const auto job = [](auto&& one) { return med::Job{med::Peer(), std::forward<decltype(one)>(one)}; };
-  auto result = med::run(std::visit(job, std::move(item)), own.verifier, terms.sup(), own.random);
+  auto result = med::run(std::visit(job, std::move(item)), own.verifier, own.random);
   return std::make_shared<Checked<med::SignedItem>>(std::get<med::VerifiedItem>(std::move(result.what)).item);
 }
 
@@ -29,7 +29,7 @@ void MedService::on_request(PeerId from, Bytes content) {
       node_.send(from, frame_of(Channel::answer, med::ClientResponse{number, response}));
     };
     if (auto* submit = std::get_if<med::Submit>(&decoded->request)) {
-      return [this, answer, item = verified(std::move(submit->item), terms_, own)] { answer(take(std::move(*item))); };
+      return [this, answer, item = verified(std::move(submit->item), own)] { answer(take(std::move(*item))); };
     }
     return [this, from, answer, request = std::move(decoded->request)] {
       node_.answer(from, [this, answer, request] {
@@ -48,7 +48,7 @@ void MedService::submit(med::Item item, Then then) {
   const PeerId nobody;
   auto waiting = std::make_shared<med::Item>(std::move(item));
   node_.work(nobody, 0, [this, waiting, then = std::move(then)](MedNode::Worker& own) -> MedNode::Then {
-    return [this, then, item = verified(std::move(*waiting), terms_, own)] { then(take(std::move(*item))); };
+    return [this, then, item = verified(std::move(*waiting), own)] { then(take(std::move(*item))); };
   });
 }
 

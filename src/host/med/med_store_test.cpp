@@ -25,7 +25,7 @@ struct Host {
     auto opened = MedStore::open(disk, net, genesis);
     ASSERT_TRUE(opened) << opened.error().message;
     store = *std::move(opened);
-    node.emplace(net, parameters, genesis, store->recover(), *store, Tick(0), time);
+    node.emplace(med::TestCommittee().chain(net), parameters, genesis, store->recover(), *store, Tick(0), time);
   }
   void flush() {
     const med::Output output = node->take_output();
@@ -128,7 +128,7 @@ TEST_F(med_store, of_two_equal_branches_the_first_stays_the_first) {
 // Otherwise nobody could be told of those blocks any more, once all that heard of the Sblock were off at some time.
 TEST_F(med_store, a_killed_node_still_shows_the_sblocks_that_its_open_blocks_name) {
   const med::TestCommittee hospitals;
-  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, {std::shared_ptr<void>(), &hospitals.committee()}};
+  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, hospitals.chain(host.net)};
   const auto shown = [&](std::uint64_t height) {
     const med::Peer peer(1);
     host.node->connected(peer);
@@ -183,7 +183,7 @@ TEST_F(med_store, a_killed_node_still_shows_the_sblocks_that_its_open_blocks_nam
 
 TEST_F(med_store, what_only_a_lost_branch_names_goes_with_it) {
   const med::TestCommittee hospitals;
-  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, {std::shared_ptr<void>(), &hospitals.committee()}};
+  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, hospitals.chain(host.net)};
   host.node->follow(hospitals.anchor(host.net, host.genesis, Height(7)));
   const med::Candidate wins = host.find("m1");
   host.node->follow(hospitals.anchor(host.net, host.genesis, Height(9)));
@@ -280,7 +280,7 @@ TEST_F(med_store, checks_every_key_and_value) {
   host.node->set_anchor(chain[2], Height(3));
   host.flush();
   host.take(host.find("m2"));
-  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, nullptr};
+  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters};
   Height seen;
   const auto check = [&] {
     store::MemoryStore work(MedStore::columns.size());
@@ -343,7 +343,7 @@ TEST_F(med_store, a_check_goes_on_where_it_was_unless_the_chain_is_another) {
   }
   host.node->set_anchor(chain[5], Height(6));
   host.flush();
-  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, nullptr};
+  const MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters};
   const auto replay_to = [&](store::Store& work, std::size_t count, std::size_t final) {
     const auto replay = MedReplay::open(work, terms, 1);
     ASSERT_TRUE(replay);

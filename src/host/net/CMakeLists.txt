@@ -1,7 +1,7 @@
 # Asio and OpenSSL are seen by sources only.
 caduceus_library(net
-  HEADERS certificate.h client.h logged_name.h loopback.h tls_transport.h transport.h
-  SOURCES address.cpp bans.cpp caller_network.cpp certificate.cpp certificate_name.cpp client.cpp dialler.cpp frame.cpp listener.cpp logged_name.cpp loopback.cpp openssl.cpp party.cpp places.cpp tls_connection.cpp tls_session.cpp tls_transport.cpp
+  HEADERS certificate.h client.h logged_name.h loopback.h tls_switchboard.h tls_transport.h transport.h
+  SOURCES address.cpp bans.cpp caller_network.cpp certificate.cpp certificate_name.cpp client.cpp dialler.cpp frame.cpp listener.cpp logged_name.cpp loopback.cpp openssl.cpp party.cpp places.cpp tls_connection.cpp tls_session.cpp tls_arrivals.cpp tls_transport.cpp
   USES base
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto)
 

@@ -66,7 +66,18 @@ class Node final : public Transport {
       ends_[id] = std::make_shared<End>(End{this, id, peer, FrameQueue(limits_.peer_queue)});
     }
     configured_ = next_;
+    most_configured_ = next_ += limits_.later_peers;
     connect_peers();
+  }
+
+  bool add_peer(const Identity& who, const std::string& /*address*/) override {
+    const bool is_known =
+        std::ranges::any_of(ends_, [&](const auto& end) { return is_configured(end.first) && end.second->who == Caller(who); });
+    if (is_known || who == self_ || configured_ == most_configured_ || !state_) return false;
+    const PeerId id(++configured_);
+    ends_[id] = std::make_shared<End>(End{this, id, who, FrameQueue(limits_.peer_queue)});
+    connect_peers();
+    return true;
   }
 
   // Connects this node to all its peers that are there, want it, and are not connected yet.
@@ -144,13 +155,9 @@ class Node final : public Transport {
     if (const EndPtr end = find(peer)) state_->disconnect(end);
   }
   void ban(PeerId peer, std::chrono::milliseconds duration) override {
-    const EndPtr banned = find(peer);
-    if (!banned) return;
-    bans_[banned->who] = state_->now + duration;
-    for (const auto& [id, end] : ends_) {
-      if (end->who == banned->who) state_->disconnect(end);
-    }
+    if (const EndPtr banned = find(peer)) ban(banned->who, duration);
   }
+  void shut_out(const Identity& who) override { ban(who, std::chrono::years(100)); }
   void stop() override {
     if (!state_) return;
     state_->nodes.erase(self_);
@@ -160,6 +167,12 @@ class Node final : public Transport {
   }
 
  private:
+  void ban(const Caller& who, std::chrono::milliseconds duration) {
+    bans_[who] = state_->now + duration;
+    for (const auto& [id, end] : ends_) {
+      if (end->who == who) state_->disconnect(end);
+    }
+  }
   [[nodiscard]] bool is_configured(PeerId id) const { return id.value() <= configured_; }
   [[nodiscard]] bool banned(const Caller& who) const {
     const auto ban = bans_.find(who);
@@ -185,7 +198,7 @@ class Node final : public Transport {
   TransportEvents* events_;
   std::map<PeerId, EndPtr> ends_;
   std::uint64_t next_ = 0;
-  std::uint64_t configured_ = 0;
+  std::uint64_t configured_ = 0, most_configured_ = 0;
   Place::Clock::time_point heard_;
   std::map<Caller, std::chrono::milliseconds> bans_;
 };

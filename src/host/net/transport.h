@@ -19,7 +19,7 @@ namespace caduceus {
 using Frame = std::shared_ptr<const Bytes>;
 
 // PeerId names a peer. Configured peers are 1 to n, in the order of the configuration, whether or not they are
-// connected. Each connection of a client gets the next number above, and no number is used again.
+// connected. Those of add_peer() follow. Each connection of a client gets the next number above all these, and no number is used again.
 using PeerId = Number<struct PeerKind>;
 
 // Caller is who is on the other side. It is empty for a client without a certificate.
@@ -38,6 +38,7 @@ struct TransportLimits {
   std::size_t clients = 256;            // connections of clients; one more ends the idlest, of whoever has most
   std::size_t client_connections = 2;   // connections of one identity; one more is refused
   std::size_t handshakes = 64;          // under way; one more ends the oldest, of the address that has most
+  std::size_t later_peers = 0;          // that add_peer() may add
 };
 
 // TransportEvents is what the node implements. Each on_up is followed by one on_down, and the peer's frames come
@@ -81,6 +82,13 @@ class Transport {
   // Bans a peer that sent what no honest peer sends. Ends all its connections, and refuses its identity for this long;
   // for a client without an identity, its address.
   virtual void ban(PeerId peer, std::chrono::milliseconds duration) = 0;
+
+  // Ends all connections of an identity, and refuses it for as long as the transport runs.
+  virtual void shut_out(const Identity& /*who*/) {}
+
+  // Adds a configured peer, with the next PeerId of these. Returns false, and does nothing, if it is one already or is
+  // oneself, if its address is none, or if there is no room.
+  [[nodiscard]] virtual bool add_peer(const Identity& /*who*/, const std::string& /*address*/) { return false; }
 
   // Ends everything, for ever. What the system takes at once still leaves. No callback comes any more. The destructor
   // does the same.

@@ -14,7 +14,13 @@ Checked<roles::BackupRequest> read_request(ByteView frame) {
 
 BackupKeeper::BackupKeeper(RecordContext& context, const std::vector<std::string>& elsewhere, std::function<bool()> has_room)
     : context_(context), has_room_(std::move(has_room)) {
-  for (const std::string& address : elsewhere) elsewhere_.items.push_back({address});
+  for (const std::string& address : elsewhere) name_also(address);
+}
+
+void BackupKeeper::name_also(const std::string& address) {
+  if (std::ranges::count(elsewhere_.items, address, [](const auto& one) { return one.value; }) > 0) return;
+  elsewhere_.items.push_back({address});
+  if (!decode<decltype(elsewhere_)>(encode(elsewhere_))) elsewhere_.items.pop_back();  // it is too long, or one too many
 }
 
 void BackupKeeper::start() {

@@ -13,6 +13,8 @@ class BackupKeeper {
   // `elsewhere` are the records ports of the other hospitals. `has_room` says whether the disk may take more. The context
   // outlives it.
   BackupKeeper(RecordContext& context, const std::vector<std::string>& elsewhere, std::function<bool()> has_room);
+  // Adds the records port of a hospital that has joined to those that are named.
+  void name_also(const std::string& address);
 
   // Begins to forget old backups.
   void start();

@@ -2,6 +2,8 @@
 
 #include <set>
 
+#include "core/roles/hospital/hospital_inheritance.h"
+#include "core/roles/hospital/hospital_readmission.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 
@@ -19,8 +21,47 @@ Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return enc
 
 RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
 
+Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
+  if (caller.role != Role::hospital || caller == context_.self()) return context_.check_own_doctor(caller);
+  if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
+  const auto gone = context_.chains().sup().departure(caller);
+  return !gone || gone->successor == context_.self() ? Checked<void>() : reject(Reject::hospital_gone);
+}
+
+void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
+  if (call.caller.role != Role::hospital) return context_.refuse(call, Reject::caller_other);
+  if (const auto may = check_uploader(call.caller); !may) return context_.refuse(call, may.error());
+  const Identity& origin = handed.record.terms.hospital;
+  if (origin != call.caller && !context_.chains().sup().departure(origin)) return context_.refuse(call, Reject::delivery_records);
+  handed.record.patient = roles::present_name(context_.step(), handed.record.patient);
+  Bytes about = about_patient(handed.record.patient);
+  context_.run_exclusive(std::move(call), std::move(about), [this, handed = std::move(handed)](RecordCall mine) {
+    roles::WriteSet step = context_.step();
+    if (!roles::has_inherited(step, handed.record)) {
+      const auto found = arriving_.find({mine.caller, handed.upload});
+      if (found == arriving_.end() || !found->second->whole) return context_.refuse(mine, Reject::upload_unknown);
+      const auto kept = roles::inherit(step, context_.self(), handed.record, *found->second->whole);
+      if (!kept) return context_.refuse(mine, kept.error());
+      arriving_.erase(found);
+    }
+    roles::readdress(step, handed.record);
+    // A wallet visits once when it learns that its hospital has gone. What comes after that is hers at once.
+    auto visit = roles::active_visit_of(step, handed.record.patient);
+    if (visit && context_.chains().sup().departure(mine.caller)) {
+      const Time now = context_.now();
+      const auto records = roles::records_to_move(step, *visit, now);
+      auto factors = roles::new_factors(visit->agreement.factors(), roles::next_batch(step, handed.record.patient), records.size());
+      CHECK(roles::keep_visit(step, *std::move(visit), records, std::move(factors), now));
+    }
+    context_.write(step, [this, mine] {
+      letters_.send_soon();
+      context_.answer(mine, roles::Done{});
+    });
+  });
+}
+
 void RecordDeliveries::on(RecordCall call, roles::Upload upload) {
-  if (const auto own = context_.check_own_doctor(call.caller); !own) return context_.refuse(call, own.error());
+  if (const auto own = check_uploader(call.caller); !own) return context_.refuse(call, own.error());
   if (upload.size > ~std::uint32_t{0}) return context_.refuse(call, Reject::too_long);
   const UploadId id{call.caller, upload.id};
   context_.run_exclusive(
@@ -126,6 +167,7 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   if (checked) checked = roles::check_new(context_.step(), context_.self(), delivery.group.group);
   if (checked) checked = roles::check_notes(context_.step(), delivery);
   if (checked && context_.chains().is_spent(call.caller, slot)) checked = reject(Reject::slot_used);
+  if (checked && context_.step().get(roles::replaced_patients, delivery.patient)) checked = reject(Reject::visit_unknown);
   if (!checked) return context_.refuse(call, checked.error());
   const auto visit = context_.visit_of(delivery.patient);
   if (!visit) return context_.refuse(call, visit.error());

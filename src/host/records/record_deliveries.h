@@ -1,5 +1,5 @@
 // What a hospital's doctors hand in (docs/protocol.md §5): the bytes of records, part by part, and the signed group that makes them a
-// patient's.
+// patient's. The records of a hospital that closes come the same way (§14).
 #pragma once
 
 #include "host/records/record_letters.h"
@@ -13,6 +13,7 @@ class RecordDeliveries {
 
   void on(RecordCall call, roles::Upload upload);
   void on(RecordCall call, roles::Deliver delivery);
+  void on(RecordCall call, roles::HandOver handed);
 
  private:
   using UploadId = std::pair<Identity, ByteArray<16>>;  // the doctor's
@@ -29,6 +30,8 @@ class RecordDeliveries {
   static constexpr std::size_t most_uploads = 8192;  // of a doctor
   static constexpr std::size_t most_open = 64;  // of these: what is not whole holds a descriptor
 
+  // Errors: Reject::handover_unwanted, hospital_gone; of others than hospitals as check_own_doctor().
+  [[nodiscard]] Checked<void> check_uploader(const Identity& caller) const;
   [[nodiscard]] bool may_begin(const Identity& doctor) const;
   void append(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, roles::Upload upload);
   // All its bytes are here: they become durable.

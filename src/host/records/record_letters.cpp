@@ -55,8 +55,7 @@ struct RecordLetters::Draft {
   Known known;
 };
 
-RecordLetters::RecordLetters(RecordContext& context, std::vector<Identity> hospitals)
-    : context_(context), hospitals_(std::move(hospitals)) {
+RecordLetters::RecordLetters(RecordContext& context, const std::vector<Identity>& hospitals) : context_(context), hospitals_(hospitals) {
   // Notices of before a restart begin with any number.
   roles::WriteSet step = context_.step();
   step.for_each_under(roles::notices, {}, [&](std::uint64_t number, const roles::Notice& notice) {

@@ -9,8 +9,8 @@ namespace caduceus {
 
 class RecordLetters {
  public:
-  // `hospitals` are the transport's configured peers, in their order.
-  RecordLetters(RecordContext& context, std::vector<Identity> hospitals);
+  // `hospitals` are the transport's configured peers, in their order. REQUIRES: the list outlives this object, and only grows.
+  RecordLetters(RecordContext& context, const std::vector<Identity>& hospitals);
   RecordLetters(const RecordLetters&) = delete;
   RecordLetters& operator=(const RecordLetters&) = delete;
   // Writes what waits, now and from time to time.
@@ -74,7 +74,7 @@ class RecordLetters {
   [[nodiscard]] bool keeps_mail_of(const Identity& owner);
 
   RecordContext& context_;
-  std::vector<Identity> hospitals_;
+  const std::vector<Identity>& hospitals_;
   std::set<PeerId> connected_;
   roles::MailLimits limits_;
   Bytes swept_;  // mailboxes before this place are without what is too old

@@ -38,11 +38,11 @@ Result<std::unique_ptr<RecordServer>> RecordServer::open(Runtime& runtime, const
 }
 
 RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<Identity> hospitals, const Options& options)
-    : hospitals_(hospitals.size()),
+    : hospitals_(std::move(hospitals)),
       folder_(options.checkpoint.parent_path()),
       context_(std::move(context)),
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
-      letters_(*context_, std::move(hospitals)),
+      letters_(*context_, hospitals_),
       streams_(*context_),
       visits_(*context_),
       deliveries_(*context_, letters_),
@@ -50,6 +50,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       backings_(*context_),
       disputes_(*context_, letters_),
       admin_(*context_, letters_, streams_, options.checkpoint),
+      handovers_(*context_),
       publisher_(*context_, options.publish_every),
       backups_(*context_, options.elsewhere, [this] { return has_room(); }) {}
 
@@ -74,6 +75,14 @@ void RecordServer::start(Transport& transport) {
   backups_.start();
 }
 
+void RecordServer::meet(const Members& members) {
+  caduceus::meet(*transport_, hospitals_, members, &SeatAddresses::records);
+  for (const Seat& seat : members.committees.newest().seats) {
+    const SeatAddresses* addresses = members.committees.addresses_of(seat.hospital);
+    if (addresses != nullptr && seat.hospital != context_->self()) backups_.name_also(addresses->records.value);
+  }
+}
+
 bool RecordServer::admits(const Caller& caller) const { return caller ? std::holds_alternative<Identity>(*caller) : backups_.has_place(); }
 
 void RecordServer::on_up(PeerId peer, const Caller& who) {
@@ -81,7 +90,7 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   const auto* const identity = std::get_if<Identity>(&*who);
   if (identity == nullptr) return;
   callers_.insert_or_assign(peer, *identity);
-  if (peer.value() <= hospitals_) letters_.connected(peer);
+  if (peer.value() <= hospitals_.size()) letters_.connected(peer);
   context_->connected(*identity, peer);
   questions_.connected(peer);
 }
@@ -91,7 +100,7 @@ void RecordServer::on_down(PeerId peer) {
   if (caller == callers_.end()) return backups_.disconnected(peer);
   questions_.disconnected(peer);
   context_->disconnected(caller->second, peer);
-  if (peer.value() <= hospitals_) letters_.disconnected(peer);
+  if (peer.value() <= hospitals_.size()) letters_.disconnected(peer);
   callers_.erase(caller);
 }
 
@@ -121,7 +130,7 @@ void RecordServer::on_frame(PeerId from, Bytes frame) {
   if (frame.empty()) return;
   const auto channel = static_cast<Channel>(frame.front());
   if (channel == Channel::request) return ask(from, caller->second, std::move(frame));
-  if (channel == Channel::answer && from.value() <= hospitals_) return hear(from, frame);
+  if (channel == Channel::answer && from.value() <= hospitals_.size()) return hear(from, frame);
   ban(from, "a frame of no channel that is served here");
 }
 
@@ -195,6 +204,10 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskPatientNames& one) { admin_.on(std::move(call), one); },
                  [&](const roles::AskNetwork& one) { admin_.on(std::move(call), one); },
                  [&](roles::Readmit& one) { visits_.on(std::move(call), std::move(one)); },
+
+                 [&](const roles::TakeOver& one) { handovers_.on(std::move(call), one); },
+                 [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
+                 [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
                  [&](const roles::AskRecords& /*one*/) { CHECK(false); },  // was opened before it came here
              },

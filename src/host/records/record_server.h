@@ -8,9 +8,11 @@
 #include "host/records/record_backings.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/record_disputes.h"
+#include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/fair_queue.h"
+#include "host/runtime/member_peers.h"
 
 namespace caduceus {
 
@@ -37,6 +39,8 @@ class RecordServer final : public TransportEvents {
   // Says whom the transport admits: whoever is enrolled, and for sealed backups some who show no certificate.
   [[nodiscard]] bool admits(const Caller& caller) const;
   void start(Transport& transport);
+  // Adds hospitals that are new to its peers. REQUIRES: start() was called.
+  void meet(const Members& members);
 
   void on_up(PeerId peer, const Caller& who) override;
   void on_frame(PeerId from, Bytes frame) override;
@@ -55,7 +59,7 @@ class RecordServer final : public TransportEvents {
   [[nodiscard]] bool has_room_for(const roles::RecordRequest& request);
   [[nodiscard]] bool has_room();
 
-  std::size_t hospitals_;
+  std::vector<Identity> hospitals_;
   std::filesystem::path folder_;
   bool had_room_ = true;
   std::map<PeerId, Identity> callers_;
@@ -70,6 +74,7 @@ class RecordServer final : public TransportEvents {
   RecordBackings backings_;
   RecordDisputes disputes_;
   RecordAdmin admin_;
+  RecordHandovers handovers_;
   RecordPublisher publisher_;
   BackupKeeper backups_;
 };

@@ -118,12 +118,25 @@ void RecordVisits::keep(const RecordCall& call, roles::Visit visit, roles::Recor
 }
 
 void RecordVisits::on(RecordCall call, roles::Readmit order) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+  const bool is_own = call.caller != context_.self();
+  const bool is_wish = call.caller == order.patient && call.caller != order.before;
+  if (is_wish && order.patient.role == Role::patient) {
+    // The answer does not tell whether the other one has ever been here.
+    roles::WriteSet step = context_.step();
+    step.put(roles::wanted_records, order.patient, order.before);
+    return context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+  }
+  if (is_own && call.caller != order.before) return context_.refuse(call, Reject::caller_other);
   Bytes about = about_patient(order.before);
-  context_.run_exclusive(std::move(call), std::move(about), [this, order = std::move(order)](RecordCall mine) {
+  context_.run_exclusive(std::move(call), std::move(about), [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();
-    if (const auto checked = roles::check_readmission(step, order); !checked) return context_.refuse(mine, checked.error());
-    if (roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
+    if (is_own && !roles::active_visit_of(step, order.before)) return context_.refuse(mine, Reject::visit_unknown);
+    auto checked = roles::check_readmission(step, order);
+    if (checked && is_own) checked = roles::check_own_order(step, order, context_.now());
+    if (!checked) return context_.refuse(mine, checked.error());
+    const bool is_done = is_own && step.get(roles::replaced_patients, order.before);
+    if (is_done || roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
+    if (is_own && step.get(roles::wanted_records, order.patient) != order.before) return context_.refuse(mine, Reject::readmission);
     write_notice(mine, order);
   });
 }

@@ -1,4 +1,4 @@
-// A patient whom the desk re-admits, at a hospital's records port.
+// A patient whom the desk re-admits, and the records of a hospital that closes, at a hospital's records port.
 #include "host/records/record_visits.h"
 
 #include "test/node/records_world.h"
@@ -22,7 +22,8 @@ class record_readmission : public RecordsWorld {
 TEST_F(record_readmission, of_a_patient_without_her_keys_gives_her_all_records_anew) {
   visit();
   deliver({text(1), text(2)});
-  EXPECT_EQ(refusal(patient(), order()), name_of(Reject::caller_other));
+  EXPECT_EQ(refusal(doctor().identity(), order()), name_of(Reject::caller_other));
+  EXPECT_EQ(refusal(patient(), order()), name_of(Reject::readmission)) << "she orders nothing but another name";
   EXPECT_EQ(refusal(hospital().identity(), roles::Readmit{patient(), doctor().identity(), {"no patient"}}), name_of(Reject::readmission));
   EXPECT_TRUE(get<roles::Accesses>(patient(), roles::AskAccesses{}).is_all);
 
@@ -70,6 +71,54 @@ TEST_F(record_readmission, and_lists_are_the_desks_own) {
   visit();
   EXPECT_EQ(refusal(patient(), roles::AskRecordList{}), name_of(Reject::caller_other));
   EXPECT_EQ(refusal(patient(), roles::DisputedRecords{{1}, {}}), name_of(Reject::request_unknown));
+}
+
+using record_handover = record_readmission;
+
+TEST_F(record_handover, gives_the_desk_each_record_in_the_order_of_its_parts) {
+  visit();
+  const std::string large(roles::HandedPart::most_bytes + 1000, 'x');
+  deliver({large});
+  const Identity self = hospital().identity();
+  EXPECT_EQ(refusal(world().hospital(1).identity(), roles::AskToHandOver{}), name_of(Reject::caller_other));
+  const auto first = get<roles::HandedPart>(self, roles::AskToHandOver{});
+  const TransactionHash htxm = hash_of(first.record.terms);
+  EXPECT_EQ(first.record.patient, patient());
+  EXPECT_EQ(first.size, large.size());
+  EXPECT_EQ(refusal(self, roles::AskToHandOver{htxm, 5}), name_of(Reject::upload_place));
+  auto whole = get<roles::HandedPart>(self, roles::AskToHandOver{htxm, 0});
+  Bytes& bytes = whole.bytes.value;
+  std::ranges::copy(get<roles::HandedPart>(self, roles::AskToHandOver{htxm, bytes.size()}).bytes.value, std::back_inserter(bytes));
+  EXPECT_EQ(record_hash(whole.salt, bytes), first.record.terms.record);
+  EXPECT_EQ(refusal(self, roles::AskToHandOver{htxm, {}}), name_of(Reject::record_unknown));
+}
+
+TEST_F(record_handover, is_taken_once_and_only_of_a_hospital_that_the_desk_has_named) {
+  const Identity closing = world().hospital(1).identity();
+  const roles::Upload upload{{1}, {2}, 3, 0, {{'e', 'm', 'r'}}};
+  const RecordTerms terms{guest().identity(), closing, record_hash(upload.salt, upload.bytes.value), Time(5)};
+  const roles::HandOver handed{upload.id, {patient(), terms, {"old"}, {"text/plain"}, {}, {}}};
+  EXPECT_EQ(refusal(closing, upload), name_of(Reject::handover_unwanted));
+  EXPECT_EQ(refusal(closing, handed), name_of(Reject::handover_unwanted));
+  EXPECT_EQ(refusal(closing, roles::TakeOver{closing}), name_of(Reject::caller_other));
+  get<roles::Done>(hospital().identity(), roles::TakeOver{closing});
+  EXPECT_EQ(refusal(closing, handed), name_of(Reject::upload_unknown));
+  get<roles::Uploaded>(closing, upload);
+  EXPECT_EQ(refusal(doctor().identity(), handed), name_of(Reject::caller_other));
+  roles::HandOver other = handed;
+  other.record.terms.record = {3};
+  EXPECT_EQ(refusal(closing, other), name_of(Reject::record_hash));
+  get<roles::Done>(closing, handed);
+  restart();
+  get<roles::Done>(closing, handed);
+
+  visit();
+  ASSERT_TRUE(until([&] { return !told_of(1).empty(); }));
+  const roles::RecordNotice told = told_of(1).front();
+  EXPECT_EQ(told.terms, terms);
+  EXPECT_EQ(told.batch_size, 1U);
+  ASSERT_TRUE(told.emr);
+  EXPECT_EQ(told.emr->value, upload.bytes.value);
 }
 
 }  // namespace

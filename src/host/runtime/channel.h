@@ -11,6 +11,7 @@ enum class Channel : Byte {
   relay = 1,      // between the services of SUP's replicas
   request = 2,    // from a client
   answer = 3,
+  early_relay = 4,  // as relay, of what the sender is still verifying
 };
 
 template <class T>

@@ -170,6 +170,12 @@ void DoorSessions::ban(PeerId peer, std::chrono::milliseconds duration) {
   keep_at_most(0, [&](const Browser& one) { return one.is_up && one.name() == name; });
 }
 
+void DoorSessions::shut_out(const Identity& who) {
+  below_->shut_out(who);
+  banned_until_[certificate_name(who)] = Time(UINT64_MAX);
+  keep_at_most(0, [&](const Browser& one) { return one.is_up && one.who == Caller(who); });
+}
+
 void DoorSessions::stop() {
   alive_.reset();
   below_->stop();

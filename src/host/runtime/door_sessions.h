@@ -33,6 +33,8 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   [[nodiscard]] std::string network_of(PeerId peer) override;
   void disconnect(PeerId peer) override;
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
+  void shut_out(const Identity& who) override;
+  [[nodiscard]] bool add_peer(const Identity& who, const std::string& address) override { return below_->add_peer(who, address); }
   void stop() override;
   [[nodiscard]] std::uint16_t port() const override { return below_->port(); }
 

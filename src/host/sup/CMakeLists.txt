@@ -1,7 +1,7 @@
 caduceus_library(sup_node
-  HEADERS consensus_frame.h remembering_committee.h sup_check.h sup_node.h sup_replay.h sup_safety_check.h sup_server.h
+  HEADERS consensus_frame.h remembering_committee.h replica_peers.h seat_keeper.h sup_check.h sup_node.h sup_replay.h sup_safety_check.h sup_server.h
           sup_service.h sup_store.h verification_queue.h
-  SOURCES consensus_frame.cpp remembering_committee.cpp sup_check.cpp sup_node.cpp sup_replay.cpp sup_safety_check.cpp
+  SOURCES consensus_frame.cpp remembering_committee.cpp seat_keeper.cpp sup_check.cpp sup_node.cpp sup_node_epochs.cpp sup_replay.cpp sup_safety_check.cpp
           sup_server.cpp sup_service.cpp sup_store.cpp verification_queue.cpp
   USES runtime Boost::headers)
 

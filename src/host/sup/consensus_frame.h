@@ -22,6 +22,13 @@ struct Glimpse {
   std::optional<View> view;       // of a proposal or a TIMEOUT; of a certificate, the view that it leads into
   std::optional<sup::Vote> vote;   // the vote itself, or the one in a TIMEOUT
   std::optional<sup::Vote> order;  // what an Order says
+
+  // Returns the epoch of the message, if it has a view.
+  [[nodiscard]] std::optional<EpochNumber> epoch() const {
+    if (view) return epoch_of(*view);
+    if (vote || order) return epoch_of((vote ? vote : order)->view);
+    return std::nullopt;
+  }
 };
 
 // Reads no block's body, which takes long. What cannot be read is left to who verifies the frame.

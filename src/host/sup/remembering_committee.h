@@ -13,8 +13,8 @@ namespace caduceus {
 class RememberingCommittee final : public Committee, public CommitteeKey {
  public:
   // REQUIRES: `key` is that of the place `self`.
-  RememberingCommittee(std::unique_ptr<const Committee> committee, std::size_t self, std::unique_ptr<const CommitteeKey> key)
-      : committee_(std::move(committee)), self_(self), key_(std::move(key)) {}
+  RememberingCommittee(std::shared_ptr<const Committee> committee, std::size_t self, std::unique_ptr<const CommitteeKey> key)
+      : Committee(committee->epoch()), committee_(std::move(committee)), self_(self), key_(std::move(key)) {}
 
   [[nodiscard]] std::uint16_t size() const override { return committee_->size(); }
   [[nodiscard]] Checked<void> verify(std::span<const Claim> claims) const override;
@@ -37,7 +37,7 @@ class RememberingCommittee final : public Committee, public CommitteeKey {
   [[nodiscard]] bool knows(const Signed& one) const;
   void remember(Signed one) const;
 
-  const std::unique_ptr<const Committee> committee_;
+  const std::shared_ptr<const Committee> committee_;
   const std::size_t self_;
   const std::unique_ptr<const CommitteeKey> key_;
   mutable std::mutex mutex_;

@@ -68,7 +68,8 @@ class sup_abuse : public SupHospitals {
   [[nodiscard]] std::uint64_t verifications() const { return hospitals_[0]->server->node().verifications(); }
 
   const NetworkId net_ = consortium_.genesis.network();
-  std::unique_ptr<const CommitteeKey> key_ = consortium_.genesis.committee_key(consortium_.key(3));
+  std::unique_ptr<const CommitteeKey> key_ =
+      consortium_.genesis.committee_key(consortium_.genesis.committees().newest(), consortium_.key(3));
   test::Recorder heard_;
   std::unique_ptr<Transport> liar_;
 };
@@ -161,6 +162,43 @@ TEST_F(sup_abuse, forged_transactions_keep_no_hospital_from_its_own) {
   ASSERT_TRUE(run_until([&] { return reply.has_value(); }));
   EXPECT_TRUE(std::holds_alternative<sup::Committed>(*reply)) << reason(*reply);
   for (const auto& client : clients) EXPECT_FALSE(client->is_connected()) << "who forges is banned";
+}
+
+// A client's forgery is relayed, so that happens before it is verified.
+TEST_F(sup_abuse, a_hospital_relays_early_until_that_was_false) {
+  for (sup::Place place = 0; place < n; ++place) stop(place);
+  start(0);
+  turn_liar();
+  ASSERT_TRUE(std::holds_alternative<sup::Status>(ask(0, sup::AskStatus{})));
+  const Relay first{{forged()}};
+  EXPECT_TRUE(std::holds_alternative<Refusal>(ask(0, sup::Submit{first.items[0]})));
+  const Relay second{{consortium_.world.registration(consortium_.world.hospital(1))}};
+  hospitals_[0]->server->submit(second.items[0], [](const sup::Reply& /*reply*/) {});
+  const auto heard = [&](Channel channel, const Relay& relay) {
+    return std::ranges::count(heard_.frames, *frame_of(channel, relay), [](const auto& frame) { return frame.second; });
+  };
+  ASSERT_TRUE(run_until([&] { return heard(Channel::relay, second) + heard(Channel::early_relay, second) > 0; }));
+  EXPECT_EQ(heard(Channel::early_relay, first), 1);
+  EXPECT_EQ(heard(Channel::relay, first), 0);
+  EXPECT_EQ(heard(Channel::early_relay, second), 0);
+}
+
+TEST_F(sup_abuse, one_false_early_relay_is_forgiven) {
+  turn_liar();
+  liar_->send(PeerId(1), frame_of(Channel::early_relay, Relay{{forged()}}));
+  expect_commit_soon();
+}
+
+TEST_F(sup_abuse, two_false_early_relays_are_a_lie) {
+  turn_liar();
+  for (int i = 0; i < 2; ++i) liar_->send(PeerId(1), frame_of(Channel::early_relay, Relay{{forged()}}));
+  EXPECT_TRUE(run_until([&] { return !heard_.downs.empty(); }));
+}
+
+TEST_F(sup_abuse, one_false_relay_that_is_not_early_is_a_lie) {
+  turn_liar();
+  liar_->send(PeerId(1), frame_of(Channel::relay, Relay{{forged()}}));
+  EXPECT_TRUE(run_until([&] { return !heard_.downs.empty(); }));
 }
 
 // Whoever has to wait loses nothing by it.

@@ -12,10 +12,11 @@ std::string text_of(Height height) { return std::to_string(height.value()); }
 
 class Check {
  public:
-  Check(const store::Store& store, const sup::Genesis& genesis, sup::Place self, const std::function<void(Height)>& progress,
-        SupReplay& replay)
+  Check(const store::Store& store, const sup::Genesis& genesis, const CommitteeChain& committees, const Identity& self,
+        const std::function<void(Height)>& progress, SupReplay& replay)
       : store_(store),
         genesis_(genesis),
+        committees_(committees),
         self_(self),
         progress_(progress),
         replay_(replay),
@@ -28,7 +29,7 @@ class Check {
     TRY_VOID(begin());
     TRY_VOID(committed_blocks());
     TRY_VOID(blocks_above());
-    TRY_VOID(check_safety(genesis_, self_, safety_, newest_, newest_ && first_ == newest_->height + 1, held_));
+    TRY_VOID(check_safety(genesis_, committees_, self_, safety_, newest_, newest_ && first_ == newest_->height + 1, held_));
     TRY_VOID(old_versions());
     TRY_VOID(check_nodes(Columns::state, "state", [](const sup::SupState& state) { return state.state(); }));
     TRY_VOID(check_nodes(Columns::revocations, "revocations", [](const sup::SupState& state) { return state.revocations(); }));
@@ -52,7 +53,7 @@ class Check {
     TRY(const auto proof, find_record<CommitProof>(store_, Columns::meta, as_bytes(SupStore::newest_key), "meta: newest"));
     if (!proof) return {};
     newest_ = proof->block;
-    const auto good = verify(genesis_.network(), *genesis_.committee(), genesis_.commit_depth, *proof);
+    const auto good = committees_.verify(*proof);
     if (!good) return failure("meta: newest: " + std::string(explain(good.error())) + " (" + std::string(name(good.error())) + ")");
     return {};
   }
@@ -259,7 +260,8 @@ class Check {
 
   const store::Store& store_;
   const sup::Genesis& genesis_;
-  sup::Place self_;
+  const CommitteeChain& committees_;
+  const Identity& self_;
   const std::function<void(Height)>& progress_;
   SupReplay& replay_;
   TrieNodes state_nodes_, revocation_nodes_;
@@ -274,10 +276,10 @@ class Check {
 
 }  // namespace
 
-Result<SupChecked> check_sup(const store::Store& store, store::Store& work, const sup::Genesis& genesis, sup::Place self,
-                             std::size_t threads, const std::function<void(Height next)>& progress) {
-  TRY(const auto replay, SupReplay::open(work, genesis, threads));
-  return Check(store, genesis, self, progress, *replay).run();
+Result<SupChecked> check_sup(const store::Store& store, store::Store& work, const sup::Genesis& genesis, const CommitteeChain& committees,
+                             const Identity& self, std::size_t threads, const std::function<void(Height next)>& progress) {
+  TRY(const auto replay, SupReplay::open(work, genesis, committees, threads));
+  return Check(store, genesis, committees, self, progress, *replay).run();
 }
 
 }  // namespace caduceus

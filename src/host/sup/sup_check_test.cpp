@@ -43,7 +43,8 @@ class sup_check : public SupHospitals {
     for (sup::Place place = 0; place < n; ++place) stop(place);
   }
   Result<SupChecked> check(sup::Place place, store::Store& work) {
-    return check_sup(*stores_[place], work, consortium_.genesis, place, 2, [&](Height next) { seen_ = next; });
+    return check_sup(*stores_[place], work, consortium_.genesis, consortium_.genesis.committees(), identity(place), 2,
+                     [&](Height next) { seen_ = next; });
   }
   Result<SupChecked> check(sup::Place place = 0) {
     store::MemoryStore work(SupReplay::columns.size());
@@ -225,7 +226,7 @@ TEST_F(sup_check, goes_on_where_it_was_unless_the_chain_is_another) {
   const auto whole = check();
   ASSERT_TRUE(whole) << whole.error().message;
   const auto replay_to = [&](store::Store& work, std::uint64_t most) {
-    const auto replay = SupReplay::open(work, consortium_.genesis, 1);
+    const auto replay = SupReplay::open(work, consortium_.genesis, consortium_.genesis.committees(), 1);
     ASSERT_TRUE(replay);
     for (const Bytes& key : keys(1)) {
       const auto block = decode<SupBlock>(value(1, key));

@@ -23,7 +23,7 @@ struct Alone {
   std::unique_ptr<Transport> transport;
 
   std::unique_ptr<SupServer> open() {
-    auto opened = SupServer::open(loop, consortium.genesis, 0, consortium.key(0), *store, {});
+    auto opened = SupServer::open(loop, consortium.genesis, SupMember::founder(consortium.genesis, 0, consortium.key(0)), *store, {});
     if (!opened) halt(opened.error().message);
     return *std::move(opened);
   }

@@ -25,17 +25,14 @@ void after_a_rest(boost::asio::io_context& loop, std::function<void()> then) {
   timer->async_wait([timer, then = std::move(then)](const boost::system::error_code& /*error*/) { then(); });
 }
 
-// Returns a replica's name for the log: "hospital h2".
-std::string name_of(const sup::Genesis& genesis, sup::Place replica) {
-  return "hospital " + genesis.hospitals.items[replica].identity.name.value;
-}
-
 }  // namespace
 
 SupNode::SupNode(NodeParts parts, Service& service)
     : parts_(std::move(parts)),
-      net_(parts_.genesis.network()),
       service_(service),
+      sitting_(std::make_shared<Sitting>(parts_, parts_.committees)),
+      places_(committees().newest(), parts_.peers),
+      gossip_(parts_.genesis.timing.base),
       disk_(parts_.loop, parts_.store),
       clock_(
           parts_.loop,
@@ -44,19 +41,14 @@ SupNode::SupNode(NodeParts parts, Service& service)
             flush();
           },
           [this] { flush(); }),
-      connected_(parts_.genesis.hospitals.items.size()),
-      votes_{sup::UnverifiedVotes(parts_.committee), {}},
-      orders_{sup::UnverifiedVotes(parts_.committee), {}},
+      connected_(parts_.peers.size() + 1),
       timeouts_(connected_.size()),
       unverified_(most_unverified),
       questions_(parts_.loop) {
-  for (const sup::BodyCheck& check : parts_.body_checks) {
-    verifiers_.push_back(std::make_unique<sup::Verifier>(net_, parts_.committee, parts_.rules, check));
-  }
-  sup::Membership me{net_, parts_.committee, parts_.key, parts_.self, parts_.rules, parts_.genesis.timing, parts_.genesis.time};
-  auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(net_, parts_.committee.size())));
+  const Roster& first = committees().at(0);
+  auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(first.name, first.committee->size())));
   replica_ =
-      std::make_unique<sup::Replica>(std::move(me), parts_.ledger, parts_.sup_store, std::move(recovered), clock_.now(), NodeClock::wall());
+      std::make_unique<sup::Replica>(membership(), parts_.ledger, parts_.sup_store, std::move(recovered), clock_.now(), NodeClock::wall());
 }
 
 SupNode::~SupNode() { *lives_ = false; }
@@ -66,26 +58,33 @@ void SupNode::start(Transport& transport) {
   flush();
 }
 
-sup::Place SupNode::place_of(PeerId replica) const {
-  return static_cast<sup::Place>(replica.value() <= parts_.self ? replica.value() - 1 : replica.value());
+std::string SupNode::name_of(PeerId peer) const {
+  return is_replica(peer) ? "hospital " + parts_.peers[peer.value() - 1].name.value : "client " + std::to_string(peer.value());
 }
 
-PeerId SupNode::peer_of(sup::Place replica) const { return PeerId(replica < parts_.self ? replica + 1U : replica); }
+std::vector<PeerId> SupNode::followers() const {
+  std::vector<PeerId> peers;
+  for (PeerId peer(1); is_replica(peer); ++peer) {
+    if (places_.has_seat(peer) || connected_[peer.value()]) peers.push_back(peer);
+  }
+  return peers;
+}
 
-void SupNode::send_to_replicas(const Frame& frame) {
-  for (std::uint64_t peer = 1; peer < connected_.size(); ++peer) transport_->send(PeerId(peer), frame);
+bool SupNode::has_older_peer() const {
+  return std::ranges::any_of(followers(), [this](PeerId peer) { return connected_[peer.value()] && protocol(peer) < 2; });
 }
 
 std::vector<sup::Place> SupNode::connected() const {
   std::vector<sup::Place> places;
-  for (std::uint64_t peer = 1; peer < connected_.size(); ++peer) {
-    if (connected_[peer]) places.push_back(place_of(PeerId(peer)));
+  for (PeerId peer(1); is_replica(peer); ++peer) {
+    if (places_.has_seat(peer) && connected_[peer.value()]) places.push_back(places_.place_of(peer));
   }
+  std::ranges::sort(places);
   return places;
 }
 
 void SupNode::ban(PeerId peer, const std::string& why) {
-  on_trouble((is_replica(peer) ? name_of(parts_.genesis, place_of(peer)) : "client " + std::to_string(peer.value())) + ": " + why);
+  on_trouble(name_of(peer) + ": " + why);
   if (is_replica(peer)) {
     unverified_.done(peer, queue_.drop(peer), *transport_);
     timeouts_[peer.value()].clear();
@@ -104,13 +103,14 @@ void SupNode::on_up(PeerId peer, const Caller& /*who*/) {
   questions_.connected(peer);
   if (!is_replica(peer)) return;
   connected_[peer.value()] = true;
-  std::clog << name_of(parts_.genesis, place_of(peer)) << " is connected\n";
+  std::clog << name_of(peer) << " is connected\n";
+  if (committees().epoch() > 0) say(sup::newest_end(committees()), peer);
 }
 
 void SupNode::on_down(PeerId peer) {
   if (is_replica(peer)) {
     connected_[peer.value()] = false;
-    std::clog << name_of(parts_.genesis, place_of(peer)) << " is not connected any more\n";
+    std::clog << name_of(peer) << " is not connected any more\n";
   }
   questions_.disconnected(peer);
   unverified_.disconnected(peer, peer);
@@ -121,7 +121,8 @@ void SupNode::on_trouble(const std::string& what) { std::clog << what << '\n'; }
 
 void SupNode::on_frame(PeerId from, Bytes frame) {
   const auto channel = static_cast<Channel>(frame.front());
-  const bool is_known = channel == Channel::request || (is_replica(from) && (channel == Channel::consensus || channel == Channel::relay));
+  const bool is_of_replicas = channel == Channel::consensus || channel == Channel::relay || channel == Channel::early_relay;
+  const bool is_known = channel == Channel::request || (is_replica(from) && is_of_replicas);
   if (!is_known) {
     ban(from, "a frame of a channel that is not theirs");
   } else if (channel == Channel::consensus) {
@@ -139,9 +140,12 @@ void SupNode::on_frame(PeerId from, Bytes frame) {
 
 void SupNode::receive(PeerId from, Bytes frame) {
   const Glimpse seen = glimpse(frame);
-  if (seen.order && seen.order->voter == place_of(from)) return count(orders_, *seen.order);
-  if (seen.vote && seen.vote->voter == place_of(from)) {
-    count(votes_, *seen.vote);
+  if (seen.kind == kind_of<AskEpochs> || seen.kind == kind_of<EpochEnds>) return receive_epochs(from, frame);
+  if (const auto epoch = seen.epoch(); epoch && *epoch != committees().epoch()) return heard_in(from, *epoch);
+  const auto is_own = [&](const auto& said) { return said && places_.has_seat(from) && said->voter == places_.place_of(from); };
+  if (is_own(seen.order)) return count(sitting_->orders, *seen.order);
+  if (is_own(seen.vote) && epoch_of(seen.vote->view) == committees().epoch()) {
+    count(sitting_->votes, *seen.vote);
     if (seen.kind == kind_of<sup::Vote>) return;
   }
   unverified_.add(from, frame.size(), *transport_);
@@ -161,8 +165,22 @@ bool SupNode::is_known(PeerId from, const VerificationQueue::Message& message) c
   return is_answer && !replica_->is_behind();
 }
 
+// An honest hospital may have had a seat when it was asked, or may have been in this node's last epoch when it spoke.
+SupNode::Verified SupNode::verify(const Sitting& sitting, std::size_t thread, sup::Place sender, ByteView frame) {
+  auto message = decode<sup::Message>(frame.subspan(1));
+  if (!message) return {{}, Result(tl::unexpected(message.error()))};
+  const auto shown = sup::epoch_shown(*message);
+  const EpochNumber own = sitting.committees.epoch();
+  if (shown > own || (sup::is_of_one_epoch(*message) && shown < own)) return {shown, {}};
+  Result verified = sitting.verifiers[thread].verify(sender, *std::move(message));
+  if (sender >= sitting.seat.committee->size() && !verified) return {};
+  // An answer to what this node asked for in its last epoch may have blocks above the last one of that.
+  if (!verified && verified.error() == Reject::epoch_ended) return {shown, {}};
+  return {{}, std::move(verified)};
+}
+
 void SupNode::verify() {
-  while (verifying_ < verifiers_.size()) {
+  while (verifying_ < parts_.threads) {
     auto next = queue_.take();
     if (!next) return;
     const PeerId from = next->from;
@@ -175,30 +193,29 @@ void SupNode::verify() {
     if (next->message.kind == kind_of<sup::Timeout>) timeouts_[from.value()] = next->message.frame;
     ++verifying_;
     ++verifications_;
-    const sup::Place sender = place_of(from);
+    const sup::Place sender = places_.place_of(from);
     const View said = next->message.view.value_or(View(0));
-    parts_.pool.run(
-        [this, from, sender, said, size, frame = std::move(next->message.frame), lives = lives_](std::size_t thread) -> WorkerPool::Then {
-          auto message = decode<sup::Message>(ByteView(frame).subspan(1));
-          auto verified = std::make_shared<const Result>(message ? verifiers_[thread]->verify(sender, *std::move(message))
-                                                                 : Result(tl::unexpected(message.error())));
-          return [this, from, sender, said, size, verified = std::move(verified), lives] {
+    parts_.pool.run([this, from, sender, said, size, frame = std::move(next->message.frame), sitting = sitting_,
+                     lives = lives_](std::size_t thread) -> WorkerPool::Then {
+      auto verified = std::make_shared<const Verified>(verify(*sitting, thread, sender, frame));
+      return [this, from, sender, said, size, verified = std::move(verified), sitting, lives] {
+        if (!*lives) return;
+        --verifying_;
+        unverified_.done(from, size, *transport_);
+        if (verified->epoch) heard_in(from, *verified->epoch);
+        if (verified->message && sitting == sitting_) step(sender, *verified->message);
+        if (said <= replica_->view()) {
+          queue_.done(from);
+        } else {
+          after_a_rest(parts_.loop, [this, from, lives] {
             if (!*lives) return;
-            --verifying_;
-            unverified_.done(from, size, *transport_);
-            step(sender, *verified);
-            if (said <= replica_->view()) {
-              queue_.done(from);
-            } else {
-              after_a_rest(parts_.loop, [this, from, lives] {
-                if (!*lives) return;
-                queue_.done(from);
-                verify();
-              });
-            }
+            queue_.done(from);
             verify();
-          };
-        });
+          });
+        }
+        verify();
+      };
+    });
   }
 }
 
@@ -209,36 +226,37 @@ void SupNode::count(Ballot& ballot, const sup::Vote& vote) {
 
 void SupNode::certify() {
   certify(
-      votes_, replica_->votes(),
-      [self = parts_.self](const sup::Verifier& verifier, const auto& votes) { return verifier.certify(self, votes); },
+      sitting_->votes, replica_->votes(),
+      [self = place()](const sup::Verifier& verifier, const auto& votes) { return verifier.certify(self, votes); },
       [](const sup::Vote& vote) { return vote; });
   certify(
-      orders_, replica_->orders(),
-      [self = parts_.self](const sup::Verifier& verifier, const auto& orders) { return verifier.certify_orders(self, orders); },
+      sitting_->orders, replica_->orders(),
+      [self = place()](const sup::Verifier& verifier, const auto& orders) { return verifier.certify_orders(self, orders); },
       [](const sup::Vote& vote) { return sup::Order{vote}; });
 }
 
 template <class Make, class Said>
 void SupNode::certify(Ballot& ballot, const sup::Votes& verified, Make make, Said said) {
   for (auto votes = ballot.waiting.take(verified); !votes.empty(); votes = ballot.waiting.take(verified)) {
-    parts_.pool.run_first([this, &ballot, votes = std::move(votes), make, said, lives = lives_](std::size_t thread) -> WorkerPool::Then {
-      const sup::Verifier& verifier = *verifiers_[thread];
-      if (auto certificate = make(verifier, votes)) {
-        return [this, &ballot, certificate = *std::move(certificate), lives] {
-          if (!*lives) return;
-          ballot.certified = std::max(ballot.certified, certificate.value().view);
-          replica_->tick(clock_.now(), NodeClock::wall());
-          replica_->step(certificate);
-          clock_.flush_soon();
-        };
-      }
-      std::vector<Result> each;
-      for (const sup::Vote& vote : votes) each.push_back(verifier.verify(vote.voter, said(vote)));
-      return [this, votes, each = std::move(each), lives] {
-        if (!*lives) return;
-        for (std::size_t i = 0; i < each.size(); ++i) step(votes[i].voter, each[i]);
-      };
-    });
+    parts_.pool.run_first(
+        [this, &ballot, votes = std::move(votes), make, said, sitting = sitting_, lives = lives_](std::size_t thread) -> WorkerPool::Then {
+          const sup::Verifier& verifier = sitting->verifiers[thread];
+          if (auto certificate = make(verifier, votes)) {
+            return [this, &ballot, certificate = *std::move(certificate), sitting, lives] {
+              if (!*lives || sitting != sitting_) return;
+              ballot.certified = std::max(ballot.certified, certificate.value().view);
+              replica_->tick(clock_.now(), NodeClock::wall());
+              replica_->step(certificate);
+              clock_.flush_soon();
+            };
+          }
+          std::vector<Result> each;
+          for (const sup::Vote& vote : votes) each.push_back(verifier.verify(vote.voter, said(vote)));
+          return [this, votes, each = std::move(each), sitting, lives] {
+            if (!*lives || sitting != sitting_) return;
+            for (std::size_t i = 0; i < each.size(); ++i) step(votes[i].voter, each[i]);
+          };
+        });
   }
 }
 
@@ -251,7 +269,7 @@ bool SupNode::may_ask(sup::Place sender, const sup::Message& message) {
 
 void SupNode::step(sup::Place sender, const Result& message) {
   if (!message) {
-    ban(peer_of(sender), std::string(explain(message.error())));
+    ban(places_.peer_of(sender), std::string(explain(message.error())));
     return;
   }
   if (!may_ask(sender, message->value())) return;
@@ -277,14 +295,15 @@ void SupNode::flush() {
   const auto answered = [this, asked = std::exchange(asked_, {})] {
     for (const auto& one : asked) unanswered_.erase(one);
   };
+  const std::optional<EpochEnd> ended = output.ended;
   if (output.is_empty()) {
     answered();
   } else {
     const store::Batch batch = parts_.sup_store.batch_of(output);
     send(sup::take_urgent(output, fence_));
     const auto rest = std::make_shared<const sup::Output>(std::move(output));
-    disk_.write(batch, [this, answered, rest] {
-      send(rest->send);
+    disk_.write(batch, [this, answered, rest, sitting = sitting_] {
+      if (sitting == sitting_) send(rest->send);
       answered();
       if (rest->safety) fence_ = sup::fence(*rest->safety);
       if (!rest->committed.empty()) parts_.sup_store.written(rest->committed.back().header.height);
@@ -293,14 +312,19 @@ void SupNode::flush() {
     });
     if (!rest->committed.empty()) service_.on_committed(rest->committed);
   }
+  if (ended) {
+    CommitteeChain longer = committees();
+    if (const auto good = longer.add_verified(*ended); !good) halt("the next committee is none: " + std::string(explain(good.error())));
+    return enter(std::move(longer));
+  }
   certify();
   service_.on_turn();
   clock_.wake_at(replica_->next_tick());
 }
 
-void SupNode::say(const sup::Message& message, PeerId first, PeerId last) {
+void SupNode::say(const sup::Message& message, std::span<const PeerId> peers) {
   Frame newest, older;  // each is made once, when the first peer needs it
-  for (PeerId peer = first; peer <= last; ++peer) {
+  for (const PeerId peer : peers) {
     const bool is_newest = transport_->protocol(peer) >= 2;
     Frame& frame = is_newest ? newest : older;
     if (!frame && is_newest) frame = frame_of(Channel::consensus, message);
@@ -316,9 +340,9 @@ void SupNode::say(const sup::Message& message, PeerId first, PeerId last) {
 void SupNode::send(const std::vector<sup::Send>& messages) {
   for (const sup::Send& send : messages) {
     if (send.to) {
-      say(send.message, peer_of(*send.to), peer_of(*send.to));
+      say(send.message, places_.peer_of(*send.to));
     } else {
-      say(send.message, PeerId(1), PeerId(connected_.size() - 1));
+      say(send.message, followers());
     }
   }
 }

@@ -4,6 +4,7 @@
 //   frame → pool: decode, verify → loop: step → take_output, tell the service → disk: one synced write → loop: send
 #pragma once
 
+#include "core/sup/epoch_gossip.h"
 #include "core/sup/genesis.h"
 #include "core/sup/unverified_votes.h"
 #include "core/sup/verifier.h"
@@ -11,8 +12,10 @@
 #include "host/runtime/disk_writer.h"
 #include "host/runtime/fair_queue.h"
 #include "host/runtime/flow_control.h"
+#include "host/runtime/member_peers.h"
 #include "host/runtime/node_clock.h"
 #include "host/runtime/worker_pool.h"
+#include "host/sup/replica_peers.h"
 #include "host/sup/sup_store.h"
 #include "host/sup/verification_queue.h"
 
@@ -31,24 +34,34 @@ class Service {
   virtual void on_down(PeerId /*peer*/) {}
   // Takes blocks that are committed, in this order. A quorum has them on disk; this node may not yet.
   virtual void on_committed(const std::vector<SupBlock>& blocks) = 0;
+  // Is called when the node has entered a later epoch, before anything is committed in it.
+  virtual void on_epoch() {}
   // Is called when all that came in one turn of the loop is dealt with.
   virtual void on_turn() {}
 };
 
-// NodeParts is all that a node is made of. REQUIRES: it outlives the node.
+// OwnSeat says how a hospital takes part in an epoch.
+struct OwnSeat {
+  std::shared_ptr<const Committee> committee;
+  std::shared_ptr<const CommitteeKey> key;  // null for a learner
+  sup::Place place = 0;                     // n for a learner
+};
+
+// NodeParts is all that a node is made of. REQUIRES: what it refers to outlives the node.
 struct NodeParts {
   boost::asio::io_context& loop;
   const sup::Genesis& genesis;
-  const Committee& committee;
-  const sup::Rules& rules;
-  sup::Place self = 0;
-  const CommitteeKey& key;
+  CommitteeChain committees;    // as they were at the start
+  std::vector<Identity> peers;  // the transport's configured peers, in their order
+  std::function<OwnSeat(const Roster&)> take_seat;
+  std::function<void(const CommitteeChain&)> keep;  // makes the ends of a longer chain durable
   store::Store& store;
   SupStore& sup_store;
   sup::Ledger& ledger;
   WorkerPool& pool;
-  // has one for each of the pool's threads
-  std::vector<sup::BodyCheck> body_checks;
+  std::size_t threads = 1;  // of the pool
+  // Returns a thread's check of bodies for an epoch. Both arguments outlive the check.
+  std::function<sup::BodyCheck(std::size_t thread, const Roster&, const sup::Rules&)> body_check;
 };
 
 class SupNode final : public TransportEvents {
@@ -59,11 +72,16 @@ class SupNode final : public TransportEvents {
   SupNode& operator=(const SupNode&) = delete;
   ~SupNode() override;
 
-  // Starts the node. The transport's configured peers are the committee without this replica, by their places.
   void start(Transport& transport);
+  // Adds hospitals that are new to its peers. REQUIRES: start() was called.
+  void meet(const Members& members);
 
   void send(PeerId peer, Frame frame) { transport_->send(peer, std::move(frame)); }
-  void send_to_replicas(const Frame& frame);
+  // Returns the peers that hear what goes to all: members, and other hospitals while they are connected.
+  [[nodiscard]] std::vector<PeerId> followers() const;
+  // Says whether a hospital of protocol 1 is connected.
+  [[nodiscard]] bool has_older_peer() const;
+  [[nodiscard]] unsigned protocol(PeerId peer) const { return transport_->protocol(peer); }
   // Bans a peer that sent what no honest peer sends.
   void ban(PeerId peer, const std::string& why);
   // Bans a peer once the network has taken what it was answered in this turn.
@@ -76,8 +94,10 @@ class SupNode final : public TransportEvents {
 
   [[nodiscard]] Tick now() const { return clock_.now(); }
   [[nodiscard]] const sup::Replica& replica() const { return *replica_; }
-  [[nodiscard]] sup::Place place() const { return parts_.self; }
-  [[nodiscard]] bool is_replica(PeerId peer) const { return peer.value() < parts_.genesis.hospitals.items.size(); }
+  [[nodiscard]] sup::Place place() const { return sitting_->seat.place; }
+  [[nodiscard]] const CommitteeChain& committees() const { return sitting_->committees; }
+  [[nodiscard]] bool is_replica(PeerId peer) const { return peer.value() <= parts_.peers.size(); }
+  // Returns the places of the members that are connected.
   [[nodiscard]] std::vector<sup::Place> connected() const;
   // Returns how many messages of other replicas were verified since the start, without votes that made a certificate.
   [[nodiscard]] std::uint64_t verifications() const { return verifications_; }
@@ -91,19 +111,41 @@ class SupNode final : public TransportEvents {
   using Result = Checked<sup::Verified<sup::Message>>;
   // Asked has who asked for blocks, or for a part of a state, and for which of these.
   using Asked = std::set<std::pair<sup::Place, std::size_t>>;
-  [[nodiscard]] sup::Place place_of(PeerId replica) const;
-  [[nodiscard]] PeerId peer_of(sup::Place replica) const;
-  // Takes a message of consensus. Counts the sender's own vote in it, and has the rest wait for its verification.
-  void receive(PeerId from, Bytes frame);
-  // Has the pool verify what waits, but never more messages than it has threads, so that none waits there.
-  void verify();
-  // Returns true if the replica would learn nothing from this message.
-  [[nodiscard]] bool is_known(PeerId from, const VerificationQueue::Message& message) const;
   // Ballot has what others voted for, or ordered.
   struct Ballot {
     sup::UnverifiedVotes waiting;
     View certified;  // the newest view that has a certificate: votes up to it are of no use any more
   };
+  // Sitting is what the node has for one epoch. Jobs and writes hold on to theirs; what comes back for another one
+  // than today's is dropped.
+  struct Sitting {
+    Sitting(const NodeParts& parts, CommitteeChain all);
+    CommitteeChain committees;
+    OwnSeat seat;
+    sup::Rules rules;
+    std::deque<sup::Verifier> verifiers;  // one for each thread
+    Ballot votes, orders;
+  };
+
+  [[nodiscard]] sup::Membership membership() const;
+  // Goes on in the newest epoch of a longer chain. REQUIRES: the replica's output was taken.
+  void enter(CommitteeChain longer);
+  void receive_epochs(PeerId from, ByteView frame);
+  void heard_in(PeerId peer, EpochNumber epoch);
+
+  [[nodiscard]] std::string name_of(PeerId peer) const;
+  // Takes a message of consensus. Counts the sender's own vote in it, and has the rest wait for its verification.
+  void receive(PeerId from, Bytes frame);
+  // Has the pool verify what waits, but never more messages than it has threads, so that none waits there.
+  void verify();
+  // Verified is a worker's word on a frame: the epoch that it shows, and the message unless it is of no use in this one.
+  struct Verified {
+    std::optional<EpochNumber> epoch;
+    std::optional<Result> message;
+  };
+  [[nodiscard]] static Verified verify(const Sitting& sitting, std::size_t thread, sup::Place sender, ByteView frame);
+  // Returns true if the replica would learn nothing from this message.
+  [[nodiscard]] bool is_known(PeerId from, const VerificationQueue::Message& message) const;
   void count(Ballot& ballot, const sup::Vote& vote);
   // Verifies votes and Orders once they may make a certificate, before all else: the next message waits for it.
   void certify();
@@ -116,13 +158,15 @@ class SupNode final : public TransportEvents {
   [[nodiscard]] bool may_ask(sup::Place sender, const sup::Message& message);
   void flush();
   void send(const std::vector<sup::Send>& messages);
-  // Sends a message to the replicas from `first` to `last`, each in the form that its program reads.
-  void say(const sup::Message& message, PeerId first, PeerId last);
+  // Sends a message to these peers, each in the form that its program reads.
+  void say(const sup::Message& message, std::span<const PeerId> peers);
+  void say(const sup::Message& message, PeerId peer) { say(message, {&peer, 1}); }
 
   NodeParts parts_;
-  NetworkId net_;
   Service& service_;
-  std::vector<std::unique_ptr<sup::Verifier>> verifiers_;  // one for each thread
+  std::shared_ptr<Sitting> sitting_;
+  ReplicaPeers places_;
+  sup::EpochGossip gossip_;
   std::unique_ptr<sup::Replica> replica_;
   DiskWriter disk_;
   Transport* transport_ = nullptr;
@@ -131,7 +175,6 @@ class SupNode final : public TransportEvents {
   std::vector<bool> connected_;  // by the PeerId of replicas
   Asked asked_;  // since the last output was taken
   Asked unanswered_;  // all that the network was not given an answer to
-  Ballot votes_, orders_;
   View fence_;  // of the newest safety state that is on disk (core/sup/rules.h)
   VerificationQueue queue_;
   std::size_t verifying_ = 0;  // messages that the pool has

@@ -19,36 +19,46 @@ tl::unexpected<Failure> wrong(const SupHeader& header, Reject reason) {
                  std::string(explain(reason)) + " (" + std::string(name(reason)) + ")");
 }
 
+// Adds the claims of the certificates in a header.
+Checked<void> add_claims_of(const Roster& roster, const SupHeader& header, std::vector<Claim>& claims) {
+  TRY_VOID(add_claims(roster.name, *roster.committee, header.justify, claims));
+  return header.tc ? add_claims(roster.name, *roster.committee, *header.tc, claims) : Checked<void>();
+}
+
 }  // namespace
 
 // Thread is what each thread has of its own.
 struct SupReplay::Thread {
-  Thread(const TransactionKeys& keys, const Committee& committee, const sup::Rules& rules)
-      : transactions(keys, cached_identities), body(keys.net, committee, rules, transactions, random) {}
+  explicit Thread(const TransactionKeys& keys) : transactions(keys, cached_identities) {}
 
   static constexpr std::size_t cached_identities = 1U << 14U;
   SystemRandom random;
   TransactionVerifier transactions;
-  sup::SupBodyCheck body;
 };
 
-SupReplay::SupReplay(store::Store& work, const sup::Genesis& genesis, std::size_t threads)
+SupReplay::SupReplay(store::Store& work, const sup::Genesis& genesis, CommitteeChain committees, std::size_t threads)
     : work_(work),
+      genesis_(genesis),
       net_(genesis.network()),
-      committee_(genesis.committee()),
-      rules_(genesis.rules()),
-      terms_{net_, *committee_, rules_, mblock_hash(genesis.first_mblock()), genesis.anchoring},
-      began_(genesis.time),
+      committees_(std::move(committees)),
+      first_rules_(genesis.rules(committees_.at(0))),
+      terms_{.net = net_,
+             .committee = *committees_.at(0).committee,
+             .rules = first_rules_,
+             .med_genesis = mblock_hash(genesis.first_mblock()),
+             .anchoring = genesis.anchoring,
+             .seats = genesis.seat_rules()},
       state_nodes_(work, state_column),
       revocation_nodes_(work, revocation_column) {
   const TransactionKeys keys = genesis.transaction_keys();
-  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, *committee_, rules_));
+  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys));
 }
 
 SupReplay::~SupReplay() = default;
 
-Result<std::unique_ptr<SupReplay>> SupReplay::open(store::Store& work, const sup::Genesis& genesis, std::size_t threads) {
-  std::unique_ptr<SupReplay> opened(new SupReplay(work, genesis, threads));
+Result<std::unique_ptr<SupReplay>> SupReplay::open(store::Store& work, const sup::Genesis& genesis, CommitteeChain committees,
+                                                   std::size_t threads) {
+  std::unique_ptr<SupReplay> opened(new SupReplay(work, genesis, std::move(committees), threads));
   TRY(const auto place, find_record<Place>(work, place_column, as_bytes(place_key), place_key));
   if (!place || place->net != opened->net_) {
     TRY_VOID(opened->begin());
@@ -69,8 +79,8 @@ Result<void> SupReplay::begin() {
   saved_.reset();
   state_ = sup::SupState::genesis(terms_.med_genesis);
   SupHeader genesis;
-  genesis.justify = genesis_certificate(net_, committee_->size());
-  genesis.time = began_;
+  genesis.justify = genesis_certificate(net_, terms_.committee.size());
+  genesis.time = genesis_.time;
   genesis.roots = state_->roots;
   start({}, genesis);
   return work_.write(batch);
@@ -96,28 +106,35 @@ void SupReplay::begin_at(Height first) {
 BlockHash SupReplay::hash_of(const SupHeader& header) const { return header.height == Height(0) ? net_ : block_hash(header); }
 BlockHash SupReplay::newest_hash() const { return at_.newest ? hash_of(*at_.newest) : BlockHash{}; }
 
-// Adds the claims of the certificates in a header.
-Checked<void> SupReplay::add_claims_of(const SupHeader& header, std::vector<Claim>& claims) const {
-  TRY_VOID(add_claims(net_, *committee_, header.justify, claims));
-  return header.tc ? add_claims(net_, *committee_, *header.tc, claims) : Checked<void>();
+Result<void> SupReplay::check_signatures(std::span<const SupBlock> blocks) {
+  while (!blocks.empty()) {
+    const EpochNumber epoch = epoch_of(blocks.front().header.view);
+    if (epoch > committees_.epoch()) return wrong(blocks.front().header, Reject::epoch_unknown);
+    const auto other = std::ranges::find_if(blocks, [&](const SupBlock& one) { return epoch_of(one.header.view) != epoch; });
+    TRY_VOID(check_signatures(committees_.at(epoch), {blocks.begin(), other}));
+    blocks = {other, blocks.end()};
+  }
+  return {};
 }
 
-Result<void> SupReplay::check_signatures(std::span<const SupBlock> blocks) {
+Result<void> SupReplay::check_signatures(const Roster& roster, std::span<const SupBlock> blocks) {
   std::vector<Checked<void>> found(blocks.size());
+  const sup::Rules rules = genesis_.rules(roster);
   const auto check = [&](Thread& own, std::size_t first) {
+    sup::SupBodyCheck check_body(roster.name, *roster.committee, rules, own.transactions, own.random);
     std::vector<Claim> together;
     for (std::size_t i = first; i < blocks.size(); i += threads_.size()) {
       const SupHeader& header = blocks[i].header;
       found[i] = check_justification(header);
-      if (found[i]) found[i] = add_claims_of(header, together);
-      if (found[i]) found[i] = own.body(blocks[i].body.value);
+      if (found[i]) found[i] = add_claims_of(roster, header, together);
+      if (found[i] && !is_closing(header)) found[i] = check_body(blocks[i].body.value);
     }
-    if (committee_->verify(together)) return;
+    if (roster.committee->verify(together)) return;
     // At least one of the claims is false.
     for (std::size_t i = first; i < blocks.size(); i += threads_.size()) {
       std::vector<Claim> claims;
-      if (found[i]) found[i] = add_claims_of(blocks[i].header, claims);
-      if (found[i]) found[i] = committee_->verify(claims);
+      if (found[i]) found[i] = add_claims_of(roster, blocks[i].header, claims);
+      if (found[i]) found[i] = roster.committee->verify(claims);
     }
   };
   {
@@ -133,7 +150,9 @@ Result<void> SupReplay::check_signatures(std::span<const SupBlock> blocks) {
 
 Checked<void> SupReplay::follows(const SupHeader& parent, const SupHeader& header) const {
   if (header.parent() != hash_of(parent)) return reject(Reject::block_parent);
-  if (header.justify.view != parent.view) return reject(Reject::block_justification);
+  // The first block of an epoch stands on QC0, whose block the end of the epoch before names.
+  const bool is_first = is_first_of_epoch(header.justify.view) && epoch_of(header.view) == epoch_of(parent.view) + 1;
+  if (header.justify.view != parent.view && !is_first) return reject(Reject::block_justification);
   if (header.height != parent.height + 1) return reject(Reject::block_height);
   if (header.time < parent.time) return reject(Reject::block_time);
   return {};
@@ -143,6 +162,8 @@ Result<SupReplay::State> SupReplay::after(const SupHeader& parent, const State& 
   const SupHeader& header = block.header;
   if (const auto good = follows(parent, header); !good) return wrong(header, good.error());
   if (!before) return State();
+  if (is_closing(header) != before->change_into(epoch_of(header.view) + 1).has_value()) return wrong(header, Reject::block_closing);
+  if (is_closing(header)) return before;
   auto state = sup::execute(terms_, *before, {header.parent(), header.height, header.time}, block.body.value);
   if (!state) return wrong(header, state.error());
   if ((*state)->roots != header.roots) return wrong(header, Reject::block_roots);
@@ -153,6 +174,8 @@ Result<void> SupReplay::add(const std::vector<SupBlock>& blocks, const Then& the
   TRY_VOID(check_signatures(blocks));
   for (const SupBlock& block : blocks) {
     const SupHeader& header = block.header;
+    if (is_closing(header)) return wrong(header, Reject::block_closing);
+    if (const auto roster = committees_.roster_of(header); !roster) return wrong(header, roster.error());
     if (at_.newest) {
       TRY(state_, after(*at_.newest, state_, block));
     } else if (header.height != at_.next) {

@@ -15,8 +15,9 @@ class SupReplay {
   using State = std::shared_ptr<const sup::SupState>;
 
   // Goes on where `work` is, if that is of this network, and else begins at genesis. Verifies signatures on this many
-  // threads. REQUIRES: `work` and `genesis` outlive this object.
-  [[nodiscard]] static Result<std::unique_ptr<SupReplay>> open(store::Store& work, const sup::Genesis& genesis, std::size_t threads);
+  // threads. `committees` has the epochs of all blocks that will be added. REQUIRES: `work` and `genesis` outlive this object.
+  [[nodiscard]] static Result<std::unique_ptr<SupReplay>> open(store::Store& work, const sup::Genesis& genesis, CommitteeChain committees,
+                                                               std::size_t threads);
   ~SupReplay();
   SupReplay(const SupReplay&) = delete;
   SupReplay& operator=(const SupReplay&) = delete;
@@ -63,20 +64,21 @@ class SupReplay {
   };
 
   void start(Height at, const std::optional<SupHeader>& header);
-  SupReplay(store::Store& work, const sup::Genesis& genesis, std::size_t threads);
-  [[nodiscard]] Checked<void> add_claims_of(const SupHeader& header, std::vector<Claim>& claims) const;
+  SupReplay(store::Store& work, const sup::Genesis& genesis, CommitteeChain committees, std::size_t threads);
   [[nodiscard]] Result<void> check_signatures(std::span<const SupBlock> blocks);
+  // REQUIRES: all blocks are of this roster's epoch.
+  [[nodiscard]] Result<void> check_signatures(const Roster& roster, std::span<const SupBlock> blocks);
   // Returns the state after a block on top of `parent`, or null without the state before it.
   [[nodiscard]] Result<State> after(const SupHeader& parent, const State& before, const SupBlock& block) const;
   [[nodiscard]] Checked<void> follows(const SupHeader& parent, const SupHeader& header) const;
   [[nodiscard]] BlockHash hash_of(const SupHeader& header) const;
 
   store::Store& work_;
+  const sup::Genesis& genesis_;
   NetworkId net_;
-  std::unique_ptr<const Committee> committee_;
-  sup::Rules rules_;
+  CommitteeChain committees_;
+  sup::Rules first_rules_;
   sup::SupTerms terms_;
-  Time began_;
   TrieNodes state_nodes_, revocation_nodes_;
   std::vector<std::unique_ptr<Thread>> threads_;
   Place at_;

@@ -13,10 +13,14 @@ tl::unexpected<Failure> wrong(const std::string& what, Reject reason) {
 }
 
 // Checks what this hospital said last.
-Result<void> check_said(const sup::Genesis& genesis, sup::Place self, const sup::SafetyState& safety) {
-  const NetworkId net = genesis.network();
-  const auto committee = genesis.committee();
-  const sup::Rules rules = genesis.rules();
+Result<void> check_said(const sup::Genesis& genesis, const Roster& roster, const Identity& hospital, const sup::SafetyState& safety) {
+  const NetworkId& net = roster.name;
+  const auto& committee = roster.committee;
+  const auto place = roster.place_of(hospital);
+  if (!place)
+    return safety.last_vote || safety.last_timeout || safety.last_proposal ? wrong("a hospital without a seat has signed") : Result<void>();
+  const sup::Place self = *place;
+  const sup::Rules rules = genesis.rules(roster);
   const sup::Verifier verifier(net, *committee, rules, [](ByteView) { return Checked<void>(); });
   if (const auto& vote = safety.last_vote) {
     if (vote->voter != self) return wrong("the last vote is another hospital's");
@@ -36,9 +40,9 @@ Result<void> check_said(const sup::Genesis& genesis, sup::Place self, const sup:
   return {};
 }
 
-Result<void> check_certificates(const sup::Genesis& genesis, const sup::SafetyState& safety) {
-  const NetworkId net = genesis.network();
-  const auto committee = genesis.committee();
+Result<void> check_certificates(const Roster& roster, const sup::SafetyState& safety) {
+  const NetworkId& net = roster.name;
+  const auto& committee = roster.committee;
   if (const auto good = verify(net, *committee, safety.lock); !good) return wrong("the lock", good.error());
   if (const auto good = verify(net, *committee, safety.high_qc); !good) return wrong("the high QC", good.error());
   if (safety.lock.view > safety.high_qc.view) return wrong("the lock is above the high QC");
@@ -56,11 +60,15 @@ Result<void> check_certificates(const sup::Genesis& genesis, const sup::SafetySt
 
 }  // namespace
 
-Result<void> check_safety(const sup::Genesis& genesis, sup::Place self, const std::optional<sup::SafetyState>& safety,
-                          const std::optional<SupHeader>& newest, bool has_just_joined, const HeldHeaders& held) {
+Result<void> check_safety(const sup::Genesis& genesis, const CommitteeChain& committees, const Identity& self,
+                          const std::optional<sup::SafetyState>& safety, const std::optional<SupHeader>& newest, bool has_just_joined,
+                          const HeldHeaders& held) {
   if (!safety) return held.empty() ? Result<void>() : wrong("it is missing, and blocks are held");
-  TRY_VOID(check_said(genesis, self, *safety));
-  TRY_VOID(check_certificates(genesis, *safety));
+  const EpochNumber epoch = epoch_of(safety->high_qc.view);
+  if (epoch > committees.epoch()) return wrong("the high QC", Reject::epoch_unknown);
+  TRY_VOID(check_said(genesis, committees.at(epoch), self, *safety));
+  TRY_VOID(check_certificates(committees.at(epoch), *safety));
+  if (epoch > 0 && is_first_of_epoch(safety->high_qc.view)) return {};
 
   const BlockHash root = newest ? block_hash(*newest) : genesis.network();
   BlockHash at = safety->high_qc.block;

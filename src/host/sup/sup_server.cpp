@@ -1,30 +1,63 @@
 #include "host/sup/sup_server.h"
 
-namespace caduceus {
+#include <iostream>
 
-Result<std::unique_ptr<SupServer>> SupServer::open(boost::asio::io_context& loop, const sup::Genesis& genesis, sup::Place self, BlsKey key,
-                                                   store::Store& store, const Options& options) {
-  CHECK(self < genesis.hospitals.items.size() && genesis.hospitals.items[self].consensus.is_of(key));
-  TRY(auto sup_store, SupStore::open(store, genesis.network(), options.kept_blocks));
-  return std::unique_ptr<SupServer>(new SupServer(loop, genesis, self, std::move(key), std::move(sup_store), store, options));
+namespace caduceus {
+namespace {
+
+constexpr std::uint64_t look_every = 250;  // ms at least
+constexpr std::uint64_t word_every = 2000;
+// A hospital has caught up if its newest block is at most so many ms old.
+constexpr std::uint64_t current_age = 10'000;
+
+}  // namespace
+
+SupMember SupMember::founder(const sup::Genesis& genesis, sup::Place place, BlsKey key) {
+  SupMember member{genesis.hospitals.items.at(place).identity, genesis.committees(), {}, {}};
+  for (const sup::Hospital& hospital : genesis.hospitals.items) {
+    if (hospital.identity != member.self) member.peers.push_back(hospital.identity);
+  }
+  member.keys = [key = std::make_shared<const BlsKey>(std::move(key))] {
+    std::vector<HeldKey> keys;
+    keys.push_back({{key->secret.copy(), key->public_key}, {}, {}});
+    return keys;
+  };
+  return member;
 }
 
-SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis, sup::Place self, BlsKey key,
-                     std::unique_ptr<SupStore> sup_store, store::Store& store, const Options& options)
+Result<std::unique_ptr<SupServer>> SupServer::open(boost::asio::io_context& loop, const sup::Genesis& genesis, SupMember member,
+                                                   store::Store& store, const Options& options) {
+  TRY(auto sup_store, SupStore::open(store, genesis.network(), options.kept_blocks));
+  if (sup_store->epoch() > member.committees.epoch()) {
+    return failure("the folder's epochs end before its store of SUP does: caduceus hospital members fetches them again");
+  }
+  return std::unique_ptr<SupServer>(new SupServer(loop, genesis, std::move(member), std::move(sup_store), store, options));
+}
+
+SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis, SupMember member, std::unique_ptr<SupStore> sup_store,
+                     store::Store& store, const Options& options)
     : genesis_(genesis),
-      committee_(genesis_.committee(), self, genesis_.committee_key(std::move(key))),
-      rules_(genesis_.rules()),
-      self_(self),
+      member_(std::move(member)),
+      first_rules_(genesis_.rules(member_.committees.at(0))),
       store_(std::move(sup_store)),
-      ledger_({genesis_.network(), committee_, rules_, mblock_hash(genesis_.first_mblock()), genesis_.anchoring, genesis_.timing.observe,
-               sup::most_verified_in_time(genesis_.timing.base)},
+      ledger_({genesis_.network(), *member_.committees.at(0).committee, first_rules_, mblock_hash(genesis_.first_mblock()),
+               genesis_.anchoring, genesis_.timing.observe, sup::most_verified_in_time(genesis_.timing.base), genesis_.seat_rules()},
               *store_) {
   pool_.emplace(loop, options.threads);
-  service_.emplace(genesis_, committee_, rules_, ledger_, *store_, *pool_, options.threads);
-  node_ = std::make_unique<SupNode>(
-      NodeParts{loop, genesis_, committee_, rules_, self_, committee_, store, *store_, ledger_, *pool_, service_->body_checks()},
-      *service_);
+  service_.emplace(genesis_, ledger_, *store_, *pool_, options.threads, [this] { look_at_members(); });
+  const auto seat = [this](const Roster& roster) { return take_seat(genesis_, roster, member_.self, member_.keys()); };
+  const auto check = [this](std::size_t thread, const Roster& roster, const sup::Rules& rules) {
+    return service_->body_check(thread, roster, rules);
+  };
+  node_ = std::make_unique<SupNode>(NodeParts{loop, genesis_, member_.committees, member_.peers, seat, member_.keep, store, *store_,
+                                              ledger_, *pool_, options.threads, check},
+                                    *service_);
   service_->serve(*node_);
+}
+
+void SupServer::start(Transport& transport) {
+  node_->start(transport);
+  look_at_members();
 }
 
 void SupServer::seen(std::span<const MblockHeader> mblocks) {
@@ -32,12 +65,40 @@ void SupServer::seen(std::span<const MblockHeader> mblocks) {
   node_->pool_changed();
 }
 
-std::vector<Identity> SupServer::peers() const {
-  std::vector<Identity> peers;
-  for (const sup::Hospital& hospital : genesis_.hospitals.items) {
-    if (hospital.identity != genesis_.hospitals.items[self_].identity) peers.push_back(hospital.identity);
+void SupServer::look_at_members() {
+  const CommitteeChain& committees = node_->committees();
+  const bool is_new_epoch = !members_ || members_->committees.epoch() != committees.epoch();
+  if (!is_new_epoch && node_->now() < next_look_) return;
+  next_look_ = node_->now() + look_every;
+  Members now{committees, {}};
+  const Roster& roster = committees.newest();
+  for (sup::Motion& motion : sup::motions_in(TrieDraft(state().state()), roster.seats, NodeClock::wall())) {
+    const bool is_approved = motion.approvers.size() >= roster.committee->quorum();
+    if (motion.change.addresses && is_approved) now.newcomers.push_back(std::move(motion.change));
   }
-  return peers;
+  if (is_new_epoch || now.newcomers != members_->newcomers) {
+    members_ = std::move(now);
+    node_->meet(*members_);
+    for (const auto& hear : hearers_) hear(*members_);
+  }
+  say_on_seat();
+}
+
+// A newcomer that could not vote at once would be one of the f that may fail.
+void SupServer::say_on_seat() {
+  const sup::Replica& replica = node_->replica();
+  const SupHeader& newest = replica.committed().block.header;
+  const bool has_caught_up = epoch_of(newest.view) == node_->committees().epoch() && !replica.is_behind() && !replica.abstention() &&
+                             distance(newest.time, NodeClock::wall()) <= current_age && service_->has_med_caught_up();
+  if (!has_caught_up || node_->now() < next_word_) return;
+  next_word_ = node_->now() + word_every;
+  auto word = word_on_seat(*members_, member_.self, member_.keys(), NodeClock::wall());
+  if (!word) return;
+  service_->submit(*std::move(word), [this](const sup::Reply& reply) {
+    const auto* refusal = std::get_if<Refusal>(&reply);
+    const std::string why = refusal == nullptr ? "" : refusal->explanation.value;
+    if (std::exchange(refused_, why) != why && !why.empty()) std::clog << "SUP: the change of this hospital's seat waits: " << why << '\n';
+  });
 }
 
 }  // namespace caduceus

@@ -1,11 +1,25 @@
-// Puts a hospital's SUP together: state and pool, replica, what clients ask. `caduceus sup serve` uses it with a TLS
-// transport.
+// Puts a hospital's SUP together: state and pool, replica, seat, what clients ask. `caduceus sup serve` uses it with a
+// TLS transport.
 #pragma once
 
-#include "host/sup/remembering_committee.h"
+#include "host/sup/seat_keeper.h"
 #include "host/sup/sup_service.h"
 
 namespace caduceus {
+
+// SupMember says whose node it is, and what that hospital has beside its store.
+struct SupMember {
+  Identity self;
+  CommitteeChain committees;
+  std::vector<Identity> peers;  // the transport's configured peers, in their order
+  // Returns the hospital's consensus keys as they are now, the oldest first.
+  std::function<std::vector<HeldKey>()> keys;
+  // Makes the ends of a longer chain durable, or halts.
+  std::function<void(const CommitteeChain&)> keep = [](const CommitteeChain& /*longer*/) {};
+
+  // Makes a hospital of genesis that has this key alone, keeps no epochs, and has all other founders as its peers.
+  [[nodiscard]] static SupMember founder(const sup::Genesis& genesis, sup::Place place, BlsKey key);
+};
 
 class SupServer {
  public:
@@ -14,20 +28,23 @@ class SupServer {
     std::uint64_t kept_blocks = ~std::uint64_t{0};  // committed blocks kept below the newest; the state always is
   };
 
-  // Opens the node of this place on genesis's committee. REQUIRES: the key is that place's (CHECK); the store has
-  // SupStore::columns; the loop and the store outlive the server. Failure: as SupStore::open().
-  [[nodiscard]] static Result<std::unique_ptr<SupServer>> open(boost::asio::io_context& loop, const sup::Genesis& genesis, sup::Place self,
-                                                               BlsKey key, store::Store& store, const Options& options);
+  // Opens a hospital's node. One without a seat follows the chain as a learner. REQUIRES: the store has
+  // SupStore::columns; the loop and the store outlive the server. Failure: as SupStore::open(); the store is of a later
+  // epoch than the member's committees.
+  [[nodiscard]] static Result<std::unique_ptr<SupServer>> open(boost::asio::io_context& loop, const sup::Genesis& genesis, SupMember member,
+                                                               store::Store& store, const Options& options);
 
   // events() are for the transport, whose configured peers are peers().
   [[nodiscard]] TransportEvents& events() { return *node_; }
-  [[nodiscard]] std::vector<Identity> peers() const;
-  void start(Transport& transport) { node_->start(transport); }
+  [[nodiscard]] const std::vector<Identity>& peers() const { return member_.peers; }
+  void start(Transport& transport);
 
   // Submits a transaction of this hospital itself, as SupService::submit() does.
   void submit(SupTransaction transaction, SupService::Then then) { service_->submit(std::move(transaction), std::move(then)); }
   // Connects a hospital's node of MED (host/hospital/hospital_node.h). REQUIRES: start() was not called yet.
   void supervise(SupService::Med med) { service_->supervise(std::move(med)); }
+  // Adds who hears of the members at the start, and whenever they change. REQUIRES: start() was not called yet.
+  void on_members(std::function<void(const Members&)> hear) { hearers_.push_back(std::move(hear)); }
   // Notes that MED's node holds these blocks, parents first, with valid bodies. REQUIRES: start() was called.
   void seen(std::span<const MblockHeader> mblocks);
 
@@ -36,17 +53,23 @@ class SupServer {
   [[nodiscard]] const sup::SupState& state() const { return ledger_.state(); }
 
  private:
-  SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis, sup::Place self, BlsKey key, std::unique_ptr<SupStore> sup_store,
+  SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis, SupMember member, std::unique_ptr<SupStore> sup_store,
             store::Store& store, const Options& options);
+  // Tells of members that have changed, and says what is due about the hospital's own seat.
+  void look_at_members();
+  void say_on_seat();
 
   sup::Genesis genesis_;
-  RememberingCommittee committee_;  // with this hospital's key
-  sup::Rules rules_;
-  sup::Place self_;
+  SupMember member_;
+  sup::Rules first_rules_;
   std::unique_ptr<SupStore> store_;
   sup::SupLedger ledger_;
   std::optional<SupService> service_;
   std::unique_ptr<SupNode> node_;
+  std::optional<Members> members_;  // as they were told last
+  std::vector<std::function<void(const Members&)>> hearers_;
+  Tick next_look_, next_word_;
+  std::string refused_;  // why the last word on the seat was
   std::optional<WorkerPool> pool_;  // ends first, because its jobs use all of these
 };
 

@@ -83,7 +83,7 @@ TEST_F(sup_server, does_not_open_the_store_of_another_network) {
   stop(0);
   sup::Genesis other = consortium_.genesis;
   other.name = {"other"};
-  const auto opened = SupServer::open(loop_, other, 0, consortium_.key(0), *stores_[0], {});
+  const auto opened = SupServer::open(loop_, other, SupMember::founder(other, 0, consortium_.key(0)), *stores_[0], {});
   ASSERT_FALSE(opened);
   EXPECT_NE(opened.error().message.find("another network"), std::string::npos);
 }

@@ -28,40 +28,37 @@ class SharedSignatureCache final : public SignatureCache {
 
 // Thread is what a thread of the pool has of its own.
 struct SupService::Thread {
-  Thread(const TransactionKeys& keys, const Committee& committee, const sup::Rules& rules, std::shared_ptr<SignatureCache> verified)
-      : transactions(keys, cached_identities, std::move(verified)), body(keys.net, committee, rules, transactions, random) {}
+  Thread(const TransactionKeys& keys, std::shared_ptr<SignatureCache> verified)
+      : transactions(keys, cached_identities, std::move(verified)) {}
 
   static constexpr std::size_t cached_identities = 1U << 14U;
   SystemRandom random;
   TransactionVerifier transactions;
-  sup::SupBodyCheck body;
 };
 
-SupService::SupService(const sup::Genesis& genesis, const Committee& committee, const sup::Rules& rules, sup::SupLedger& ledger,
-                       const SupStore& store, WorkerPool& pool, std::size_t threads)
-    : genesis_(genesis), ledger_(ledger), store_(store), workers_(pool) {
+SupService::SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, const SupStore& store, WorkerPool& pool, std::size_t threads,
+                       std::function<void()> look_at_members)
+    : genesis_(genesis), ledger_(ledger), store_(store), workers_(pool), look_at_members_(std::move(look_at_members)) {
   const TransactionKeys keys = genesis.transaction_keys();
   const auto verified = std::make_shared<SharedSignatureCache>();
-  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, committee, rules, verified));
+  for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, verified));
 }
 
 SupService::~SupService() = default;
 
-std::vector<sup::BodyCheck> SupService::body_checks() {
-  std::vector<sup::BodyCheck> checks;
-  checks.reserve(threads_.size());
-  for (const auto& thread : threads_) checks.emplace_back([&body = thread->body](ByteView bytes) { return body(bytes); });
-  return checks;
+sup::BodyCheck SupService::body_check(std::size_t thread, const Roster& roster, const sup::Rules& rules) {
+  Thread& own = *threads_[thread];
+  return sup::SupBodyCheck(roster.name, *roster.committee, rules, own.transactions, own.random);
 }
 
 void SupService::on_frame(PeerId from, Channel channel, Bytes content) {
-  if (channel == Channel::relay) {
+  if (channel != Channel::request) {
     auto relay = decode<Relay>(content);
     if (!relay) {
       node_->ban(from, std::string(explain(relay.error())));
       return;
     }
-    for (SupTransaction& transaction : relay->items) receive({from, {}, {}}, std::move(transaction));
+    for (SupTransaction& transaction : relay->items) receive({from, {}, {}, channel == Channel::early_relay}, std::move(transaction));
     return;
   }
   auto request = decode<sup::ClientRequest>(content);
@@ -79,6 +76,8 @@ void SupService::on_frame(PeerId from, Channel channel, Bytes content) {
     ask(asker, *block);
   } else if (const auto* proof = std::get_if<sup::AskProof>(&request->question)) {
     ask(asker, *proof);
+  } else if (const auto* epochs = std::get_if<AskEpochs>(&request->question)) {
+    ask(asker, *epochs);
   }
 }
 
@@ -147,8 +146,30 @@ void SupService::receive(const Asker& asker, SupTransaction transaction) {
     answer(asker, refusal("busy", "too many transactions wait here: try again, or ask another hospital"));
     return;
   }
+  if (asker.waits() && std::holds_alternative<SeatTransaction>(transaction) && node_->has_older_peer()) {
+    answer(asker,
+           refusal("older-release", "a hospital still runs release 0.1.0, which cannot follow a change of members: upgrade it first"));
+    return;
+  }
+  if (asker.waits()) relay_early(transaction);
   wait({std::move(transaction), asker});
   if (!is_verifying_) verify();
+}
+
+void SupService::relay_early(const SupTransaction& transaction) {
+  const bool is_idle = !is_verifying_ && waiting_.empty() && ledger_.pool().size() == 0;
+  if (!is_idle || node_->now() < relays_early_ || !ledger_.try_out(transaction, NodeClock::wall())) return;
+  const Frame frame = frame_of(Channel::early_relay, Relay{{transaction}});
+  for (const PeerId peer : node_->followers()) {
+    if (node_->protocol(peer) < 2) continue;
+    node_->send(peer, frame);
+    told_early_.push_back(peer);
+  }
+}
+
+bool SupService::is_liar(const Asker& asker) {
+  if (!asker.is_early) return !asker.then;
+  return std::exchange(on_probation_[asker.peer], node_->now() + early_pause / 2) > node_->now();
 }
 
 void SupService::wait(Waiting one) {
@@ -189,12 +210,14 @@ void SupService::verify() {
 void SupService::pool(std::vector<Checked<VerifiedTransaction>> verified, const std::vector<Asker>& askers) {
   Relay relay;
   std::set<PeerId> liars;
+  const std::vector<PeerId> told = std::exchange(told_early_, {});
   for (std::size_t i = 0; i < verified.size(); ++i) {
     const Asker& asker = askers[i];
     if (asker.number) node_->discharge(asker.peer);
     if (!verified[i]) {
       answer(asker, Refusal::of(verified[i].error()));
-      if (asker.then || !liars.insert(asker.peer).second) continue;
+      if (!told.empty()) relays_early_ = node_->now() + early_pause;
+      if (!is_liar(asker) || !liars.insert(asker.peer).second) continue;
       forget(asker.peer);
       node_->ban_soon(asker.peer, std::string(explain(verified[i].error())));
       continue;
@@ -218,7 +241,12 @@ void SupService::pool(std::vector<Checked<VerifiedTransaction>> verified, const 
     relay.items.push_back(std::move(transaction));
     open_.emplace(htx, asker);
   }
-  if (!relay.items.empty()) node_->send_to_replicas(frame_of(Channel::relay, relay));
+  if (!relay.items.empty()) {
+    const Frame frame = frame_of(Channel::relay, relay);
+    for (const PeerId peer : node_->followers()) {
+      if (std::ranges::find(told, peer) == told.end()) node_->send(peer, frame);
+    }
+  }
   node_->pool_changed();
 }
 
@@ -253,6 +281,7 @@ void SupService::on_committed(const std::vector<SupBlock>& /*blocks*/) {
     }
     open = open_.erase(open);
   }
+  look_at_members_();
 }
 
 }  // namespace caduceus

@@ -16,22 +16,25 @@ using Relay = List<SupTransaction, 256, 1>;
 
 class SupService final : public Service {
  public:
-  // REQUIRES: all arguments outlive the service.
-  SupService(const sup::Genesis& genesis, const Committee& committee, const sup::Rules& rules, sup::SupLedger& ledger,
-             const SupStore& store, WorkerPool& pool, std::size_t threads);
+  // `look_at_members` is called after each commit, and when an epoch begins. REQUIRES: all arguments outlive the service.
+  SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, const SupStore& store, WorkerPool& pool, std::size_t threads,
+             std::function<void()> look_at_members);
   ~SupService() override;
 
-  // Returns the checks that consensus uses for bodies, one for each thread. They do not verify a transaction again
+  // Returns the check that consensus uses for bodies on a thread, in an epoch. It does not verify a transaction again
   // whose signatures were verified when it came here.
-  [[nodiscard]] std::vector<sup::BodyCheck> body_checks();
+  [[nodiscard]] sup::BodyCheck body_check(std::size_t thread, const Roster& roster, const sup::Rules& rules);
   // Med is MED's node in this hospital.
   struct Med {
     std::function<void(const CommitProof&)> follow;  // takes SUP's newest block
     std::function<void(const MblockHeader&)> seek;   // takes a header that is to be observed, and not held here
     // Takes a client's item that belongs to MED and came here, as if it had come to MED's port.
     std::function<void(med::Item, std::function<void(const med::Response&)>)> submit;
+    std::function<Height()> anchored;  // returns the height of the newest final block that is held
   };
   void supervise(Med med) { med_ = std::move(med); }
+  // Says that MED's node, if there is one, holds what SUP has anchored. Else the hospital could not vote for what is observed.
+  [[nodiscard]] bool has_med_caught_up() const { return !med_.anchored || med_.anchored() + 1 >= ledger_.state().anchor().height; }
   // Begins to serve. REQUIRES: the node has not started.
   void serve(SupNode& node) {
     node_ = &node;
@@ -45,6 +48,7 @@ class SupService final : public Service {
   void on_frame(PeerId from, Channel channel, Bytes content) override;
   void on_down(PeerId peer) override;
   void on_committed(const std::vector<SupBlock>& blocks) override;
+  void on_epoch() override { look_at_members_(); }
   void on_turn() override;
 
  private:
@@ -55,6 +59,7 @@ class SupService final : public Service {
     PeerId peer;
     std::optional<std::uint64_t> number;
     Then then;  // set for the hospital itself, which is no peer
+    bool is_early = false;  // the peer relayed it before it had verified it
     [[nodiscard]] bool waits() const { return number || then; }
   };
   struct Waiting {
@@ -65,6 +70,10 @@ class SupService final : public Service {
 
   void answer(const Asker& asker, const sup::Reply& reply);
   void receive(const Asker& asker, SupTransaction transaction);
+  // Relays a transaction before it is verified, if nothing else is to be done: then all hospitals verify it side by side.
+  void relay_early(const SupTransaction& transaction);
+  // Says whether a false transaction shows that who sent it is not honest.
+  [[nodiscard]] bool is_liar(const Asker& asker);
   // Has a transaction wait for its verification. The hospital's own go first.
   void wait(Waiting one);
   // Drops all else that waits of a peer that sent what no honest peer does.
@@ -72,6 +81,7 @@ class SupService final : public Service {
   void ask(const Asker& asker, const sup::AskStatus& question);
   void ask(const Asker& asker, const sup::AskBlock& question);
   void ask(const Asker& asker, const sup::AskProof& question);
+  void ask(const Asker& asker, const AskEpochs& question) { answer(asker, node_->committees().answer(question)); }
   // Verifies as one batch all that came while the last ones were verified.
   void verify();
   void pool(std::vector<Checked<VerifiedTransaction>> verified, const std::vector<Asker>& askers);
@@ -83,6 +93,9 @@ class SupService final : public Service {
   static constexpr std::size_t most_in_batch = 32;
   static constexpr std::size_t most_passed_on = 64;
   static constexpr std::size_t most_open_requests = 65'536;  // requests that wait for a commit
+  // A hospital that has relayed a false transaction early does so with none for this many ms. Its peers ban it for two
+  // within half of that.
+  static constexpr std::uint64_t early_pause = 60'000;
 
   const sup::Genesis& genesis_;
   sup::SupLedger& ledger_;
@@ -90,10 +103,14 @@ class SupService final : public Service {
   WorkerPool& workers_;
   SupNode* node_ = nullptr;
   Med med_;
+  std::function<void()> look_at_members_;
   std::vector<std::unique_ptr<Thread>> threads_;
   std::deque<Waiting> waiting_;
   std::deque<Waiting> until_current_;
   bool is_verifying_ = false;
+  std::vector<PeerId> told_early_;  // who has the one transaction that is being verified
+  Tick relays_early_;               // from then on
+  std::map<PeerId, Tick> on_probation_;  // until when, of peers whose early relay was false
   std::multimap<TransactionHash, Asker> open_;
   std::size_t passed_on_ = 0;  // passed on to MED, and not answered yet
   Height found_;  // newest committed height when the node started

@@ -46,6 +46,9 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   // Returns where a replica goes on. `initial` is the safety state of one that begins.
   [[nodiscard]] sup::Recovered recover(const sup::SafetyState& initial) const;
 
+  // Returns the epoch of the safety state that was found on disk.
+  [[nodiscard]] EpochNumber epoch() const { return safety_ ? epoch_of(safety_->high_qc.view) : 0; }
+
   // Returns all that has to be durable before the output leaves, and the states that were kept since the last call.
   [[nodiscard]] store::Batch batch_of(const sup::Output& output);
   // Notes that the batches with the committed blocks up to this height are on disk.

@@ -3,14 +3,13 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_counts.h"
+#include "core/roles/hospital/hospital_inheritance.h"
 #include "core/roles/hospital/hospital_notices.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
 namespace caduceus::roles {
 namespace {
 
-// A record has a doctor. The desk's notices have this name there, which no hospital hires.
-Identity desk() { return {Role::doctor, {"desk"}, 1}; }
 bool is_notice(const HeldRecord& record) { return record.terms.doctor == desk(); }
 
 // The order by which a patient who keeps her name may visit anew.
@@ -54,6 +53,22 @@ void add_records_of(const WriteSet& step, const Identity& before, bool is_other,
   std::ranges::copy_if(all, std::back_inserter(records), [&](const TransactionHash& htxm) { return !is_other || !has_copy(htxm); });
 }
 
+void add_inherited(const WriteSet& step, const Identity& patient, std::vector<TransactionHash>& records) {
+  step.for_each_under(inherited_by_patient, encode(patient), [&](const auto& key, Byte /*one*/) {
+    records.push_back(key.second);
+    return true;
+  });
+}
+
+// Takes a record out of those that wait, if it is among them.
+std::optional<HeldRecord> take_inherited(WriteSet& step, const TransactionHash& htxm) {
+  auto held = step.get(inherited_records, htxm);
+  if (!held) return held;
+  step.erase(inherited_records, htxm);
+  step.erase(inherited_by_patient, {held->patient, htxm});
+  return held;
+}
+
 void end_grants(WriteSet& step, const Identity& patient) {
   std::vector<std::pair<PolicyKey, GrantMemory>> ended;
   step.for_each_under(grant_memories, encode(patient), [&](const PolicyKey& key, GrantMemory memory) {
@@ -66,17 +81,19 @@ void end_grants(WriteSet& step, const Identity& patient) {
 
 void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, const RecordPlace& place, std::uint32_t n,
           Secret<Scalar> factor) {
-  auto held = step.get(held_records, htxm);
+  auto held = take_inherited(step, htxm);
+  const bool had_place = !held;
+  if (had_place) held = step.get(held_records, htxm);
   CHECK(held.has_value());
   TransactionHash name = htxm;
-  if (held->patient != patient && is_notice(*held)) {
+  if (had_place && held->patient != patient && is_notice(*held)) {
     held = copy_of_notice(*std::move(held));
     name = hash_of(held->terms);
     count(step, [&](HospitalCounts& counts) {
       ++counts.records;
       counts.bytes += held->size;
     });
-  } else {
+  } else if (had_place) {
     step.erase(records_by_place, {held->patient, held->place});
   }
   held->patient = patient;
@@ -105,10 +122,28 @@ void redirect_notices(WriteSet& step, std::span<const Identity> before, const Id
 
 }  // namespace
 
+Identity desk() { return {Role::doctor, {"desk"}, 1}; }
+
 Checked<void> check_readmission(const WriteSet& step, const Readmit& order) {
   if (order.patient.role != Role::patient || order.before.role != Role::patient) return reject(Reject::readmission);
   if (!active_visit_of(step, order.before)) return reject(Reject::readmission);
   return {};
+}
+
+Checked<void> check_own_order(const WriteSet& step, const Readmit& order, Time now) {
+  constexpr std::uint64_t pause = 60'000;  // ms between two orders, each of which writes a notice
+  const auto there = step.get(readmissions, order.before);
+  const bool yields = there && there->until > now && !is_ordered(step, order, now) &&
+                      (there->reason.value != own_order || there->until + pause > now + readmission_life);
+  const auto replaced = step.get(replaced_patients, order.before);
+  const bool is_own = order.patient != order.before && order.reason.value == own_order && !step.get(replaced_patients, order.patient);
+  return is_own && !yields && replaced.value_or(order.patient) == order.patient ? Checked<void>() : reject(Reject::readmission);
+}
+
+// A name that takes another one's place is taken out of the table, so this comes to an end.
+Identity present_name(const WriteSet& step, Identity patient) {
+  while (auto next = step.get(replaced_patients, patient)) patient = *std::move(next);
+  return patient;
 }
 
 bool is_ordered(const WriteSet& step, const Readmit& order, Time now) {
@@ -118,6 +153,13 @@ bool is_ordered(const WriteSet& step, const Readmit& order, Time now) {
 
 std::string readmission_notice(const Identity& hospital, const Readmit& order) {
   const std::string who = to_string(order.patient), before = to_string(order.before), where = to_string(hospital);
+  if (order.reason.value == own_order) {
+    return "The patient " + before + " has replaced her keys at " + where + ", and is " + who + " from now on.\n" +
+           "All her records here get new numbers and keys, and what was granted of them ends.\n" +
+           "Was it not you? Then go to the hospital's desk at once, and show this notice.\n\n" + "患者 " + before + " 已在 " + where +
+           " 更换密钥，新的身份为 " + who + "。\n她在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n" +
+           "如果这不是您本人的操作，请立即到医院服务台出示本通知。\n";
+  }
   return "The desk of " + where + " re-admits the patient " + before + " as " + who + ".\nReason: " + order.reason.value +
          "\nWith her next visit all her records here get new numbers and keys, and what she granted of them ends.\n" "Was it not you who stood at the desk? Then tell the hospital at once.\n\n" +
          where + " 的服务台为患者 " + before + " 重新办理接诊，新的身份为 " + who + "。\n原因：" + order.reason.value +
@@ -194,7 +236,11 @@ std::vector<TransactionHash> records_to_move(const WriteSet& step, const Visit& 
   const Identity& patient = visit.card.patient.identity;
   std::vector<TransactionHash> records;
   if (!is_of_pinned(visit, step.get(visits, patient))) add_records_of(step, patient, false, records);
-  for (const Identity& before : others_before(step, patient, now)) add_records_of(step, before, true, records);
+  for (const Identity& before : others_before(step, patient, now)) {
+    add_records_of(step, before, true, records);
+    add_inherited(step, before, records);
+  }
+  add_inherited(step, patient, records);
   return records;
 }
 
@@ -219,11 +265,15 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     if (!awaits_new_visit(step, patient, now)) return reject(Reject::agreement_pinned);
     end_grants(step, patient);
     step.erase(readmissions, patient);
+    step.erase(replaced_patients, patient);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
     end_grants(step, one);
     step.erase(readmissions, one);
+    step.put(replaced_patients, one, patient);
+    step.erase(replaced_patients, patient);
+    step.erase(wanted_records, patient);
   }
   step.put(visits, patient, visit);
   std::uint32_t batch = next_batch(step, patient);

@@ -28,9 +28,22 @@ struct Readmission {
 };
 // Table 37: by who she was.
 inline constexpr Table<Identity, Readmission> readmissions{37};
+// Table 96 has the patients whose records went to another name, with that name. No record is written for them any more:
+// whoever has their keys would read it.
+inline constexpr Table<Identity, Identity> replaced_patients{96};
+// Table 97 says by a patient's new name whose records she wants: nobody can push his own into her chart.
+inline constexpr Table<Identity, Identity> wanted_records{97};
+
+// A record has a doctor. The desk's notices have this name there, which no hospital hires.
+[[nodiscard]] Identity desk();
 
 // Errors: Reject::readmission, if either name is no patient's, or the one of before has never been here.
 [[nodiscard]] Checked<void> check_readmission(const WriteSet& step, const Readmit& order);
+// Checks an order that the patient gives herself, as who she was. A thief could give it, too: so it yields to the desk's,
+// is given once, and never for a name that was replaced itself. Errors: Reject::readmission.
+[[nodiscard]] Checked<void> check_own_order(const WriteSet& step, const Readmit& order, Time now);
+// Returns the name by which a patient goes here now.
+[[nodiscard]] Identity present_name(const WriteSet& step, Identity patient);
 // Says whether this very order waits for her visit already: a clerk's program may ask twice.
 [[nodiscard]] bool is_ordered(const WriteSet& step, const Readmit& order, Time now);
 // Returns what the notice says, in English and Chinese: she reads it in her wallet as a record of the desk's, which MED never has.
@@ -50,7 +63,8 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
 
 // Returns the visits that her Confirm may be for, the newest first. Errors: Reject::visit_unknown.
 [[nodiscard]] Checked<std::vector<Visit>> visits_to_confirm(const WriteSet& step, const Identity& patient);
-// Returns the records that become hers anew with this visit: all of hers, if it takes another one's place, and those of whom she was before.
+// Returns the records that become hers anew with this visit: all of hers, if it takes another one's place, those of whom she was before,
+// and those that came from a hospital which closed.
 [[nodiscard]] std::vector<TransactionHash> records_to_move(const WriteSet& step, const Visit& visit, Time now);
 // Returns the factors of so many records from the patient's batch `first` on. No batch has more than most_records_in_batch.
 [[nodiscard]] std::vector<Secret<Scalar>> new_factors(const InitialFactors& initial, std::uint32_t first, std::size_t records);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/roles/hospital/hospital_erasure.h"
+#include "core/roles/hospital/hospital_inheritance.h"
 #include "core/roles/hospital/hospital_notices.h"
 #include "core/roles/hospital/hospital_record_list.h"
 #include "core/roles/hospital/hospital_sharing.h"
@@ -219,6 +220,91 @@ TEST_F(readmission, starts_from_a_list_of_all_records) {
   ASSERT_EQ(rest.records.items.size(), 3U);
   EXPECT_EQ(rest.records.items[0].place, (RecordPlace{1, 3}));
   EXPECT_TRUE(list_records(read(), {std::pair(self, RecordPlace{2, 2})}).records.items.empty());
+}
+
+TEST_F(readmission, that_she_orders_herself_yields_to_the_desk_and_is_given_once) {
+  const IdentityKeys renamed = enrol({Role::patient, {"n3w"}, 1});
+  const Readmit own{renamed.signing.identity, self, {std::string(own_order)}}, thiefs{{Role::patient, {"th13f"}, 1}, self, own.reason};
+  EXPECT_TRUE(check_own_order(read(), own, now));
+  EXPECT_FALSE(check_own_order(read(), {self, self, own.reason}, now)) << "under the same name";
+  EXPECT_FALSE(check_own_order(read(), order(own.patient, self), now)) << "with a reason like the desk's";
+  order_now(order(own.patient, self));
+  EXPECT_FALSE(check_own_order(read(), thiefs, now + 3'600'000));
+  Visitor anew = visitor(renamed);
+  ASSERT_TRUE(confirm(anew, must(hello(anew))));
+  EXPECT_EQ(read().get(replaced_patients, self), own.patient);
+  EXPECT_FALSE(check_own_order(read(), thiefs, now + 3'600'000));
+  EXPECT_TRUE(check_own_order(read(), own, now + 3'600'000));
+}
+
+// The hospital takes over records of one that closes.
+struct inheritance : readmission {
+  HandedRecord handed(const Identity& whose) {
+    return {whose, {doctor.signing.identity, {Role::hospital, {"closed"}, 1}, rng.bytes<32>(), now}, {"old"}, {"text/plain"}, {}, {}};
+  }
+  Checked<void> take(const HandedRecord& record, const Bytes32& hash) {
+    WriteSet writes(tables);
+    const auto taken = inherit(writes, hospital.signing.identity, record, {rng.bytes<32>(), hash, 100});
+    EXPECT_EQ(writes.writes().empty(), !taken);
+    tables.apply(writes);
+    return taken;
+  }
+  Checked<void> take(const HandedRecord& record) { return take(record, record.terms.record); }
+};
+
+TEST_F(inheritance, is_of_a_patients_record_of_another_hospital_with_its_own_bytes) {
+  HandedRecord record = handed(self);
+  EXPECT_EQ(take(record, {1}).error(), Reject::record_hash);
+  EXPECT_EQ(take(handed(doctor.signing.identity)).error(), Reject::delivery_records);
+  record.proof.value = {1};
+  EXPECT_EQ(take(record).error(), Reject::delivery_records);
+  record = handed(self);
+  record.terms.hospital = hospital.signing.identity;
+  EXPECT_EQ(take(record).error(), Reject::delivery_records);
+  EXPECT_FALSE(has_inherited(read(), record));
+}
+
+TEST_F(inheritance, waits_until_its_patient_visits) {
+  deliver(2, 0);
+  const IdentityKeys stranger = enrol({Role::patient, {"n3w"}, 1});
+  const HandedRecord hers = handed(self), his = handed(stranger.signing.identity);
+  ASSERT_TRUE(take(hers) && take(his));
+  EXPECT_TRUE(has_inherited(read(), hers));
+  EXPECT_EQ(records_of(self).size(), 2U);
+
+  // She has been here before, and her wallet shows itself once more.
+  for (int visit = 0; visit < 2; ++visit) ASSERT_TRUE(keep(must(active_visit_of(read(), self))));
+  ASSERT_EQ(records_of(self).size(), 3U);
+  const HeldRecord held = must(record_at(read(), self, {2, 1})).second;
+  EXPECT_EQ(held.terms, hers.terms);
+  EXPECT_EQ(held.factor.expose().encode(), must(encryption_factors(patient_side.factors(), 2, 1))[0].expose().encode());
+  EXPECT_TRUE(record_at(read(), self, {1, 1})) << "her own record stays in its place";
+  EXPECT_TRUE(has_inherited(read(), hers));
+
+  EXPECT_TRUE(records_of(his.patient).empty());
+  Visitor first = visitor(stranger);
+  ASSERT_TRUE(confirm(first, must(hello(first))));
+  EXPECT_EQ(must(record_at(read(), his.patient, {1, 1})).second.terms, his.terms);
+  EXPECT_EQ(counts_of(read()).records, 4U);
+}
+
+TEST_F(inheritance, is_handed_on_with_all_other_records_but_the_erased_and_the_desks) {
+  deliver(3, 0);
+  const auto at = [&](std::uint32_t index) { return *read().get(records_by_place, {self, {1, index}}); };
+  std::vector<TransactionHash> wanted{at(1), at(3)}, given;
+  const TransactionHash erased = at(2);
+  step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, hospital.signing, erased, now, "order", rng)); });
+  order_now(order(self, self));
+  for (int i = 0; i < 3; ++i) {
+    const HandedRecord record = handed(self);
+    ASSERT_TRUE(take(record));
+    wanted.push_back(hash_of(record.terms));
+  }
+  for (auto next = next_to_hand_over(read(), {}); next && given.size() < 9; next = next_to_hand_over(read(), given.back())) {
+    given.push_back(hash_of(next->terms));
+  }
+  std::ranges::sort(wanted);
+  EXPECT_EQ(given, wanted);
 }
 
 }  // namespace

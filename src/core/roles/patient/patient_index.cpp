@@ -135,6 +135,17 @@ void slot_is_held(WriteSet& step) {
   step.put(vaults, only, *vault);
 }
 
+void replace_holder(WriteSet& step, const Identity& gone, const Identity& instead) {
+  auto vault = vault_of(step);
+  if (!vault || std::erase(vault->holders.items, gone) == 0) return;
+  auto& holders = vault->holders.items;
+  if (const auto place = std::ranges::lower_bound(holders, instead); place == holders.end() || *place != instead)
+    holders.insert(place, instead);
+  vault->is_held = vault->is_on_med = false;
+  vault->call.reset();
+  step.put(vaults, only, *vault);
+}
+
 std::optional<Vault> vault_of(const WriteSet& step) { return step.get(vaults, only); }
 
 std::vector<HeldRecord> records_to_index(const WriteSet& step) {

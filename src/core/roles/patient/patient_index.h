@@ -64,6 +64,8 @@ struct MedAccount {
 [[nodiscard]] bool is_slot_due(const WriteSet& step);
 // Notes that all holders have it.
 void slot_is_held(WriteSet& step);
+// Puts another hospital in place of a holder that has gone. The keyslot is due again, and so is the call that names its holders.
+void replace_holder(WriteSet& step, const Identity& gone, const Identity& instead);
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 
 // Lists the records that are to get an entry. A final block of MED has them, since what no doctor signed is never there; they were not erased, and

@@ -315,5 +315,16 @@ TEST_F(IndexTest, a_scan_of_too_few_bits_is_refused) {
             Reject::template_unusable);
 }
 
+TEST_F(IndexTest, a_holder_that_has_gone_is_replaced_and_the_keyslot_is_due_again) {
+  visit();
+  enrol();
+  const Identity other{Role::hospital, {"other"}, 1};
+  change([&](WriteSet& one) { replace_holder(one, other, hospital_id); });
+  EXPECT_TRUE(vault_of(view())->is_held) << "that one held nothing";
+  change([&](WriteSet& one) { replace_holder(one, hospital_id, other); });
+  EXPECT_EQ(vault_of(view())->holders.items, std::vector{other});
+  EXPECT_FALSE(vault_of(view())->is_held);
+}
+
 }  // namespace
 }  // namespace caduceus::roles::patient

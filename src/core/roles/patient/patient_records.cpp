@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/patient_departures.h"
+
 namespace caduceus::roles::patient {
 namespace {
 
@@ -33,7 +35,7 @@ std::vector<Bytes32> all_token_slots(const WriteSet& step) {
 }  // namespace
 
 Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice notice) {
-  if (notice.terms.hospital != from) return reject(Reject::letter_parties);
+  if (!keeps_records_of(step, from, notice.terms.hospital)) return reject(Reject::letter_parties);
   TRY_VOID(visit_at(step, from));
   if (notice.batch_size > most_records_in_batch || notice.place.index > notice.batch_size) return reject(Reject::record_place);
   const Batch batch{from, notice.place.batch};
@@ -44,10 +46,12 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   const RecordName name{from, notice.place};
   const auto there = step.get(held_records, name);
   if (there && there->htxm() == htxm) return false;
-  // A hospital that let her in again gives her records new places, in later batches.
+  // A hospital that let her in again gives her records new places, in later batches. So does a successor.
   std::optional<HeldRecord> moved;
   if (const auto before = step.get(records_by_hash, htxm)) {
-    if (there || before->hospital != from || before->place.batch >= notice.place.batch) return reject(Reject::record_place);
+    const bool is_later =
+        before->hospital == from ? before->place.batch < notice.place.batch : keeps_records_of(step, from, before->hospital);
+    if (there || !is_later) return reject(Reject::record_place);
     moved = step.get(held_records, *before);
     step.erase(held_records, *before);
   }
@@ -58,6 +62,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
   const auto erased = step.get(early_receipts, std::pair(from, htxm));
   if (erased) step.erase(early_receipts, std::pair(from, htxm));
   HeldRecord record{std::move(notice), {}, erased};
+  if (record.notice.terms.hospital != from) record.keeper.value = from;
   if (moved) {
     record.on_med = moved->on_med;
     if (!record.erased) record.erased = moved->erased;
@@ -128,7 +133,7 @@ void remember_token_slot(WriteSet& step, const Bytes32& slot) {
 std::vector<RecordToken> tokens_of(const WriteSet& step) {
   const std::vector<Bytes32> slots = all_token_slots(step);
   std::map<Identity, std::vector<RecordPlace>> by_hospital;
-  for (const HeldRecord& record : records_of(step)) by_hospital[record.notice.terms.hospital].push_back(record.notice.place);
+  for (const HeldRecord& record : records_of(step)) by_hospital[record.name().hospital].push_back(record.notice.place);
   std::vector<RecordToken> all;
   for (const auto& [hospital, places] : by_hospital) {
     const auto factors = factors_of(step, hospital, places);

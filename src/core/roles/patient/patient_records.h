@@ -29,10 +29,11 @@ struct HeldRecord {
   RecordNotice notice;  // its bytes stand in a table of their own
   std::optional<OnMed> on_med;
   std::optional<ErasureReceipt> erased;
+  Tail<Identity> keeper{};  // the successor that has the record, if its hospital has closed
 
-  static auto fields(auto& self) { return std::tie(self.notice, self.on_med, self.erased); }
+  static auto fields(auto& self) { return std::tie(self.notice, self.on_med, self.erased, self.keeper); }
   [[nodiscard]] TransactionHash htxm() const { return hash_of(notice.terms); }
-  [[nodiscard]] RecordName name() const { return {notice.terms.hospital, notice.place}; }
+  [[nodiscard]] RecordName name() const { return {keeper.value.value_or(notice.terms.hospital), notice.place}; }
 };
 using RecordBytes = Blob<0, RecordNotice::most_inline>;
 
@@ -46,7 +47,7 @@ inline constexpr Table<std::pair<Identity, TransactionHash>, ErasureReceipt> ear
 inline constexpr Table<std::uint32_t, Bytes32> token_slots{85};  // H(Keyslot), counted from 0: all whose tokens stood in her index
 
 // Takes a hospital's word of a record, whose letter was verified. True: the record is new. Told again, nothing changes. Errors:
-// Reject::letter_parties (another hospital's record), visit_unknown, record_place (outside its batch, another n than before, or another record
+// Reject::letter_parties (the record of a hospital that this one has not taken over), visit_unknown, record_place (outside its batch, another n than before, or another record
 // at this place), record_hash (of the bytes that came with it).
 [[nodiscard]] Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice notice);
 // Takes a receipt, which waits if she has not been told of its record yet. Errors: Reject::letter_parties, visit_unknown, signature_…

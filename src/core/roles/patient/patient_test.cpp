@@ -1,3 +1,4 @@
+#include "core/roles/patient/patient_departures.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -54,6 +55,42 @@ TEST_F(PatientTest, a_record_moves_to_a_later_batch_and_stays_what_it_is) {
   EXPECT_EQ(view().get(records_by_hash, htxm)->place, (RecordPlace{4, 2}));
   moved.place = {3, 1};
   EXPECT_EQ(step([&](WriteSet& one) { return take_notice(one, hospital_id, moved); }).error(), Reject::record_place) << "an earlier one";
+}
+
+TEST_F(PatientTest, only_a_successor_speaks_for_the_records_of_a_hospital_that_closed) {
+  visit();
+  const Identity first{Role::hospital, {"first"}, 1}, second{Role::hospital, {"second"}, 1};
+  RecordNotice old = notice({1, 1});
+  old.terms.hospital = first;
+  change([&](WriteSet& one) { one.put(departures, first, Departure{second}); });
+  EXPECT_EQ(take(old).error(), Reject::letter_parties);
+  change([&](WriteSet& one) { one.put(departures, second, Departure{}); });
+  EXPECT_EQ(take(old).error(), Reject::letter_parties) << "the successor was expelled";
+  change([&](WriteSet& one) { one.put(departures, second, Departure{hospital_id}); });
+  EXPECT_EQ(take(old), true);
+  EXPECT_EQ(must(record_at(view(), {hospital_id, {1, 1}})).name().hospital, hospital_id);
+}
+
+TEST_F(PatientTest, a_record_moves_to_the_successor_and_not_back) {
+  visit();
+  const RecordNotice record = notice({1, 1});
+  ASSERT_EQ(take(record), true);
+  const OnMed place{{1}, Height(7), true};
+  change([&](WriteSet& one) { seen_on_med(one, {hospital_id, {1, 1}}, place); });
+  const Identity& successor = world.employer.signing.identity;
+  change([&](WriteSet& one) { one.put(visits, successor, must(visit_at(one, hospital_id))); });
+  const auto from_successor = [&] { return step([&](WriteSet& one) { return take_notice(one, successor, record); }); };
+  EXPECT_EQ(from_successor().error(), Reject::letter_parties);
+  change([&](WriteSet& one) { one.put(departures, hospital_id, Departure{successor}); });
+  EXPECT_EQ(visited(view()), std::vector{successor});
+  EXPECT_EQ(from_successor(), true);
+  EXPECT_EQ(from_successor(), false);
+  EXPECT_EQ(take(record).error(), Reject::record_place);
+  const auto held = records_of(view());
+  ASSERT_EQ(held.size(), 1U);
+  EXPECT_EQ(held[0].name().hospital, successor);
+  EXPECT_EQ(held[0].htxm(), hash_of(record.terms));
+  EXPECT_EQ(held[0].on_med, place);
 }
 
 TEST_F(PatientTest, a_record_is_verified_once_a_final_block_has_it) {

@@ -1,5 +1,7 @@
 #include "core/roles/patient/patient_visits.h"
 
+#include "core/roles/patient/patient_departures.h"
+
 namespace caduceus::roles::patient {
 
 Checked<Meet> begin_visit(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const Card& card, Rng& rng) {
@@ -37,7 +39,7 @@ Checked<Initiator> visit_at(const WriteSet& step, const Identity& hospital) {
 std::vector<Identity> visited(const WriteSet& step) {
   std::vector<Identity> all;
   step.for_each_under(visits, {}, [&](const Identity& hospital, const Initiator& visit) {
-    if (visit.state() != AgreementState::waiting) all.push_back(hospital);
+    if (visit.state() != AgreementState::waiting && !step.get(departures, hospital)) all.push_back(hospital);
     return true;
   });
   return all;

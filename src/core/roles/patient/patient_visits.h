@@ -22,7 +22,7 @@ inline constexpr Table<Identity, Initiator> visits{62};
 // Returns a visit that the hospital has answered: from then on its keys are known, and the hospital's letters may
 // overtake its last word. Errors: visit_unknown.
 [[nodiscard]] Checked<Initiator> visit_at(const WriteSet& step, const Identity& hospital);
-// Returns the hospitals that have answered a visit.
+// Returns the hospitals that have answered a visit, and have not gone.
 [[nodiscard]] std::vector<Identity> visited(const WriteSet& step);
 
 }  // namespace caduceus::roles::patient

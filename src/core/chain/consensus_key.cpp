@@ -1,4 +1,4 @@
-#include "core/sup/consensus_key.h"
+#include "core/chain/consensus_key.h"
 
 #include "core/chain/list_committee.h"
 
@@ -9,22 +9,22 @@ Bytes possession_statement(const G2& bls_key) { return encode(std::pair(Text<1, 
 
 }  // namespace
 
-sup::ConsensusKey sup::ConsensusKey::of(const BlsKey& secret) {
+ConsensusKey ConsensusKey::of(const BlsKey& secret) {
   const ListCommitteeKey own(secret);
   return {secret.public_key, prove_possession(secret),
           ListKey{own.public_key(), own.sign(possession_statement(secret.public_key)).list.front()}};
 }
 
-Checked<void> sup::ConsensusKey::verify() const {
+Checked<void> ConsensusKey::verify() const {
   if (for_lists && !is_signed(for_lists->key, possession_statement(key), for_lists->possession)) return reject(Reject::possession_invalid);
   return verify_possession(key, possession);
 }
 
-bool sup::ConsensusKey::is_of(const BlsKey& secret) const {
+bool ConsensusKey::is_of(const BlsKey& secret) const {
   return key == secret.public_key && (!for_lists || for_lists->key == ListCommitteeKey(secret).public_key());
 }
 
-Checked<void> Codec<sup::ConsensusKey>::read(Reader& reader, sup::ConsensusKey& value) {
+Checked<void> Codec<ConsensusKey>::read(Reader& reader, ConsensusKey& value) {
   value.for_lists.reset();
   Reader ahead = reader;
   if (Byte first = 0; caduceus::read(ahead, first) && first == before_ed25519) {

@@ -4,7 +4,7 @@
 #include "core/crypto/ed25519.h"
 #include "core/crypto/multi_signature.h"
 
-namespace caduceus::sup {
+namespace caduceus {
 
 // ListKey is the key for lists of signatures. Its signature of the BLS key shows that its owner can vote by it.
 struct ListKey {
@@ -28,22 +28,18 @@ struct ConsensusKey {
   friend bool operator==(const ConsensusKey&, const ConsensusKey&) = default;
 };
 
-}  // namespace caduceus::sup
-
-namespace caduceus {
-
 // The Ed25519 key stands first, after a byte with which no compressed point begins. Without it there are only the BLS
 // key and its proof.
 template <>
-struct Codec<sup::ConsensusKey> {
+struct Codec<ConsensusKey> {
   static constexpr Byte before_ed25519 = 1;
 
-  static void write(auto& writer, const sup::ConsensusKey& value) {
+  static void write(auto& writer, const ConsensusKey& value) {
     if (value.for_lists) caduceus::write(writer, std::pair(before_ed25519, *value.for_lists));
     caduceus::write(writer, value.key);
     caduceus::write(writer, value.possession);
   }
-  static Checked<void> read(Reader& reader, sup::ConsensusKey& value);
+  static Checked<void> read(Reader& reader, ConsensusKey& value);
 };
 
 }  // namespace caduceus

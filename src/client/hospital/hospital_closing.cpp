@@ -1,0 +1,184 @@
+// caduceus hospital take-over, close: a hospital leaves the consortium, and another one keeps its patients' records
+// (docs/protocol.md §14, "A hospital closes").
+#include <set>
+#include <thread>
+
+#include "client/hospital/desk_operations.h"
+#include "client/hospital/seat_changes.h"
+#include "core/crypto/answer.h"
+#include "core/roles/hospital/hospital_inheritance.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/sup/seating.h"
+
+namespace caduceus {
+namespace {
+
+struct TakeOverInput {
+  std::string hospital;
+
+  void declare(const Command& command) { command.add_option("--hospital", hospital, "the member that closes").required(); }
+};
+struct CloseInput {
+  std::string successor;
+  bool is_for_good = false;
+
+  void declare(const Command& command) {
+    command.add_option("--successor", successor, "the member that has agreed to keep the records, by hospital take-over").required();
+    command.add_flag("--for-good", is_for_good, "your word that the hospital leaves: it cannot come back under this name");
+  }
+};
+
+// Handover brings records from the hospital's own node to its successor's. What is there already is not sent again.
+class Handover {
+ public:
+  Handover(Desk& desk, Identity successor) : desk_(desk), successor_(std::move(successor)) {}
+
+  // Errors: the successor has not agreed.
+  Result<void> ask() {
+    TRY_VOID(offer({}, notice_for({Role::patient, {"nobody"}, 1}, "", {}).record));
+    return {};
+  }
+
+  // Hands over the records that MED has a bundle of; with `is_last` all.
+  Result<void> send_records(bool is_last) {
+    patients_.clear();
+    records_ = 0;
+    for (std::optional<TransactionHash> after;;) {
+      TRY(const auto next, desk_.records().try_ask<roles::HandedPart>(desk_.self(), roles::AskToHandOver{after, {}}));
+      if (const auto* const refusal = std::get_if<Refusal>(&next)) {
+        if (refusal->reason.value == name(Reject::record_unknown)) return {};
+        return RecordsClient::unexpected(desk_.self(), *refusal);
+      }
+      const roles::HandedRecord& record = std::get<roles::HandedPart>(next).record;
+      after = hash_of(record.terms);
+      if (record.proof.value.empty() && !is_last) continue;
+      TRY_VOID(send(record, [&](std::uint64_t offset) { return desk_.ask<roles::HandedPart>(roles::AskToHandOver{after, offset}); }));
+      patients_.insert(record.patient);
+      if (++records_ % 100 == 0) desk_.tell(desk_.say(Phrase::closing_so_far, {std::to_string(records_)}));
+    }
+  }
+
+  Result<void> tell_patients(Time closed) {
+    const std::string text = roles::closing_notice(desk_.self(), successor_);
+    for (const Identity& patient : patients_) {
+      const roles::HandedPart notice = notice_for(patient, text, closed);
+      TRY_VOID(send(notice.record, [&](std::uint64_t /*offset*/) { return Result<roles::HandedPart>(notice); }));
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::size_t records() const { return records_; }
+  [[nodiscard]] std::size_t patients() const { return patients_.size(); }
+
+ private:
+  // Makes the same record whenever it is called, so that nobody is told twice.
+  [[nodiscard]] roles::HandedPart notice_for(const Identity& patient, const std::string& text, Time closed) const {
+    const Bytes32 salt = hash({as_bytes("closing notice"), encode(patient)});
+    const RecordTerms terms{roles::desk(), desk_.self(), record_hash(salt, as_bytes(text)), closed};
+    const std::string title = desk_.self().name.value + " has closed / " + desk_.self().name.value + " 已停止运营";
+    return {{patient, terms, {title}, {"text/plain"}, {}, {}}, salt, text.size(), {{text.begin(), text.end()}}};
+  }
+
+  // Returns false if the successor still needs the record's bytes.
+  Result<bool> offer(const ByteArray<16>& upload, const roles::HandedRecord& record) {
+    TRY(const auto answer, desk_.records().try_ask<roles::Done>(successor_, roles::HandOver{upload, record}));
+    const auto* const refusal = std::get_if<Refusal>(&answer);
+    if (refusal == nullptr || refusal->reason.value == name(Reject::upload_unknown)) return refusal == nullptr;
+    return RecordsClient::unexpected(successor_, *refusal);
+  }
+
+  Result<void> send(const roles::HandedRecord& record, const std::function<Result<roles::HandedPart>(std::uint64_t)>& part_from) {
+    const ByteArray<16> upload = random_.bytes<16>();
+    TRY(const bool was_there, offer(upload, record));
+    for (std::uint64_t offset = 0; !was_there;) {
+      TRY(roles::HandedPart part, part_from(offset));
+      const std::uint64_t end = offset + part.bytes.value.size();
+      TRY_VOID(
+          desk_.records().ask<roles::Uploaded>(successor_, roles::Upload{upload, part.salt, part.size, offset, std::move(part.bytes)}));
+      if (end == part.size) return desk_.records().ask<roles::Done>(successor_, roles::HandOver{upload, record}).map([](roles::Done) {});
+      if (end == offset) return desk_.fail(Phrase::desk_odd_list);
+      offset = end;
+    }
+    return {};
+  }
+
+  Desk& desk_;
+  Identity successor_;
+  SystemRandom random_;
+  std::set<Identity> patients_;
+  std::size_t records_ = 0;
+};
+
+// Waits until MED has all that the hospital's doctors wrote: nobody else could put it there.
+Result<void> wait_for_med(Desk& desk) {
+  constexpr int looks = 3600;
+  for (int i = 0; i < looks; ++i) {
+    TRY(const auto status, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
+    if (status.unpublished == 0) return {};
+    if (i % 10 == 0) desk.tell(desk.say(Phrase::closing_waits, {std::to_string(status.unpublished)}));
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
+  return desk.fail(Phrase::closing_not_on_med);
+}
+
+// Hands most records over while the hospital is still a member, and then leaves. From then on its doctors write nothing.
+Result<CommitteeChain> leave(Desk& desk, const CommitteeChain& committees, const Identity& successor, Handover& handover) {
+  if (committees.newest().seats.size() <= sup::fewest_seats) return desk.refused(Phrase::closing_refused, Reject::seat_too_few);
+  // Those who are left have to be a quorum among themselves.
+  TRY(const sup::Reply reply, desk.sup().client().ask(sup::AskStatus{}));
+  const auto* const status = std::get_if<sup::Status>(&reply);
+  const std::size_t needed = quorum_of(committees.newest().seats.size() - 1);
+  if (status == nullptr || status->connected.items.size() < needed) return desk.fail(Phrase::closing_too_few_up, {std::to_string(needed)});
+  TRY_VOID(handover.send_records(false));
+  TRY_VOID(say_on_sup(desk, committees, {.action = SeatAction::leave, .hospital = desk.self(), .successor = successor}));
+  TRY(auto after, wait_for_epoch(desk, [&](const CommitteeChain& all) { return all.departure_of(desk.self()) != nullptr; }));
+  if (!after) return desk.fail(Phrase::seat_node_silent);
+  return *std::move(after);
+}
+
+Time time_of_departure(const CommitteeChain& committees, const Identity& hospital) {
+  EpochNumber epoch = committees.epoch();
+  while (!committees.at(epoch - 1).place_of(hospital)) --epoch;
+  return committees.at(epoch).began->closing.time;
+}
+
+// Wherever it stops, the same call goes on.
+Result<Report> close_hospital(Desk& desk, const CloseInput& input) {
+  TRY(CommitteeChain committees, newest_committees(desk));
+  TRY(const Identity successor, member_named(desk, committees, input.successor));
+  const SeatChange* const gone = committees.departure_of(desk.self());
+  if (gone != nullptr && gone->successor != successor) return desk.fail(Phrase::seat_gone);
+  if (successor == desk.self()) return desk.fail(Phrase::closing_not_oneself);
+  if (!input.is_for_good) return desk.fail(Phrase::closing_for_good, {successor.name.value});
+  Handover handover(desk, successor);
+  TRY_VOID(handover.ask());
+  if (gone == nullptr) {
+    TRY(committees, leave(desk, committees, successor, handover));
+  }
+  TRY_VOID(wait_for_med(desk));
+  TRY_VOID(handover.send_records(true));
+  TRY_VOID(handover.tell_patients(time_of_departure(committees, desk.self())));
+  Report report{{"successor", "", successor.name.value}, {"records", "", handover.records()}, {"patients", "", handover.patients()}};
+  return report.say(
+      desk.say(Phrase::closing_done, {successor.name.value, std::to_string(handover.records()), std::to_string(handover.patients())}));
+}
+
+Result<Report> take_over(Desk& desk, const TakeOverInput& input) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  TRY(const Identity hospital, member_named(desk, committees, input.hospital));
+  if (hospital == desk.self()) return desk.fail(Phrase::closing_not_oneself);
+  TRY_VOID(desk.ask<roles::Done>(roles::TakeOver{hospital}));
+  Report report{{"hospital", "", hospital.name.value}, {"agreed", "", true}};
+  return report.say(desk.say(Phrase::closing_agreed, {hospital.name.value, desk.self().name.value}));
+}
+
+}  // namespace
+
+void add_closing(std::vector<Operation<Desk>>& table) {
+  table.push_back(
+      operation("take-over", "agree to keep the records of a member that closes", "hospital take-over --dir h1 --hospital h4", take_over));
+  table.push_back(operation("close", "hand all records over to a successor, tell each patient, and leave the consortium",
+                            "hospital close --dir h4 --successor h1 --for-good", close_hospital));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,257 @@
+// caduceus hospital members, apply, admit, expel, rotate: who belongs to the consortium, and by which key
+// (docs/protocol.md §14).
+#include <nlohmann/json.hpp>
+
+#include "client/hospital/desk_operations.h"
+#include "client/hospital/record_search.h"
+#include "client/hospital/seat_changes.h"
+#include "client/network/consensus_keys.h"
+#include "client/operation/chosen_id.h"
+#include "core/sup/seating.h"
+#include "host/net/address.h"
+#include "host/runtime/wall_clock.h"
+#include "host/store/public_file.h"
+
+namespace caduceus {
+namespace {
+
+struct ApplyInput {
+  std::filesystem::path out;
+
+  void declare(const Command& command) { command.add_option("--out", out, "the application, for a member").required().makes_file(); }
+};
+struct AdmitInput {
+  std::filesystem::path application;
+  std::string hospital;
+  std::string fingerprint;
+  bool withdraws = false;
+
+  void declare(const Command& command) {
+    const Option file = command.add_option("--application", application, "what the newcomer made by hospital apply");
+    command.add_option("--hospital", hospital, "the newcomer's name, if another member has approved of it already").excludes(file);
+    command.add_option("--fingerprint", fingerprint, "of the application, as the newcomer's operator reads it out to you");
+    command.add_flag("--withdraw", withdraws, "take this hospital's approval back");
+  }
+};
+struct ExpelInput {
+  std::string hospital;
+  bool withdraws = false;
+
+  void declare(const Command& command) {
+    command.add_option("--hospital", hospital, "whose keys were stolen, or who lies").required();
+    command.add_flag("--withdraw", withdraws, "take this hospital's approval back");
+  }
+};
+struct RotateInput {
+  std::string day;
+  bool cancels = false;
+
+  void declare(const Command& command) {
+    const Option on = command.add_option("--on", day, "the day, 2027-01-31, at whose beginning in UTC the node does it; now by default");
+    command.add_flag("--cancel", cancels, "call a rotation off that is planned").excludes(on);
+  }
+};
+
+// Returns what operators compare over the phone: 128 bits of an application's hash, in groups of four digits.
+std::string fingerprint_of(const SeatChange& join) { return in_groups(to_hex(sha256(encode(join))).substr(0, 32)); }
+
+bool is_fingerprint(const SeatChange& join, std::string typed) {
+  std::erase_if(typed, [](char one) { return one == ' ' || one == '-'; });
+  return in_groups(trimmed_id(typed)) == fingerprint_of(join);
+}
+
+std::vector<std::string> names_of(std::span<const Identity> hospitals) {
+  std::vector<std::string> names;
+  for (const Identity& one : hospitals) names.push_back(one.name.value);
+  return names;
+}
+
+Result<std::vector<sup::Motion>> open_motions(Desk& desk, const Roster& roster) {
+  std::vector<sup::AskProof> questions;
+  for (const Seat& seat : roster.seats) questions.push_back({sup::SnapshotTrie::state, {sup::StateKey::approvals(seat.hospital)}});
+  TRY(const std::vector<Proven> answers, desk.sup().client().prove(questions, Height(0)));
+  std::vector<sup::Motion> motions;
+  for (std::size_t place = 0; place < answers.size(); ++place) {
+    const auto approvals = answers[place].value ? decode<sup::Approvals>(*answers[place].value) : sup::Approvals();
+    if (!approvals) return desk.refused(Phrase::seat_approvals, approvals.error());
+    sup::add_approvals(motions, roster.seats[place].hospital, *approvals, wall_clock());
+  }
+  return motions;
+}
+
+std::string in_words(const Desk& desk, const sup::Motion& motion, std::size_t needed) {
+  const bool is_join = motion.change.action == SeatAction::join;
+  const std::string& name = motion.change.hospital.name.value;
+  if (is_join && motion.approvers.size() >= needed) return desk.say(Phrase::seat_waits_for_node, {name});
+  return desk.say(is_join ? Phrase::seat_join_stands : Phrase::seat_expulsion_stands,
+                  {name, ShownValue(names_of(motion.approvers)).text(), std::to_string(needed)});
+}
+
+void add_changes(const Desk& desk, const CommitteeChain& committees, Report& report) {
+  constexpr std::array said{Phrase::seat_joined, Phrase::seat_rotated, Phrase::seat_left, Phrase::seat_expelled};
+  nlohmann::json changes = nlohmann::json::array();
+  for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
+    const Closing& closing = committees.at(epoch).began->closing;
+    const SeatChange& change = closing.change;
+    const std::string successor = change.successor ? change.successor->name.value : "";
+    const std::string sentence = desk.say(said.at(static_cast<std::size_t>(change.action)), {change.hospital.name.value, successor});
+    changes.push_back({{"epoch", epoch},
+                       {"action", name(change.action)},
+                       {"hospital", change.hospital.name.value},
+                       {"time", closing.time.value()},
+                       {"height", closing.height.value()},
+                       {"sentence", sentence}});
+    report.say(to_text(closing.time) + "  " + sentence);
+  }
+  report.add({"changes", "", std::move(changes)});
+}
+
+void add_own_seat(const Desk& desk, const CommitteeChain& committees, Report& report) {
+  const std::vector<HeldKey> keys = ConsensusKeys(desk.folder().path(), desk.member()).all();
+  const auto warning = seat_warning(desk, committees);
+  const HeldKey* const coming = coming_key(keys, committees, desk.self());
+  const std::optional<Time> rotates = coming != nullptr && !warning ? coming->rotates : std::nullopt;
+  report.add({"self", "", desk.self().name.value}).add({"votes", "", !warning}).add({"warning", "", warning.value_or("")});
+  report.add({"rotates", rotates ? desk.say(Phrase::seat_rotates) : "", rotates});
+  if (warning) report.say("! " + *warning);
+}
+
+Result<Report> members(Desk& desk, const NoInput& /*input*/) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  const Roster& roster = committees.newest();
+  TRY(const std::vector<sup::Motion> motions, open_motions(desk, roster));
+  std::vector<std::string> names;
+  for (const Seat& seat : roster.seats) names.push_back(seat.hospital.name.value);
+  const std::size_t needed = roster.committee->quorum();
+  Report report{{"epoch", desk.say(Phrase::seat_epoch), roster.epoch()},
+                {"members", desk.say(Phrase::seat_members), names},
+                {"quorum", desk.say(Phrase::seat_quorum), needed},
+                {"faults", desk.say(Phrase::hospitals_that_may_lie), roster.committee->faults()}};
+  add_own_seat(desk, committees, report);
+  add_changes(desk, committees, report);
+  nlohmann::json list = nlohmann::json::array();
+  for (const sup::Motion& one : motions) {
+    const std::string sentence = in_words(desk, one, needed);
+    list.push_back({{"action", name(one.change.action)},
+                    {"hospital", one.change.hospital.name.value},
+                    {"approvers", names_of(one.approvers)},
+                    {"sentence", sentence}});
+    report.say(sentence);
+  }
+  return report.add({"motions", "", std::move(list)});
+}
+
+// A hospital that has lost the key of its seat applies as a newcomer does, with a new one.
+Result<Report> apply(Desk& desk, const ApplyInput& input) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  if (committees.departure_of(desk.self()) != nullptr) return desk.fail(Phrase::seat_gone);
+  const ConsensusKeys own(desk.folder().path(), desk.member());
+  std::vector<HeldKey> keys = own.all();
+  if (seated_key(keys, committees.newest(), desk.self()) != nullptr) return desk.fail(Phrase::seat_has_one);
+  if (coming_key(keys, committees, desk.self()) == nullptr) {
+    TRY(keys.emplace_back(), own.add(std::nullopt, wall_clock()));
+  }
+  const HospitalPorts& ports = desk.network().hospitals.at(desk.self().name.value);
+  const SeatChange join{SeatAction::join, desk.self(), SeatKey::of(ConsensusKey::of(keys.back().key)),
+                        SeatAddresses{{ports.sup}, {ports.med}, {ports.records}}};
+  if (const auto fits = decode<SeatChange>(encode(join)); !fits) return desk.refused(Phrase::seat_application, fits.error());
+  TRY_VOID(write_durably(input.out, encode(join), IfExists::replace));
+  Report report{{"file", desk.say(Phrase::seat_application), input.out.string()},
+                {"fingerprint", desk.say(Phrase::seat_fingerprint), fingerprint_of(join)}};
+  return report.say(desk.say(Phrase::seat_applied, {std::to_string(committees.newest().committee->quorum())}));
+}
+
+// Finds the join that the operator means: by its fingerprint, or to withdraw it, the one that this hospital approves of.
+Result<SeatChange> join_meant(Desk& desk, const Roster& roster, const AdmitInput& input) {
+  if (input.application.empty() == input.hospital.empty()) return desk.fail(Phrase::seat_admit_whom);
+  if (input.fingerprint.empty() && !input.withdraws) return desk.fail(Phrase::seat_wants_fingerprint);
+  std::vector<sup::Motion> motions;
+  if (input.application.empty()) {
+    TRY(motions, open_motions(desk, roster));
+    std::erase_if(motions, [&](const sup::Motion& one) { return one.change.hospital.name.value != trimmed_id(input.hospital); });
+  } else {
+    TRY(SeatChange join, load<SeatChange>(input.application, "an application"));
+    motions.push_back({std::move(join), {desk.self()}});
+  }
+  std::erase_if(motions, [](const sup::Motion& one) { return one.change.action != SeatAction::join; });
+  if (motions.empty()) return desk.fail(Phrase::seat_no_application, {input.hospital + input.application.string()});
+  for (const sup::Motion& one : motions) {
+    if (input.withdraws ? std::ranges::count(one.approvers, desk.self()) > 0 : is_fingerprint(one.change, input.fingerprint))
+      return one.change;
+  }
+  return desk.fail(input.withdraws ? Phrase::seat_not_ours : Phrase::seat_other_fingerprint);
+}
+
+// Says the hospital's word, and how the motion stands after it.
+Result<Report> approve(Desk& desk, const CommitteeChain& before, const SeatChange& change, bool withdraws) {
+  TRY_VOID(say_on_sup(desk, before, change, withdraws));
+  TRY(const CommitteeChain after, newest_committees(desk));
+  TRY(const std::vector<sup::Motion> motions, open_motions(desk, after.newest()));
+  const auto motion = std::ranges::find(motions, change, &sup::Motion::change);
+  const bool is_done = !withdraws && motion == motions.end();
+  const std::size_t needed = after.newest().committee->quorum();
+  const std::string& name = change.hospital.name.value;
+  if (is_done) TRY_VOID(wait_for_epoch(desk, [&](const CommitteeChain& now) { return now.epoch() > before.epoch(); }));
+  Report report{{"hospital", "", name},
+                {"approvers", "", motion == motions.end() ? std::vector<std::string>() : names_of(motion->approvers)},
+                {"quorum", "", needed},
+                {"done", "", is_done}};
+  if (withdraws) return report.say(desk.say(Phrase::seat_withdrawn, {name}));
+  return report.say(is_done ? desk.say(change.unseats() ? Phrase::seat_expelled : Phrase::seat_joined, {name})
+                            : in_words(desk, *motion, needed));
+}
+
+Result<Report> admit(Desk& desk, const AdmitInput& input) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  TRY(const SeatChange join, join_meant(desk, committees.newest(), input));
+  if (const auto good = join.key->verify(); !good) return desk.refused(Phrase::seat_application, good.error());
+  for (const auto* address : {&join.addresses->sup, &join.addresses->med, &join.addresses->records}) {
+    if (!parse_address(address->value)) return desk.fail(Phrase::no_address, {address->value});
+  }
+  return approve(desk, committees, join, input.withdraws);
+}
+
+Result<Report> expel(Desk& desk, const ExpelInput& input) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  TRY(const Identity hospital, member_named(desk, committees, input.hospital));
+  return approve(desk, committees, {SeatAction::expel, hospital}, input.withdraws);
+}
+
+// The node rotates, since it alone knows that it can vote by the new key at once.
+Result<Report> rotate(Desk& desk, const RotateInput& input) {
+  const Time now = wall_clock();
+  const std::optional<Time> day = input.day.empty() ? now : day_in(input.day);
+  if (!day || *day < now) return desk.fail(Phrase::seat_bad_day, {input.day});
+  TRY(const CommitteeChain before, newest_committees(desk));
+  const ConsensusKeys own(desk.folder().path(), desk.member());
+  if (const auto warning = seat_warning(desk, before)) return failure(*warning);
+  const Time since = before.newest().seats[*before.newest().place_of(desk.self())].since;
+  const Time when = std::max(*day, since == Time() ? since : since + desk.genesis().seat_rules().rotation_pause);
+  TRY(const HeldKey key, own.add(input.cancels ? std::nullopt : std::optional(when), now));
+  Report report{{"rotates", "", key.rotates}};
+  if (input.cancels) return report.add({"done", "", false}).say(desk.say(Phrase::seat_called_off));
+  if (when > now) return report.add({"done", "", false}).say(desk.say(Phrase::seat_planned, {to_text(when)}));
+  desk.tell(desk.say(Phrase::seat_rotating));
+  TRY(const auto after,
+      wait_for_epoch(desk, [&](const CommitteeChain& all) { return seated_key({&key, 1}, all.newest(), desk.self()) != nullptr; }));
+  report.add({"done", "", after.has_value()});
+  if (!after) report.missing = desk.say(Phrase::seat_node_silent);
+  return after ? report.say(desk.say(Phrase::seat_has_rotated)) : report;
+}
+
+}  // namespace
+
+void add_members(std::vector<Operation<Desk>>& table) {
+  table.push_back(
+      operation("members", "who belongs to the consortium, who is about to, and what has changed", "hospital members --dir h1", members));
+  table.push_back(operation("apply", "ask for a seat in the consortium, or for a lost key of it to be replaced",
+                            "hospital apply --dir h5 --out h5.application", apply));
+  table.push_back(operation("admit", "approve of a hospital that has applied; it joins when a quorum has",
+                            "hospital admit --dir h1 --application h5.application --fingerprint \"3fa2 90bc …\"", admit));
+  table.push_back(operation("expel", "approve of shutting a member out for good; it is when a quorum has",
+                            "hospital expel --dir h1 --hospital h4", expel));
+  table.push_back(operation("rotate", "replace the key by which this hospital votes, now or on a day",
+                            "hospital rotate --dir h1 --on 2027-01-31", rotate));
+}
+
+}  // namespace caduceus

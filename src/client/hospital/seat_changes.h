@@ -1,0 +1,20 @@
+// What the desk's operations on the consortium's members have in common (docs/protocol.md §14).
+#pragma once
+
+#include "client/hospital/desk.h"
+
+namespace caduceus {
+
+// Returns the committees as SUP has them now. Errors: no node answers.
+[[nodiscard]] Result<CommitteeChain> newest_committees(Desk& desk);
+// Finds a member by its name. Errors: there is none, and the message names those that there are.
+[[nodiscard]] Result<Identity> member_named(const Desk& desk, const CommitteeChain& committees, const std::string& name);
+// Says why the hospital does not vote in the newest epoch, if it does not.
+[[nodiscard]] std::optional<std::string> seat_warning(const Desk& desk, const CommitteeChain& committees);
+// Has the hospital's word for a change committed, or that it takes its approval back. Errors: it lacks a seat or the key of
+// that; SUP refuses.
+[[nodiscard]] Result<void> say_on_sup(Desk& desk, const CommitteeChain& committees, const SeatChange& change, bool withdraws = false);
+// Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
+[[nodiscard]] Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there);
+
+}  // namespace caduceus

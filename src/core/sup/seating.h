@@ -1,0 +1,39 @@
+// Holds the rules by which a tx_member changes SUP's state (docs/protocol.md §14): who approves what, and when an epoch
+// ends.
+#pragma once
+
+#include "core/sup/state_entries.h"
+#include "core/trie/trie_draft.h"
+
+namespace caduceus::sup {
+
+// Limits how far a tx_member's time may lie from its Sblock's, in ms: a newcomer was ready no longer ago.
+constexpr std::uint64_t seat_window = 120'000;
+// An approval counts for this many ms.
+constexpr std::uint64_t approval_life = std::uint64_t{30} * 86'400'000;
+// Nobody leaves a committee of this size. An expulsion may leave one less: the thief was no help either.
+constexpr std::size_t fewest_seats = 4;
+
+struct SeatRules {
+  std::vector<Seat> founders;
+  // A hospital rotates a key that it got after genesis no sooner than this many ms later, since every reader of the
+  // chain has to keep the end of every epoch.
+  std::uint64_t rotation_pause = 0;
+};
+
+// Applies a tx_member. A refused one leaves no trace. REQUIRES: its signatures were verified. Errors:
+// Reject::transaction_known, transaction_time, seat_changing, seat_signer, seat_taken, seat_unknown, seat_too_few,
+// seat_too_soon, seat_not_approved.
+[[nodiscard]] Checked<void> apply_to_seats(TrieDraft& state, const SeatRules& rules, const SeatTerms& terms, const Committed& now);
+
+// Motion is a join or an expulsion, with the members that approve of it.
+struct Motion {
+  SeatChange change;
+  std::vector<Identity> approvers;
+};
+// Adds a member's approvals that still count at this time to the motions.
+void add_approvals(std::vector<Motion>& motions, const Identity& member, const Approvals& approvals, Time now);
+// Returns the motions that these members approve of in this state.
+[[nodiscard]] std::vector<Motion> motions_in(const TrieDraft& state, std::span<const Seat> seats, Time now);
+
+}  // namespace caduceus::sup

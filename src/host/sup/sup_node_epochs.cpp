@@ -1,0 +1,81 @@
+// Takes a node from epoch to epoch (docs/protocol.md §14): it makes each end durable before the next replica says
+// anything, and keeps its peers in step.
+#include <iostream>
+
+#include "host/runtime/halt.h"
+#include "host/sup/sup_node.h"
+
+namespace caduceus {
+namespace {
+
+// NoKey is that of a learner, which signs nothing.
+class NoKey final : public CommitteeKey {
+ public:
+  [[nodiscard]] SignaturePart sign(ByteView /*statement*/) const override { halt("a hospital without a seat was about to sign"); }
+};
+
+}  // namespace
+
+SupNode::Sitting::Sitting(const NodeParts& parts, CommitteeChain all)
+    : committees(std::move(all)),
+      seat(parts.take_seat(committees.newest())),
+      rules(parts.genesis.rules(committees.newest())),
+      votes{sup::UnverifiedVotes(*seat.committee), {}},
+      orders{sup::UnverifiedVotes(*seat.committee), {}} {
+  if (!seat.key) seat.key = std::make_shared<NoKey>();
+  const Roster& roster = committees.newest();
+  for (std::size_t thread = 0; thread < parts.threads; ++thread) {
+    verifiers.emplace_back(roster.name, *seat.committee, rules, parts.body_check(thread, roster, rules), &committees);
+  }
+}
+
+sup::Membership SupNode::membership() const {
+  const Sitting& now = *sitting_;
+  return {now.committees.newest().name, *now.seat.committee,      *now.seat.key, now.seat.place, now.rules, parts_.genesis.timing,
+          parts_.genesis.time,          now.committees.at(0).name};
+}
+
+void SupNode::enter(CommitteeChain longer) {
+  parts_.keep(longer);
+  const std::shared_ptr<Sitting> before = std::exchange(sitting_, std::make_shared<Sitting>(parts_, std::move(longer)));
+  replica_ = std::make_unique<sup::Replica>(membership(), std::move(*replica_));
+  places_ = ReplicaPeers(committees().newest(), parts_.peers);
+  gossip_.moved_on();
+  const SeatChange& change = committees().newest().began->closing.change;
+  std::clog << "SUP: epoch " << committees().epoch() << " begins, with " << committees().newest().seats.size()
+            << " hospitals: " << name(change.action) << ' ' << change.hospital.name.value << '\n';
+  // Peers hear of the end before anything of the new epoch.
+  for (PeerId peer(1); is_replica(peer); ++peer) {
+    if (connected_[peer.value()]) say(sup::newest_end(committees()), peer);
+  }
+  service_.on_epoch();
+  flush();
+}
+
+void SupNode::meet(const Members& members) {
+  caduceus::meet(*transport_, parts_.peers, members, &SeatAddresses::sup);
+  places_ = ReplicaPeers(committees().newest(), parts_.peers);
+  connected_.resize(parts_.peers.size() + 1);
+  timeouts_.resize(connected_.size());
+}
+
+void SupNode::heard_in(PeerId peer, EpochNumber epoch) {
+  if (const auto word = gossip_.heard(committees(), peer.value(), epoch, now())) say(*word, peer);
+}
+
+// Ends are few, and what follows them in a peer's frames is of the next epoch: so they are verified here, on the loop.
+void SupNode::receive_epochs(PeerId from, ByteView frame) {
+  const auto message = decode<sup::Message>(frame.subspan(1));
+  if (!message) return ban(from, std::string(explain(message.error())));
+  if (const auto* asked = std::get_if<AskEpochs>(&*message)) return say(committees().answer(*asked), from);
+  const auto& ends = std::get<EpochEnds>(*message);
+  if (ends.newest > committees().epoch()) {
+    flush();
+    CommitteeChain longer = committees();
+    if (const auto good = longer.add(ends); !good) return ban(from, std::string(explain(good.error())));
+    if (longer.epoch() > committees().epoch()) enter(std::move(longer));
+  }
+  if (ends.newest > committees().epoch()) heard_in(from, ends.newest);
+}
+
+}  // namespace caduceus
