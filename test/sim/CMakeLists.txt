@@ -1,7 +1,7 @@
 # The simulator: whole clusters on simulated time, network and disks. caduceus-lab runs it; nothing of it is in `caduceus`.
 # A unit a simulator: each has names of its own for the same things.
-caduceus_units(simulators sim_sup counting_ledger.cpp real_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp sup_measure.cpp
-  sup_node.cpp sup_setup.cpp twins.cpp)
+caduceus_units(simulators sim_sup counting_ledger.cpp real_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
+  sup_cluster_changes.cpp sup_measure.cpp sup_members.cpp sup_node.cpp sup_node_epochs.cpp sup_node_lies.cpp sup_setup.cpp twins.cpp)
 caduceus_units(simulators sim_med med_client.cpp med_cluster.cpp med_disk.cpp med_node.cpp med_setup.cpp selfish_miner.cpp)
 caduceus_units(simulators sim_both both_cluster.cpp both_contest.cpp both_flood.cpp both_node.cpp both_setup.cpp)
 caduceus_units(simulators sim_people roles_cheats.cpp roles_disk.cpp roles_doctor.cpp roles_doctor_emergency.cpp roles_node.cpp
@@ -15,14 +15,15 @@ target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
 # Consensus in the simulator: random clusters keep agreement and go on; every planted bug is found.
 add_test(NAME sim.sup.seeds COMMAND caduceus-lab sim sup --seeds 300)
 # Seeds that found something. Everybody who could give a snapshot had started again since the last commit: docs/protocol.md §8.
-add_test(NAME sim.sup.snapshot_after_restarts COMMAND caduceus-lab sim sup --seed 7007750)
+add_test(NAME sim.sup.snapshot_after_restarts COMMAND caduceus-lab sim sup --seed 7007750 --members off)
 # Large blocks came two in a round, and then it was the turn of a hospital that had left: fetching began again, for ever.
-add_test(NAME sim.sup.fetches_large_blocks_though_one_is_off COMMAND caduceus-lab sim sup --seed 1018936)
+add_test(NAME sim.sup.fetches_large_blocks_though_one_is_off COMMAND caduceus-lab sim sup --seed 1018936 --members off)
 add_test(NAME sim.sup.lists_of_signatures COMMAND caduceus-lab sim sup --seeds 20 --steps 1000 --format 3 --signatures list)
 add_test(NAME sim.sup.real_ledger COMMAND caduceus-lab sim sup --seeds 60 --ledger real)
+add_test(NAME sim.sup.members COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -P ${CMAKE_CURRENT_SOURCE_DIR}/members_test.cmake)
 add_test(NAME sim.sup.the_same_seed_gives_the_same_run
   COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=sup -P ${CMAKE_CURRENT_SOURCE_DIR}/same_seed_test.cmake)
-set_tests_properties(sim.sup.seeds sim.sup.snapshot_after_restarts sim.sup.real_ledger sim.sup.the_same_seed_gives_the_same_run PROPERTIES TIMEOUT 600)
+set_tests_properties(sim.sup.seeds sim.sup.members sim.sup.snapshot_after_restarts sim.sup.real_ledger sim.sup.the_same_seed_gives_the_same_run PROPERTIES TIMEOUT 600)
 add_test(NAME sim.sup.catches_up_by_blocks COMMAND caduceus-lab sim catch-up --blocks 100000)
 add_test(NAME sim.sup.catches_up_by_a_snapshot COMMAND caduceus-lab sim catch-up --blocks 100000 --prune)
 # ./dev coverage leaves out what has this label.
@@ -34,9 +35,10 @@ add_test(NAME sim.twins.four_rounds COMMAND caduceus-lab sim twins --rounds 4 --
 add_test(NAME sim.twins.finds.double-vote COMMAND caduceus-lab sim twins --rounds 2 --plant double-vote)
 set_tests_properties(sim.twins.three_rounds sim.twins.four_rounds PROPERTIES TIMEOUT 600 LABELS long)
 set_tests_properties(sim.twins.finds.double-vote PROPERTIES TIMEOUT 600 PASS_REGULAR_EXPRESSION "voted twice|two blocks committed")
+set(epoch_plants suffix-with-body commit-past-the-end vote-in-the-old-epoch join-without-ready begin-before-the-end-is-durable)
 set(sup_plants double-vote commit-non-consecutive vote-after-timeout forget-vote-on-crash forget-block-on-crash skip-leader-check timeout-without-vote
                no-timeout-repeat fake-high-view ignore-late-votes restore-without-wait repeat-without-tc timeout-without-entry blocks-without-certificate
-               order-after-timeout order-before-disk commit-by-few-orders propose-below-fence)
+               order-after-timeout order-before-disk commit-by-few-orders propose-below-fence ${epoch_plants})
 foreach(plant IN LISTS sup_plants)
   set(where "")
   if(plant STREQUAL commit-non-consecutive)
@@ -51,6 +53,9 @@ foreach(plant IN LISTS sup_plants)
   endif()
   if(plant STREQUAL blocks-without-certificate)
     set(where "--replicas;4;--steps;1000;--faults;loss,partition,large")
+  endif()
+  if(plant IN_LIST epoch_plants)
+    set(where "--replicas;4;--ledger;counting;--signatures;stand-in;--faults;delay,crash,down,lying,members")
   endif()
   add_test(NAME sim.sup.finds.${plant}
     COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=sup -D PLANT=${plant} "-DWHERE=${where}" -P ${CMAKE_CURRENT_SOURCE_DIR}/plant_test.cmake)

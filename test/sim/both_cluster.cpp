@@ -114,7 +114,7 @@ BothReport BothCluster::run() {
   return report_;
 }
 
-med::JobResult BothCluster::verified(med::Job job) { return med::run(std::move(job), *med_verifier_, {net_, *committee_}, world_.rng); }
+med::JobResult BothCluster::verified(med::Job job) { return med::run(std::move(job), *med_verifier_, world_.rng); }
 
 // Faults.
 

@@ -48,8 +48,8 @@ void BothNode::start() {
   if (number_ < cluster_.setup_.hospitals && cluster_.has_sup()) start_sup();
   med::Node::Recovered recovered = disk_.recover();
   if (cluster_.setup_.plant == BothPlant::nameless) recovered.named.clear();
-  med_ = std::make_unique<med::Node>(cluster_.net_, cluster_.parameters_, cluster_.genesis_, std::move(recovered), disk_,
-                                     cluster_.kernel_.now(), cluster_.wall());
+  med_ = std::make_unique<med::Node>(lasting_committee(cluster_.net_, *cluster_.committee_), cluster_.parameters_, cluster_.genesis_,
+                                     std::move(recovered), disk_, cluster_.kernel_.now(), cluster_.wall());
   if (sup_ && sup_->replica->proof()) med_->follow(*sup_->replica->proof());
   if (sup_ && cluster_.setup_.plant != BothPlant::forgetful) {
     std::vector<MblockHeader> held;

@@ -33,14 +33,29 @@ Checked<sup::StateRef> CountingLedger::execute(const sup::StateRef& parent, cons
   std::uint64_t sum = 0;
   std::memcpy(&sum, parent->roots.state.data(), sizeof sum);
   sum += place.height.value();
+  const EpochNumber before = changes_in(parent->roots);
+  EpochNumber changes = before;
   for (const std::uint64_t number : transactions.numbers.items) {
     if (number == invalid) return reject(Reject::unknown_value);
+    if (number == ending + before) changes = before + 1;
     sum = (sum ^ number) * 0x9e3779b97f4a7c15U;
     sum ^= sum >> 29;
   }
   Bytes32 state{};
   std::memcpy(state.data(), &sum, sizeof sum);
+  std::memcpy(&state[sizeof sum], &changes, sizeof changes);
   return with(state);
+}
+
+EpochNumber CountingLedger::changes_in(const SupRoots& roots) {
+  EpochNumber changes = 0;
+  std::memcpy(&changes, &roots.state[sizeof(std::uint64_t)], sizeof changes);
+  return changes;
+}
+
+std::optional<SeatChange> CountingLedger::change_into(const sup::StateRef& state, EpochNumber epoch) const {
+  if (changes_ == nullptr || epoch > changes_->size() || epoch > changes_in(state->roots)) return std::nullopt;
+  return changes_->at(epoch - 1);
 }
 
 Bytes CountingLedger::assemble(const sup::StateRef& /*parent*/, const sup::BlockPlace& /*place*/) {

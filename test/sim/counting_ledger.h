@@ -1,5 +1,5 @@
 // Implements a ledger for simulating consensus by itself: transactions are numbers, and its state is a checksum of all
-// numbers so far.
+// numbers so far, and a count of the changes of the committee.
 #pragma once
 
 #include <deque>
@@ -21,6 +21,14 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   };
   static constexpr std::uint64_t large = std::uint64_t{1} << 62U;  // added to a transaction's number
   static constexpr std::size_t large_size = most_body_bytes / 4 * 3;
+  // The transaction `ending + e` ends epoch e, if the state is of that epoch. A block ends one epoch at most.
+  static constexpr std::uint64_t ending = std::uint64_t{1} << 61U;
+
+  CountingLedger() = default;
+  // REQUIRES: `changes` outlives the ledger, and has the change that ends an epoch before its transaction is pooled.
+  explicit CountingLedger(const std::vector<SeatChange>& changes) : changes_(&changes) {}
+  // Returns how many changes of the committee a state holds.
+  [[nodiscard]] static EpochNumber changes_in(const SupRoots& roots);
 
   [[nodiscard]] sup::Ledger& ledger() override { return *this; }
   void pool(std::uint64_t transaction) override { pool_.insert(transaction); }
@@ -39,6 +47,7 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   }
   void tick(Tick /*now*/) override {}
   [[nodiscard]] std::optional<Tick> next_tick() const override { return std::nullopt; }
+  [[nodiscard]] std::optional<SeatChange> change_into(const sup::StateRef& state, EpochNumber epoch) const override;
   void equivocation(sup::Place /*replica*/, const Equivocation& evidence) override { evidence_.push_back(evidence); }
   void committed(const SupBlock& block, const sup::StateRef& state) override;
   [[nodiscard]] sup::StateRef load(const SupHeader& committed) override;
@@ -50,6 +59,7 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   [[nodiscard]] static Bytes body_with(std::vector<std::uint64_t> transactions);
 
  private:
+  const std::vector<SeatChange>* changes_ = nullptr;
   std::set<std::uint64_t> pool_;
   std::vector<Equivocation> evidence_;
 };

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/crypto/hash.h"
+#include "test/sim/stand_in_committee.h"
 
 namespace caduceus::sim {
 namespace {
@@ -36,6 +37,7 @@ MedCluster::MedCluster(const MedSetup& setup)
       start_(began),
       verifier_(std::make_unique<med::SignatureVerifier>(world_.keys().net, world_.keys().parameters, 256)),
       hospitals_(setup.seed),
+      committees_(lasting_committee(world_.keys().net, hospitals_.committee())),
       anchor_(mblock_hash(genesis_), Height(0)) {
   for (std::size_t i = 0; i < setup.nodes; ++i) {
     nodes_.push_back(std::make_unique<MedNode>(*this, i, setup.faults.lying && i + 1 == setup.nodes));
@@ -142,6 +144,8 @@ med::JobResult MedCluster::verified(med::Job job) {
       [](const auto& one) {
         if constexpr (requires { one.transactions; }) {
           return hash({one.block, one.transactions, encode(one.body)});
+        } else if constexpr (requires { one.committees; }) {
+          return hash({encode(one.proof)});
         } else {
           return hash({encode(one)});
         }
@@ -149,8 +153,7 @@ med::JobResult MedCluster::verified(med::Job job) {
       job.what);
   const med::Peer peer = job.peer;
   auto known = known_.find(key);
-  if (known == known_.end())
-    known = known_.emplace(key, med::run(std::move(job), *verifier_, {world_.keys().net, hospitals_.committee()}, world_.rng)).first;
+  if (known == known_.end()) known = known_.emplace(key, med::run(std::move(job), *verifier_, world_.rng)).first;
   med::JobResult result = known->second;
   result.peer = peer;
   return result;

@@ -56,7 +56,7 @@ class MedCluster {
   };
 
   [[nodiscard]] Time wall() const { return start_ + kernel_.now().value(); }
-  [[nodiscard]] med::LightClient::Trust trust() const { return {world_.keys().net, hospitals_.committee(), 3, parameters_, genesis_}; }
+  [[nodiscard]] med::LightClient::Trust trust() const { return {committees_, parameters_, genesis_}; }
   [[nodiscard]] bool is_honest(std::size_t node) const { return nodes_[node]->is_honest(); }
   // Verifies a job once, however many nodes ask.
   [[nodiscard]] med::JobResult verified(med::Job job);
@@ -94,6 +94,7 @@ class MedCluster {
   std::unique_ptr<med::SignatureVerifier> verifier_;
   std::map<Bytes32, med::JobResult> known_;
   med::TestCommittee hospitals_;
+  CommitteeChain committees_;
   std::vector<std::unique_ptr<MedNode>> nodes_;
   std::vector<std::unique_ptr<MedClient>> clients_;
   MedLinks<MedNode> links_{nodes_};

@@ -15,7 +15,7 @@ void MedNode::start() {
   if (is_running()) return;
   ++life_;
   wakes_.reset();
-  node_ = std::make_unique<med::Node>(cluster_.world_.keys().net, cluster_.parameters_, cluster_.genesis_, disk_.recover(), disk_,
+  node_ = std::make_unique<med::Node>(cluster_.committees_, cluster_.parameters_, cluster_.genesis_, disk_.recover(), disk_,
                                       cluster_.kernel_.now(), cluster_.wall());
   if (cluster_.proof_) set_anchor(*cluster_.proof_);
 }

@@ -1,6 +1,7 @@
 #include "test/sim/stand_in_committee.h"
 
 #include <cstring>
+#include <numeric>
 
 namespace caduceus::sim {
 namespace {
@@ -18,7 +19,7 @@ void add(SignaturePart& sum, const SignaturePart& part) {
 }  // namespace
 
 SignaturePart StandInKey::sign(ByteView statement) const {
-  std::uint64_t h = mix(place_ + 1);
+  std::uint64_t h = mix(number_ + 1);
   while (!statement.empty()) {
     std::uint64_t word = 0;
     const std::size_t taken = std::min(statement.size(), sizeof word);
@@ -31,12 +32,14 @@ SignaturePart StandInKey::sign(ByteView statement) const {
   return part;
 }
 
+StandInCommittee::StandInCommittee(std::uint16_t size) : keys_(size) { std::iota(keys_.begin(), keys_.end(), 0U); }
+
 Checked<void> StandInCommittee::verify(std::span<const Claim> claims) const {
   for (const Claim& claim : claims) {
     SignaturePart expected{};
     for (const SignedStatement& one : claim.statements) {
-      for (std::size_t place = 0; place < size_; ++place) {
-        if (one.signers.contains(place)) add(expected, StandInKey(place).sign(one.statement));
+      for (std::size_t place = 0; place < keys_.size(); ++place) {
+        if (one.signers.contains(place)) add(expected, StandInKey(keys_[place]).sign(one.statement));
       }
     }
     if (claim.sum != expected) return reject(Reject::multi_signature_invalid);
@@ -48,6 +51,24 @@ Checked<SignaturePart> StandInCommittee::sum(std::span<const SignaturePart> part
   SignaturePart result{};
   for (const SignaturePart& part : parts) add(result, part);
   return result;
+}
+
+EncodedG2 stand_in_public_key(std::size_t number) {
+  EncodedG2 key;
+  std::memcpy(key.bytes.data(), &number, sizeof number);
+  return key;
+}
+
+std::size_t stand_in_number(const EncodedG2& key) {
+  std::size_t number = 0;
+  std::memcpy(&number, key.bytes.data(), sizeof number);
+  return number;
+}
+
+Checked<std::shared_ptr<const Committee>> stand_in_committee_of(std::span<const Seat> seats, EpochNumber epoch) {
+  std::vector<std::size_t> keys;
+  for (const Seat& seat : seats) keys.push_back(stand_in_number(seat.key));
+  return std::make_shared<const StandInCommittee>(std::move(keys), epoch);
 }
 
 }  // namespace caduceus::sim

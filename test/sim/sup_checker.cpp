@@ -2,9 +2,15 @@
 
 #include <algorithm>
 
+#include "core/sup/epoch_gossip.h"
+
 namespace caduceus::sim {
 
-void SupChecker::says(std::size_t node, const sup::Message& message) {
+void SupChecker::says(std::size_t node, bool has_seat, const sup::Message& message) {
+  if (sup::is_of_one_epoch(message)) {
+    if (!has_seat) fail("signed without a seat");
+    if (sup::epoch_shown(message) < entered_[node]) fail("signed in an epoch whose end it had made durable");
+  }
   const auto once = [&](auto& said, View view, const auto& what, const char* did) {
     const auto [at, is_new] = said.try_emplace({node, view}, what);
     if (!is_new && at->second != what) fail(std::string(did) + " in view " + std::to_string(view.value()));
@@ -43,6 +49,24 @@ void SupChecker::joins(std::size_t node, const SupHeader& block) {
   agrees(block.height.value(), block_hash(block));
 }
 
+void SupChecker::counts(const SupHeader& block, EpochNumber changes) {
+  const EpochNumber epoch = epoch_of(block.view);
+  if (changes < epoch) fail("committed a block of epoch " + std::to_string(epoch) + " below the change that began it");
+  if (changes > epoch && last_heights_.try_emplace(epoch, block.height).first->second != block.height) {
+    fail("committed a block above the last one of epoch " + std::to_string(epoch));
+  }
+}
+
+void SupChecker::ends(std::size_t node, const CommitteeChain& committees) {
+  for (EpochNumber epoch = 0; epoch < committees.epoch(); ++epoch) {
+    const Closing& closing = committees.at(epoch + 1).began->closing;
+    if (epoch == closings_.size()) closings_.push_back(closing);
+    if (closings_[epoch] != closing) fail("two closings of epoch " + std::to_string(epoch));
+    agrees(closing.height.value(), closing.last);
+  }
+  entered_[node] = std::max(entered_[node], committees.epoch());
+}
+
 void SupChecker::carries(Height height, const Bytes32& transaction) {
   if (carried_.try_emplace(transaction, height).first->second != height) fail("one transaction committed in two blocks");
 }
@@ -54,6 +78,8 @@ void SupChecker::agrees(std::size_t height, const BlockHash& block) {
 void SupChecker::commits(std::size_t node, const SupBlock& block, const sup::Rules& rules) {
   const BlockHash hash = block_hash(block.header);
   const std::size_t height = ++committed_[node];
+  if (is_closing(block.header)) fail("committed a closing block");
+  working_epoch_ = std::max(working_epoch_, epoch_of(block.header.view));
   if (block.header.height != Height(height)) fail("committed out of order");
   agrees(height, hash);
   const auto proposal = proposed_.find(hash);

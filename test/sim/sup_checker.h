@@ -11,14 +11,22 @@ namespace caduceus::sim {
 
 class SupChecker {
  public:
-  explicit SupChecker(std::size_t nodes) : committed_(nodes), timed_out_(nodes), ordered_(nodes) {}
+  explicit SupChecker(std::size_t nodes) : committed_(nodes), timed_out_(nodes), ordered_(nodes), entered_(nodes) {}
 
   // Takes what a node that follows the protocol says, before it is on its way.
-  void says(std::size_t node, const sup::Message& message);
+  void says(std::size_t node, bool has_seat, const sup::Message& message);
   // Takes a proposal, whoever signed it, leader or not.
   void proposed(const SupHeader& block, sup::Place by);
   // A node commits its next block.
   void commits(std::size_t node, const SupBlock& block, const sup::Rules& rules);
+  // A committed block's state holds this many changes of the committee.
+  void counts(const SupHeader& block, EpochNumber changes);
+  // A node has the ends of these epochs, and takes them for durable.
+  void ends(std::size_t node, const CommitteeChain& committees);
+  // A node finds on its disk that it has spoken in an epoch of which the disk knows nothing.
+  void lacks_an_end() { fail("began an epoch before the end of the last one was durable"); }
+  // A node would ban a hospital that follows the protocol.
+  void refuses(Reject reason) { fail("refused an honest hospital's message: " + std::string(name(reason))); }
   // A committed block carries this transaction.
   void carries(Height height, const Bytes32& transaction);
   // A node takes over a committed block's state from another.
@@ -34,6 +42,9 @@ class SupChecker {
   [[nodiscard]] std::size_t height(std::size_t node) const { return committed_[node]; }
   [[nodiscard]] std::uint64_t joins() const { return joins_; }  // counts nodes that joined by a snapshot
   [[nodiscard]] std::size_t transactions() const { return carried_.size(); }
+  [[nodiscard]] const std::vector<Closing>& closings() const { return closings_; }  // by the epoch that ended
+  // Returns the newest epoch of which a block was committed.
+  [[nodiscard]] EpochNumber working_epoch() const { return working_epoch_; }
 
  private:
   void agrees(std::size_t height, const BlockHash& block);
@@ -45,6 +56,10 @@ class SupChecker {
   std::vector<std::size_t> committed_;   // by node
   std::vector<View> timed_out_;          // the highest TIMEOUT that each node sent
   std::vector<View> ordered_;            // the highest Order that each node sent
+  std::vector<EpochNumber> entered_;  // the newest epoch that each node has entered
+  std::vector<Closing> closings_;
+  std::map<EpochNumber, Height> last_heights_;  // of the block that has the change by which each epoch ends
+  EpochNumber working_epoch_ = 0;
   std::map<std::pair<std::size_t, View>, BlockHash> votes_;
   std::map<std::pair<std::size_t, View>, BlockHash> proposals_;
   std::map<std::pair<std::size_t, View>, sup::Timeout> timeouts_;

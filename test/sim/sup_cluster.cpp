@@ -2,11 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
-#include <set>
 
-#include "core/chain/bls_committee.h"
-#include "core/chain/list_committee.h"
-#include "test/sim/stand_in_committee.h"
 #include "test/sim/sup_node.h"
 
 namespace caduceus::sim {
@@ -16,14 +12,8 @@ constexpr std::uint64_t disturbance = 300;          // ms between two changes, a
 constexpr std::uint64_t patience = 30 * 1000;      // simulated ms, for each replica, after healing
 constexpr std::uint64_t new_heights = 4;            // heights that everybody has to commit after healing
 
-sup::Rules rules_of(const SupSetup& setup) {
-  sup::Rules rules;
-  rules.names_proposers = setup.format >= 2;
-  rules.orders = setup.format == 3 && setup.replicas <= 40;  // as Genesis::rules()
-  rules.leader = [n = setup.replicas, format = setup.format](View view, const SupHeader* below) {
-    return format >= 2 ? sup::leader_of_late(n, view, below) : sup::leader_in_turn(n, view);
-  };
-  rules.commit_depth = setup.depth;
+sup::Rules planted_rules(const SupSetup& setup, const Roster& roster) {
+  sup::Rules rules = sup::rules_of(roster.epoch() == 0 ? setup.format : sup::newest_rules, roster.seats.size(), setup.depth);
   if (!setup.plant) return rules;
   switch (*setup.plant) {
     case Plant::double_vote:
@@ -52,7 +42,8 @@ sup::Rules rules_of(const SupSetup& setup) {
       rules.enough_orders = [](const Committee& committee) -> std::size_t { return committee.faults() + 1U; };
       break;
     case Plant::propose_below_fence: rules.fence = [](const sup::SafetyState&) { return View(0); }; break;
-    default: break;  // bugs of disk and host are in sup_node.cpp
+    case Plant::suffix_with_body: rules.must_close = [](const SupHeader&) { return false; }; break;
+    default: break;  // bugs of disk and host are in the node
   }
   return rules;
 }
@@ -68,54 +59,35 @@ std::optional<View> view_of(const sup::Message& message) {
 
 }  // namespace
 
+SupSitting::SupSitting(CommitteeChain chain, sup::Rules its_rules) : committees(std::move(chain)), rules(std::move(its_rules)) {
+  for (const Seat& seat : committees.newest().seats) seated.push_back(SupMembers::number_of(seat));
+}
+
+sup::Place SupSitting::place_of(std::size_t hospital) const {
+  const auto place = static_cast<std::size_t>(std::ranges::find(seated, hospital) - seated.begin());
+  return static_cast<sup::Place>(place < seated.size() ? place : place + hospital);
+}
+
 SupReport simulate(const SupSetup& setup) { return SupCluster(setup).run(); }
 
 SupCluster::SupCluster(const SupSetup& setup, SupScript script)
     : setup_(setup),
       script_(std::move(script)),
       kernel_(setup.seed),
-      rules_(rules_of(setup)),
+      net_(kernel_.rng().bytes<32>()),
+      members_(setup, kernel_.rng()),
       timing_{200, 1000, 5, 2000},
       network_(kernel_),
-      checker_(2U * setup.replicas) {
+      checker_(2U * setup.replicas + newcomers) {
   const std::uint16_t n = setup.replicas;
-  net_ = kernel_.rng().bytes<32>();
-  if (setup.real_signatures && setup.lists) {
-    std::vector<Bytes32> public_keys;
-    for (sup::Place place = 0; place < n; ++place) {
-      auto key = std::make_unique<ListCommitteeKey>(BlsKey::random(kernel_.rng()));
-      public_keys.push_back(key->public_key());
-      keys_.push_back(std::move(key));
-    }
-    committee_ = std::make_unique<ListCommittee>(public_keys);
-  } else if (setup.real_signatures) {
-    std::vector<G2> public_keys;
-    for (sup::Place place = 0; place < n; ++place) {
-      BlsKey key = BlsKey::random(kernel_.rng());
-      public_keys.push_back(key.public_key);
-      keys_.push_back(std::make_unique<BlsCommitteeKey>(std::move(key)));
-    }
-    committee_ = std::make_unique<BlsCommittee>(public_keys);
-  } else {
-    for (sup::Place place = 0; place < n; ++place) keys_.push_back(std::make_unique<StandInKey>(place));
-    committee_ = std::make_unique<StandInCommittee>(n);
-  }
-  if (!script_.rounds.empty()) {
-    rules_.leader = [this, usual = rules_.leader](View view, const SupHeader* below) {
-      return view > View(0) && view.value() <= script_.rounds.size() ? script_.rounds[view.value() - 1].leader : usual(view, below);
-    };
-  }
-  sup::BodyCheck check_body = [](ByteView) { return Checked<void>(); };
   if (setup.real_ledger) {
     const TransactionKeys& keys = SignedTransactions::all().keys();
     net_ = keys.net;
     static const auto verified_before = std::make_shared<SignatureCache>();  // all seeds have the same transactions
     transactions_ = std::make_unique<TransactionVerifier>(keys, 64, verified_before);
-    check_body = [check = sup::SupBodyCheck(net_, *committee_, rules_, *transactions_, weights_)](ByteView body) mutable {
-      return check(body);
-    };
+    setup_.faults.members = false;
   }
-  verifier_ = std::make_unique<sup::Verifier>(net_, *committee_, rules_, std::move(check_body));
+  const std::size_t faults = sitting(members_.genesis(net_)).committees.newest().committee->faults();
 
   // At most f places are faulty, each in one of the ways asked for.
   std::vector<SupNode::Kind> vices;
@@ -124,13 +96,38 @@ SupCluster::SupCluster(const SupSetup& setup, SupScript script)
   if (setup.faults.lying) vices.push_back(SupNode::Kind::lying);
   if (setup.faults.leaving) vices.push_back(SupNode::Kind::leaving);
   std::vector<SupNode::Kind> kinds(n, SupNode::Kind::honest);
-  for (std::size_t i = 0; !vices.empty() && i < committee_->faults(); ++i) kinds[i] = vices[kernel_.rng().below(vices.size())];
+  for (std::size_t i = 0; !vices.empty() && i < faults; ++i) kinds[i] = vices[kernel_.rng().below(vices.size())];
   for (std::size_t i = n; i > 1; --i) std::swap(kinds[i - 1], kinds[kernel_.rng().below(i)]);
   if (!script_.rounds.empty()) kinds[script_.twin] = SupNode::Kind::twin;
   for (sup::Place place = 0; place < n; ++place) nodes_.push_back(std::make_unique<SupNode>(*this, place, place, kinds[place]));
   for (sup::Place place = 0; place < n; ++place) {
     if (kinds[place] == SupNode::Kind::twin) nodes_.push_back(std::make_unique<SupNode>(*this, nodes_.size(), place, SupNode::Kind::twin));
   }
+  for (std::size_t i = 0; setup_.faults.members && i < newcomers; ++i) {
+    const SupNode::Kind kind = i + 1 < newcomers ? SupNode::Kind::honest : SupNode::Kind::down;
+    nodes_.push_back(std::make_unique<SupNode>(*this, nodes_.size(), n + i, kind));
+  }
+}
+
+const SupSitting& SupCluster::sitting(const CommitteeChain& committees) {
+  while (sittings_.size() <= committees.epoch()) {
+    CommitteeChain chain = sittings_.empty() ? committees : sittings_.back()->committees;
+    if (!sittings_.empty()) CHECK(chain.add_verified(*committees.at(chain.epoch() + 1).began).has_value());
+    SupSitting& next = *sittings_.emplace_back(std::make_unique<SupSitting>(chain, planted_rules(setup_, chain.newest())));
+    if (!script_.rounds.empty()) {
+      next.rules.leader = [this, usual = next.rules.leader](View view, const SupHeader* below) {
+        return view > View(0) && view.value() <= script_.rounds.size() ? script_.rounds[view.value() - 1].leader : usual(view, below);
+      };
+    }
+    const Roster& roster = next.committees.newest();
+    sup::BodyCheck check_body = [](ByteView) { return Checked<void>(); };
+    if (setup_.real_ledger) {
+      check_body = [check = sup::SupBodyCheck(roster.name, *roster.committee, next.rules, *transactions_, weights_)](
+                       ByteView body) mutable { return check(body); };
+    }
+    next.verifier.emplace(roster.name, *roster.committee, next.rules, std::move(check_body), &next.committees);
+  }
+  return *sittings_[committees.epoch()];
 }
 
 SupCluster::~SupCluster() = default;
@@ -143,6 +140,7 @@ SupReport SupCluster::run() {
   if (faults.delay) on_the_way.slow_one_in = kernel_.between(5, 50);
   network_.set(on_the_way);
   splits_views_ = faults.partition && kernel_.happens(2);
+  if (faults.members) change_one_in_ = kernel_.between(2, 12);
   for (auto& node : nodes_) node->start();
   // Twins say different things, none of them large.
   for (auto& node : nodes_) {
@@ -171,6 +169,7 @@ SupReport SupCluster::run() {
   for (const auto& node : nodes_) {
     if (node->is_running()) report.views = std::max(report.views, node->replica().view().value());
   }
+  for (const Closing& closing : checker_.closings()) report.changes.push_back(closing.change.action);
   report.messages = network_.sent();
   report.events = kernel_.events();
   report.milliseconds = kernel_.now().value();
@@ -182,14 +181,6 @@ void SupCluster::wait(std::uint64_t milliseconds) {
   const Tick end = kernel_.now() + milliseconds;
   kernel_.at(end, [] {});
   while (kernel_.now() < end) CHECK(kernel_.step());
-}
-
-bool SupCluster::may_lose_disk() const {
-  std::set<sup::Place> places;
-  for (const auto& node : nodes_) {
-    if (!node->is_honest() || node->abstains()) places.insert(node->place());
-  }
-  return setup_.faults.restored && places.size() < committee_->faults();
 }
 
 void SupCluster::disturb() {
@@ -214,6 +205,7 @@ void SupCluster::disturb() {
       if (node->is_running() && faults.crash && kernel_.happens(40)) node->crash();
       if (node->kind() == SupNode::Kind::leaving && kernel_.happens(40)) node->leave();
     }
+    if (faults.members) change_members();
   }
   for (auto& node : nodes_) node->lie();
   kernel_.after(kernel_.between(1, 2 * disturbance), [this] { disturb(); });
@@ -238,17 +230,19 @@ void SupCluster::pool() {
 }
 
 bool SupCluster::has_progressed() const {
-  return std::ranges::all_of(nodes_, [&](const auto& node) { return !node->is_honest() || checker_.height(node->number()) >= goal_; });
+  return std::ranges::all_of(
+      nodes_, [&](const auto& node) { return !node->is_honest() || node->has_left() || checker_.height(node->number()) >= goal_; });
 }
 
-SupCluster::Checkable SupCluster::verified(const SupNode& from, const sup::Message& message) const {
-  using Result = Checked<sup::Verified<sup::Message>>;
+Checked<sup::Verified<sup::Message>> SupCluster::verified(const SupNode& from, const SupSitting& sitting,
+                                                          const sup::Message& message) const {
+  const sup::Place sender = sitting.place_of(from.hospital());
   const bool lies = from.kind() == SupNode::Kind::lying;
-  if (!setup_.real_signatures && !lies) return std::make_shared<const Result>(verifier_->verify(from.place(), message));
+  if (!setup_.real_signatures && !lies) return sitting.verifier->verify(sender, message);
   auto decoded = decode<sup::Message>(encode(message));
   CHECK(lies || (decoded.has_value() && *decoded == message));
-  if (!decoded) return std::make_shared<const Result>(tl::unexpected(decoded.error()));
-  return std::make_shared<const Result>(verifier_->verify(from.place(), *std::move(decoded)));
+  if (!decoded) return tl::unexpected(decoded.error());
+  return sitting.verifier->verify(sender, *std::move(decoded));
 }
 
 bool SupCluster::hears(View view, std::size_t from, std::size_t to) const {
@@ -265,30 +259,42 @@ bool SupCluster::hears(View view, std::size_t from, std::size_t to) const {
   return (side >> from & 1U) == (side >> to & 1U);
 }
 
-void SupCluster::transmit(const SupNode& from, SupNode& to, View view, const Checkable& message) {
+void SupCluster::transmit(const SupNode& from, SupNode& to, View view, const std::shared_ptr<Envelope>& envelope) {
   if (&to == &from || !hears(view, from.number(), to.number())) return;
-  network_.send(from.number(), to.number(), [this, &from, &to, message] { deliver(from, to, message); });
+  network_.send(from.number(), to.number(), [this, &from, &to, envelope] { deliver(from, to, *envelope); });
 }
 
 void SupCluster::broadcast(const SupNode& from, const sup::Message& message) {
-  const Checkable checked = verified(from, message);
+  const auto envelope = std::make_shared<Envelope>(Envelope{message, {}});
   const View view = view_of(message).value_or(from.replica().view());
-  for (auto& to : nodes_) transmit(from, *to, view, checked);
+  for (auto& to : nodes_) transmit(from, *to, view, envelope);
 }
 
-void SupCluster::send(const SupNode& from, sup::Place place, const sup::Message& message) {
-  const Checkable checked = verified(from, message);
+void SupCluster::send(const SupNode& from, sup::Place to, const sup::Message& message) {
+  tell(from, from.sitting().hospital_at(to), message);
+}
+
+void SupCluster::tell(const SupNode& from, std::size_t hospital, const sup::Message& message) {
+  const auto envelope = std::make_shared<Envelope>(Envelope{message, {}});
   const View view = view_of(message).value_or(from.replica().view());
   for (auto& to : nodes_) {
-    if (to->place() == place) transmit(from, *to, view, checked);
+    if (to->hospital() == hospital) transmit(from, *to, view, envelope);
   }
 }
 
-void SupCluster::deliver(const SupNode& from, SupNode& to, const Checkable& message) {
+void SupCluster::deliver(const SupNode& from, SupNode& to, Envelope& envelope) {
   const auto note = [&](std::uint64_t what) { trace_ = (trace_ ^ what) * 0x9e3779b97f4a7c15U + (trace_ >> 31); };
   note(kernel_.now().value());
-  note(from.number() << 32 | to.number() << 8 | (message->has_value() ? message->value().value().index() : 0xff));
-  if (message->has_value()) to.receive(**message);
+  note(from.number() << 32 | to.number() << 8 | envelope.message.index());
+  if (!to.is_running() || to.hears_of_epochs(from.hospital(), envelope.message)) return;
+  const SupSitting& sitting = to.sitting();
+  const EpochNumber epoch = sitting.committees.epoch();
+  auto checked = envelope.verified.find(epoch);
+  if (checked == envelope.verified.end()) checked = envelope.verified.emplace(epoch, verified(from, sitting, envelope.message)).first;
+  if (checked->second) return to.receive(*checked->second);
+  if (checked->second.error() == Reject::epoch_ended) return to.heard_in(from.hospital(), sup::epoch_shown(envelope.message).value());
+  // The product bans the sender, if that has a seat.
+  if (from.is_honest() && sitting.place_of(from.hospital()) < sitting.seated.size()) checker_.refuses(checked->second.error());
 }
 
 }  // namespace caduceus::sim

@@ -10,7 +10,7 @@
 #include "test/sim/network.h"
 #include "test/sim/real_ledger.h"
 #include "test/sim/sup_checker.h"
-#include "test/sim/sup_setup.h"
+#include "test/sim/sup_members.h"
 
 namespace caduceus::sim {
 
@@ -23,6 +23,7 @@ struct SupReport {
   std::uint64_t views = 0;
   std::uint64_t snapshots = 0;  // snapshots by which honest replicas joined
   std::uint64_t transactions = 0;  // committed transactions of a real ledger
+  std::vector<SeatAction> changes;  // of the committee, one for each epoch that ended
   std::uint64_t messages = 0;
   std::uint64_t events = 0;
   std::uint64_t milliseconds = 0;  // simulated
@@ -42,6 +43,20 @@ struct SupScript {
   std::vector<Round> rounds;  // rounds of views 1, 2, …; later views have their usual leaders
   Tick healed;                // from then on everybody hears everybody, as in later views
   sup::Place twin = 0;        // the other instance is node n
+};
+
+// SupSitting is what all replicas of one epoch have alike.
+struct SupSitting {
+  SupSitting(CommitteeChain chain, sup::Rules its_rules);
+
+  // A hospital without a seat has the place n + its number.
+  [[nodiscard]] sup::Place place_of(std::size_t hospital) const;
+  [[nodiscard]] std::size_t hospital_at(sup::Place place) const { return place < seated.size() ? seated[place] : place - seated.size(); }
+
+  CommitteeChain committees;  // ends with this epoch
+  sup::Rules rules;
+  std::vector<std::size_t> seated;  // the hospitals' numbers, by place
+  std::optional<sup::Verifier> verifier;
 };
 
 class SupNode;
@@ -70,37 +85,51 @@ class SupCluster {
  private:
   friend class SupNode;
 
-  using Checkable = std::shared_ptr<const Checked<sup::Verified<sup::Message>>>;
+  static constexpr std::size_t newcomers = 3;  // hospitals that may ask for a seat; the last of them never runs
 
-  // Returns true if a replica may lose its disk: those that wait are no more than f, with those that are faulty anyhow.
+  // Envelope is a message on its way. It is verified once for each epoch in which it is received.
+  struct Envelope {
+    sup::Message message;
+    std::map<EpochNumber, Checked<sup::Verified<sup::Message>>> verified;
+  };
+
+  // Returns the sitting of the newest epoch of this chain.
+  const SupSitting& sitting(const CommitteeChain& committees);
+  [[nodiscard]] const SupNode& node_of(std::size_t hospital) const;  // the first, of twins
+  [[nodiscard]] std::size_t faulty_among(std::span<const Seat> seats) const;
+  void change_members();  // brings changes of the committee to the replicas
+  void ask_for_change();  // draws a change, which may come to nothing
+  // Returns true if a replica may lose its disk: those that wait are no more than f, with those that are faulty anyhow,
+  // in every epoch.
   [[nodiscard]] bool may_lose_disk() const;
   void disturb();  // brings faults every now and then, while they last
   void heal();
   void pool();     // brings a new transaction to some replicas
   [[nodiscard]] bool has_progressed() const;
   [[nodiscard]] bool hears(View view, std::size_t from, std::size_t to) const;
-  void transmit(const SupNode& from, SupNode& to, View view, const Checkable& message);
+  void transmit(const SupNode& from, SupNode& to, View view, const std::shared_ptr<Envelope>& envelope);
   void broadcast(const SupNode& from, const sup::Message& message);
   void send(const SupNode& from, sup::Place to, const sup::Message& message);
-  [[nodiscard]] Checkable verified(const SupNode& from, const sup::Message& message) const;
-  void deliver(const SupNode& from, SupNode& to, const Checkable& message);
+  void tell(const SupNode& from, std::size_t hospital, const sup::Message& message);
+  [[nodiscard]] Checked<sup::Verified<sup::Message>> verified(const SupNode& from, const SupSitting& sitting,
+                                                              const sup::Message& message) const;
+  void deliver(const SupNode& from, SupNode& to, Envelope& envelope);
 
   SupSetup setup_;
   SupScript script_;
   Kernel kernel_;
-  std::unique_ptr<Committee> committee_;
-  std::vector<std::unique_ptr<CommitteeKey>> keys_;
   NetworkId net_{};
-  sup::Rules rules_;
+  SupMembers members_;
   sup::Timing timing_;
   SeededRng weights_{0};  // draws the weights of batches of signatures
   std::unique_ptr<TransactionVerifier> transactions_;  // for a real ledger
-  std::unique_ptr<sup::Verifier> verifier_;
-  std::vector<std::unique_ptr<SupNode>> nodes_;  // one for each place, then the twins
+  std::vector<std::unique_ptr<SupSitting>> sittings_;  // by epoch
+  std::vector<std::unique_ptr<SupNode>> nodes_;  // one for each founder, then the twins, then the newcomers
   Network network_;
   SupChecker checker_;
   bool is_healed_ = false;
   bool splits_views_ = false;  // partitions change with the view
+  std::uint64_t change_one_in_ = 0;  // so many disturbances ask for a change of the committee
   std::uint64_t next_transaction_ = 1;
   std::uint64_t goal_ = 0;  // the height that all have to reach after healing
   std::uint64_t trace_ = 0;

@@ -3,6 +3,7 @@
 
 #include <deque>
 
+#include "core/sup/epoch_gossip.h"
 #include "core/sup/unverified_votes.h"
 #include "test/sim/sup_cluster.h"
 
@@ -10,6 +11,7 @@ namespace caduceus::sim {
 
 // SupDisk is what survives a crash.
 struct SupDisk final : sup::Archive {
+  CommitteeChain committees;  // is synced by itself, ahead of outputs that wait
   sup::SafetyState safety;
   std::map<BlockHash, SupBlock> held;  // blocks above the newest committed one
   std::optional<CommitProof> newest;   // proves the newest committed block
@@ -32,7 +34,7 @@ class SupNode {
  public:
   enum class Kind { honest, twin, lying, down, leaving };
 
-  SupNode(SupCluster& cluster, std::size_t number, sup::Place place, Kind kind);
+  SupNode(SupCluster& cluster, std::size_t number, std::size_t hospital, Kind kind);
 
   void start();
   void crash();
@@ -43,9 +45,16 @@ class SupNode {
   [[nodiscard]] bool abstains() const { return disk_.abstention.has_value(); }
   [[nodiscard]] Kind kind() const { return kind_; }
   [[nodiscard]] std::size_t number() const { return number_; }
-  [[nodiscard]] sup::Place place() const { return place_; }
+  [[nodiscard]] bool has_left() const { return has_left_; }
+  [[nodiscard]] std::size_t hospital() const { return hospital_; }  // twins have the same
+  [[nodiscard]] const SupSitting& sitting() const { return *sitting_; }
+  [[nodiscard]] sup::Place place() const { return sitting_->place_of(hospital_); }
   [[nodiscard]] const sup::Replica& replica() const { return *replica_; }
 
+  // Deals with a hospital's message if it is about epochs, or of another epoch. Returns false if it is for the replica.
+  bool hears_of_epochs(std::size_t from, const sup::Message& message);
+  // Tells or asks a hospital that is in another epoch.
+  void heard_in(std::size_t hospital, EpochNumber epoch);
   void receive(const sup::Verified<sup::Message>& message);
   void pool(std::uint64_t transaction);
   // Lies on the liar's own initiative.
@@ -53,7 +62,12 @@ class SupNode {
 
  private:
   void tick();
+  void clear_disk();
   void lose_disk();
+  // Takes this hospital's place and key in the newest epoch.
+  [[nodiscard]] sup::Membership take_seat(CommitteeChain committees);
+  void enter(const CommitteeChain& longer);  // makes the ends durable, and begins
+  void begin(const CommitteeChain& longer);  // makes the next replica
   void certify();
   void flush();  // commit, persist, send
   void sync_soon();
@@ -66,22 +80,30 @@ class SupNode {
   void say_lying(const sup::Send& send);
   [[nodiscard]] Time wall() const { return Time(1'000'000 + cluster_.kernel_.now().value() + skew_); }
   [[nodiscard]] bool has(Plant plant) const { return cluster_.setup_.plant == plant; }
-  [[nodiscard]] const CommitteeKey& key() const { return *cluster_.keys_[place_]; }
+  [[nodiscard]] const CommitteeKey& key() const { return *key_; }
+  [[nodiscard]] const Roster& roster() const { return sitting_->committees.newest(); }
+  [[nodiscard]] bool has_seat() const { return place() < sitting_->seated.size(); }
   [[nodiscard]] std::unique_ptr<SimLedger> make_ledger();
   // Makes a block on the liar's own high QC, of any view.
   sup::Proposal forge(View view, Bytes body);
   [[nodiscard]] std::uint64_t any_transaction();
   void forge_large(View view);
+  void lie_about_epochs();
 
   SupCluster& cluster_;
   std::size_t number_;
-  sup::Place place_;
+  std::size_t hospital_;
   Kind kind_;
   std::uint64_t skew_;
   SupDisk disk_;
   std::uint64_t sync_time_;  // ms
   SimStates states_;  // on disk
   std::unique_ptr<SimLedger> ledger_;
+  CommitteeChain committees_;  // with this node's own proofs of the ends
+  const SupSitting* sitting_;
+  std::shared_ptr<const CommitteeKey> key_;
+  sup::EpochGossip gossip_;
+  std::size_t outdated_ = 0;  // counts the oldest outputs that are not synced and of an earlier epoch: they send nothing
   std::unique_ptr<sup::Replica> replica_;
   sup::UnverifiedVotes votes_;
   std::uint64_t life_ = 0;  // counts starts; what was scheduled in an earlier life is void
@@ -91,6 +113,7 @@ class SupNode {
   View spoilt_;
   bool is_mute_;  // a liar that does all that is asked of it, and proposes nothing
   bool has_left_ = false;
+  bool stays_behind_ = false;  // a faulty node that enters no further epoch
 };
 
 }  // namespace caduceus::sim

@@ -1,4 +1,4 @@
-// Plants bugs: each leaves one clause of docs/protocol.md §8 out, and a simulation has to find it. They are put into a
+// Plants bugs: each leaves one clause of docs/protocol.md §8 or §14 out, and a simulation has to find it. They are put into a
 // correct replica from outside: as a wrong rule, as a disk that forgets, or as a host that drops what it should pass
 // on.
 #pragma once
@@ -28,14 +28,36 @@ enum class Plant {
   order_before_disk,
   commit_by_few_orders,
   propose_below_fence,
+  suffix_with_body,
+  commit_past_the_end,
+  vote_in_the_old_epoch,
+  join_without_ready,
+  begin_before_the_end_is_durable,
 };
 
-constexpr std::array<std::string_view, 18> plant_names{"double-vote",           "commit-non-consecutive",     "vote-after-timeout",
-                                                       "forget-vote-on-crash",  "forget-block-on-crash",      "skip-leader-check",
-                                                       "timeout-without-vote",  "no-timeout-repeat",          "fake-high-view",
-                                                       "ignore-late-votes",     "restore-without-wait",       "repeat-without-tc",
-                                                       "timeout-without-entry", "blocks-without-certificate", "order-after-timeout",
-                                                       "order-before-disk",     "commit-by-few-orders",       "propose-below-fence"};
+constexpr std::array<std::string_view, 23> plant_names{"double-vote",
+                                                       "commit-non-consecutive",
+                                                       "vote-after-timeout",
+                                                       "forget-vote-on-crash",
+                                                       "forget-block-on-crash",
+                                                       "skip-leader-check",
+                                                       "timeout-without-vote",
+                                                       "no-timeout-repeat",
+                                                       "fake-high-view",
+                                                       "ignore-late-votes",
+                                                       "restore-without-wait",
+                                                       "repeat-without-tc",
+                                                       "timeout-without-entry",
+                                                       "blocks-without-certificate",
+                                                       "order-after-timeout",
+                                                       "order-before-disk",
+                                                       "commit-by-few-orders",
+                                                       "propose-below-fence",
+                                                       "suffix-with-body",
+                                                       "commit-past-the-end",
+                                                       "vote-in-the-old-epoch",
+                                                       "join-without-ready",
+                                                       "begin-before-the-end-is-durable"};
 
 constexpr std::optional<Plant> plant_named(std::string_view name) {
   for (std::size_t i = 0; i < plant_names.size(); ++i) {

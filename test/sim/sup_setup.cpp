@@ -10,12 +10,12 @@ namespace caduceus::sim {
 namespace {
 
 using Field = FaultName<SupFaults>;
-constexpr std::array<Field, 13> fields{
+constexpr std::array<Field, 14> fields{
     Field{"loss", &SupFaults::loss},         Field{"delay", &SupFaults::delay},     Field{"partition", &SupFaults::partition},
     Field{"crash", &SupFaults::crash},       Field{"torn", &SupFaults::torn},       Field{"prune", &SupFaults::prune},
     Field{"twins", &SupFaults::twins},       Field{"down", &SupFaults::down},       Field{"lying", &SupFaults::lying},
     Field{"restored", &SupFaults::restored}, Field{"leaving", &SupFaults::leaving}, Field{"large", &SupFaults::large},
-    Field{"power", &SupFaults::power}};
+    Field{"power", &SupFaults::power},       Field{"members", &SupFaults::members}};
 
 }  // namespace
 
@@ -30,7 +30,7 @@ SupSetup draw_setup(std::uint64_t seed) {
   setup.replicas = rng.below(3) == 0 ? 7 : 4;
   setup.depth = rng.below(2) == 0 ? 2 : 3;
   for (const auto& [name, field] : fields) {
-    if (field != &SupFaults::large && field != &SupFaults::power) setup.faults.*field = rng.below(3) != 0;
+    if (field != &SupFaults::large && field != &SupFaults::power && field != &SupFaults::members) setup.faults.*field = rng.below(3) != 0;
   }
   setup.faults.large = rng.below(64) == 0;
   setup.format = rng.below(3) == 0 ? 1 : 2;
@@ -40,6 +40,7 @@ SupSetup draw_setup(std::uint64_t seed) {
   if (setup.format == 2 && rng.below(3) != 0) setup.format = 3;
   setup.faults.power = rng.below(3) == 0;
   setup.lists = setup.format == 3 && rng.below(3) != 0;
+  setup.faults.members = rng.below(3) == 0 && !setup.real_ledger;
   return setup;
 }
 

@@ -25,6 +25,8 @@ struct SupFaults {
   bool large = false;  // some blocks have megabytes: no answer has room for two
   // Disks take a while, and now and then all hospitals lose power at once, and what was not synced.
   bool power = false;
+  // Hospitals join, rotate their keys, leave and are expelled. This needs the counting ledger.
+  bool members = false;
 };
 // If several of twins, down, lying and leaving are set, they share the f places.
 
@@ -47,7 +49,7 @@ struct SupSetup {
 };
 
 // Draws all of it from the seed: 4 or 7 replicas, either depth and format, any faults. Large blocks and real
-// signatures come once in 64 seeds each, a real ledger once in 16.
+// signatures come once in 64 seeds each, a real ledger once in 16, and changes of the committee in every third of the rest.
 SupSetup draw_setup(std::uint64_t seed);
 
 }  // namespace caduceus::sim

@@ -1,0 +1,13 @@
+# With the fault `members` all seeds end well, and committees really change: in every way, and several times in a run.
+execute_process(COMMAND ${LAB} sim sup --seeds 200 --members on --ledger counting --json OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+if(NOT code EQUAL 0)
+  message(FATAL_ERROR "exit code ${code}\n${out}${error}")
+endif()
+foreach(change join rotate leave expel ",[a-z]+,[a-z]+,")
+  string(REGEX MATCHALL "\"changes\":\"[a-z,]*${change}" runs "${out}")
+  list(LENGTH runs count)
+  message("${change}: in ${count} runs")
+  if(count LESS 5)
+    message(FATAL_ERROR "too few runs have ${change}")
+  endif()
+endforeach()
