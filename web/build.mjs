@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { runInNewContext } from "node:vm";
 import { gzipSync } from "node:zlib";
 
 const here = path.dirname(fileURLToPath(import.meta.url));
@@ -54,9 +55,32 @@ function scriptsAtOnce(outputs, script) {
   return [...all];
 }
 
-async function buildFace(face, values) {
+// Takes the texts out of the tables of words, and into `texts`: a phone loads only those of its language (wallet/texts.ts).
+function withoutTexts(texts) {
+  async function load({ path: file }) {
+    const source = await readFile(file, "utf8");
+    const [whole, table] = /wordsOf\((\{\n[^]*?\n\})\);/.exec(source) ?? [];
+    if (!table || file.endsWith("table.ts")) return undefined;
+    const name = path.basename(file, ".ts");
+    texts[name] = runInNewContext(`(${table})`);
+    const loaded = `import { tableOf } from "../wallet/texts.ts";\n${source.replace(whole, `wordsOf(tableOf("${name}"));`)}`;
+    return { contents: loaded, loader: "ts" };
+  }
+  return { name: "without texts", setup: (bundler) => bundler.onLoad({ filter: /src.words.\w+\.ts$/ }, load) };
+}
+
+// Returns the texts that the wallet's script uses, as a file for each language.
+async function textsOfWallet() {
+  const texts = {};
+  await build({ ...bundled, entryPoints: ["./src/wallet/main.tsx"], outdir: "wallet", format: "esm", plugins: [withoutTexts(texts)] });
+  const inOne = (place) => Object.keys(texts).sort().map((name) => [name, Object.fromEntries(Object.entries(texts[name]).map(([key, both]) => [key, both[place]]))]);
+  return [0, 1].map((place) => JSON.stringify(Object.fromEntries(inOne(place))));
+}
+
+async function buildFace(face, values, plugins = []) {
   const made = await build({
     ...bundled,
+    plugins,
     define: defined(values),
     entryPoints: { page: `src/${face}/main.tsx` },
     entryNames: "[name]-[hash]", // a newer program's page never meets an older one's script
@@ -88,13 +112,15 @@ async function buildWallet(module, values) {
   const WALLET_WORDS = { en: `en-${sha256(en).slice(0, 16)}.txt`, zh: `zh-${sha256(zh).slice(0, 16)}.txt` };
   const worker = await workerOf("worker", { WALLET_MODULE, WALLET_WORDS });
   const WALLET_WORKER = `worker-${sha256(worker).slice(0, 16)}.js`;
-  const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER });
+  const [english, chinese] = await textsOfWallet();
+  const WALLET_TEXTS = { en: `en-${sha256(english).slice(0, 16)}.json`, zh: `zh-${sha256(chinese).slice(0, 16)}.json` };
+  const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
   const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce];
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
   files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
-  files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
+  files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, WALLET_TEXTS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
-  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh);
+  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh).set(WALLET_TEXTS.en, english).set(WALLET_TEXTS.zh, chinese);
   return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
 }
 

@@ -91,8 +91,8 @@ function skip(event: Event): void {
   document.getElementById("main")?.focus();
 }
 
-// Draws a face into the document, anew when another language is chosen.
-export function draw(face: () => ComponentChildren): void {
+// Draws a face into the document, anew when another language is chosen. Returns what draws it anew.
+export function draw(face: () => ComponentChildren): () => void {
   const Face = face;
   const again = () => {
     document.documentElement.lang = locale();
@@ -100,6 +100,7 @@ export function draw(face: () => ComponentChildren): void {
   };
   onLanguage(again);
   again();
+  return again;
 }
 
 // Draws a face whose program tells it the news.

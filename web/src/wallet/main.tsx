@@ -6,10 +6,12 @@ import { Frame } from "../parts/frame.tsx";
 import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { draw } from "../parts/shell.tsx";
 import { PatientPages } from "../patient/pages.tsx";
+import { onLanguage } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import { Entrance, FirstCode, Forget, type Standing } from "./entrance.tsx";
 import type { FaultKind } from "./messages.ts";
 import { ask, makeRounds, takeWallet, wallet } from "./program.ts";
+import { loadTexts } from "./texts.ts";
 
 const invitationInLink = () => /^#([\w-]{40,})$/.exec(location.hash)?.[1] ?? "";
 
@@ -59,8 +61,7 @@ function ThisBrowser() {
   );
 }
 
-runInBrowser(wallet);
-draw(() => {
+function Wallet() {
   const [standing, setStanding] = useState<Standing>();
   const [isOpen, setOpen] = useState(false);
   const [fault, setFault] = useState<FaultKind>();
@@ -95,4 +96,10 @@ draw(() => {
       )}
     </Frame>
   );
+}
+
+runInBrowser(wallet);
+void loadTexts().then(() => {
+  const again = draw(Wallet);
+  onLanguage(() => void loadTexts().then(again));
 });

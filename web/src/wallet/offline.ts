@@ -10,7 +10,8 @@ interface Lasting {
 declare const self: { addEventListener(name: string, hear: (event: Lasting) => void): void; skipWaiting(): void };
 declare const FILES: string[], VERSION: string; // build.mjs gives them
 
-const words = WALLET_WORDS[navigator.language.startsWith("zh") ? "zh" : "en"];
+const language = navigator.language.startsWith("zh") ? "zh" : "en";
+const words = [WALLET_WORDS[language], WALLET_TEXTS[language]];
 
 // What is loaded when it is needed, such as the other language, is kept from then on. Its name has a hash.
 async function load(request: Request): Promise<Response> {
@@ -25,7 +26,7 @@ async function forgetOthers(): Promise<void> {
   for (const name of all.slice(0, all.indexOf(VERSION))) await caches.delete(name);
 }
 
-self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll([...FILES, words]))));
+self.addEventListener("install", (event) => event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll([...FILES, ...words]))));
 self.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
 self.addEventListener("message", (event) => event.waitUntil(forgetOthers().then(() => (self.skipWaiting(), event.ports[0]?.postMessage("done")))));
 self.addEventListener("fetch", (event) => {
