@@ -24,7 +24,7 @@ const flip = (value) => {
 test("the kept example holds", () => {
   const found = checkReceipt(text, genesis);
   assert.equal(found.standing, "confirmed");
-  assert.ok(found.signers.length >= genesis.enough);
+  assert.ok(found.signers.length >= genesis.founders.enough);
   assert.equal(found.terms.hospital.name, "h1");
 });
 

@@ -1,4 +1,5 @@
-// A clerk's day: a patient and a doctor are invited, a record is found, a doctor is dismissed and comes back.
+// A clerk's day: a patient and a doctor are invited, a record is found, a doctor is dismissed and comes back, and the
+// hospital gives its word about members.
 import { expect } from '../../../tools/demo/story.mjs';
 import { beginAsDoctor, beginAsPatient } from './begin.mjs';
 import { formula, markup } from './person.mjs';
@@ -55,9 +56,30 @@ async function dismiss(clerk) {
   await clerk.sees('Works here, with a licence until');
 }
 
+// Another hospital has begun; the clerk joins in and thinks better of it. Then the hospital's key is replaced.
+async function decideOnMembers(net, clerk) {
+  await net.of('h1', 'hospital', 'expel', '--hospital', 'h3');
+  await clerk.follow('Today');
+  await clerk.follow('Members of the consortium');
+  await clerk.sees('2 more members have to approve.');
+  await clerk.press('Approve');
+  await clerk.field('Our management has decided').check();
+  await clerk.look();
+  await clerk.confirm('Approve of the expulsion');
+  await clerk.sees('1 more member has to approve.');
+  await clerk.press('Take the approval back');
+  await clerk.confirm('Take the approval back');
+  await clerk.sees('2 more members have to approve.');
+  await clerk.press('Replace the key');
+  await clerk.confirm('Replace the key');
+  await clerk.sees('a new key since');
+  await clerk.look();
+}
+
 export async function atTheDesk(net, { clerk }) {
   await findRecord(clerk);
   await dismiss(clerk);
   await inviteDoctor(net, clerk);
   await invitePatient(net, clerk);
+  await decideOnMembers(net, clerk);
 }

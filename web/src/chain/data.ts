@@ -55,12 +55,13 @@ export interface Sblock {
   previous: string;
   time: number;
   view: number;
+  epoch: number; // how often the hospitals or their keys had changed
   signers: string[];
   hospitals: number;
   enough: number;
   confirms: [from: number, to: number] | null;
   observed: { height: number; hash: string }[];
-  transactions: Record<"emergencies" | "revocations" | "disputes" | "answers" | "accounts" | "patient_accounts", number>;
+  transactions: Record<"emergencies" | "revocations" | "disputes" | "answers" | "accounts" | "patient_accounts" | "members", number>;
   header: string;
 }
 

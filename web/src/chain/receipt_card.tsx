@@ -6,6 +6,7 @@ import { save } from "../save.ts";
 import { say } from "../words/check.ts";
 import type { Genesis } from "./check/genesis.ts";
 import type { Outcome } from "./check/receipt.ts";
+import { completed, type LaterParts } from "./completed.ts";
 import { ask } from "./data.ts";
 import { Steps } from "./receipt_steps.tsx";
 
@@ -74,14 +75,14 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
         <>
           <Conclusion of={outcome} />
           {outcome.standing === "open" && <AskAgain text={text} of={outcome} check={(newer) => check(newer, basis)} />}
-          <Steps of={outcome} genesis={basis.genesis} />
+          <Steps of={outcome} />
         </>
       )}
       {basis && (
         <Details summary={say("basis")}>
           <p>{basis.isOwn ? say("basis_own") : say("basis_why", { hospital })}</p>
           <p>
-            <strong>{formatList(basis.genesis.hospitals.map((one) => one.name))}</strong>
+            <strong>{formatList(basis.genesis.founders.seats.map((one) => one.hospital.name))}</strong>
           </p>
           <code>{basis.network}</code>
           <FileField label={say("own_list")} hint={say("own_list_hint")} onFiles={(files) => void takeGenesis(files)} />
@@ -108,11 +109,11 @@ function Conclusion({ of: outcome }: { of: Outcome }) {
 function AskAgain({ text, of, check }: { text: string; of: Outcome; check: (newer: string) => Promise<void> }) {
   const [answer, setAnswer] = useState("");
   const look = async () => {
-    const newer = await ask<{ above: string[]; anchor: string }>(["med", String(of.block!.height), "receipt"]);
-    if (!newer) return setAnswer(say("still_open"));
-    const completed = `${JSON.stringify({ ...JSON.parse(text), ...newer }, null, 1)}\n`;
-    save(new Blob([completed], { type: "application/json" }), `block-${of.block!.height}.receipt`);
-    await check(completed);
+    const parts = await ask<LaterParts>(["med", String(of.block!.height), "receipt"]);
+    if (!parts) return setAnswer(say("still_open"));
+    const newer = completed(text, parts);
+    save(new Blob([newer], { type: "application/json" }), `block-${of.block!.height}.receipt`);
+    await check(newer);
   };
   return (
     <>

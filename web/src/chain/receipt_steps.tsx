@@ -4,7 +4,6 @@ import { formatList, formatSize, formatTime } from "../format.ts";
 import { Button, Details, Facts, Icon } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/check.ts";
-import type { Genesis } from "./check/genesis.ts";
 import type { Outcome, Part } from "./check/receipt.ts";
 
 // Not imported from ./check, which a page loads later.
@@ -27,7 +26,7 @@ function whatHolds(part: Shown, { block, above, signers, standing }: Outcome): s
 
 type Fact = [string, ComponentChildren];
 
-function factsOf(part: Shown, { record, terms, block, above, commit }: Outcome, genesis: Genesis): Fact[] {
+function factsOf(part: Shown, { record, terms, block, above, commit, committee }: Outcome): Fact[] {
   if (part === "record" && record && terms) {
     return [
       [say("size"), formatSize(record.length)],
@@ -50,10 +49,12 @@ function factsOf(part: Shown, { record, terms, block, above, commit }: Outcome, 
     ];
   }
   if (part === "above" && above) return above.map((one) => [String(one.height), code(one.hash)]);
-  if (part === "anchor" && commit) {
+  if (part === "anchor" && commit && committee) {
+    const members = formatList(committee.seats.map((one) => one.hospital.name));
     return [
       [say("signed_in"), say("signed_block", { height: String(commit.block.height), time: formatTime(commit.block.time) })],
-      [say("enough"), say("enough_of", { enough: genesis.enough, all: genesis.hospitals.length })],
+      [say("enough"), say("enough_of", { enough: committee.enough, all: committee.seats.length })],
+      [say("members_then"), committee.epoch > 0 && say("members_after", { members, n: committee.epoch })],
       [say("block_hash"), code(commit.block.hash)],
     ];
   }
@@ -69,7 +70,7 @@ function endingOf(record: Uint8Array): string {
   return begins("\xff\xd8") ? "jpg" : "txt";
 }
 
-export function Steps({ of: outcome, genesis }: { of: Outcome; genesis: Genesis }) {
+export function Steps({ of: outcome }: { of: Outcome }) {
   const failed = outcome.refused ? order.indexOf(outcome.refused) : order.length;
   if (failed < order.indexOf("anchor")) return null; // there is nothing to take apart
   const { record } = outcome;
@@ -83,7 +84,7 @@ export function Steps({ of: outcome, genesis }: { of: Outcome; genesis: Genesis 
           if (part === "above" && !outcome.commit && at < failed) return null;
           const [state, icon] = at > failed ? (["skipped", "info"] as const) : at === failed ? (["bad", "warning"] as const) : (["good", "good"] as const);
           const sentence = at > failed ? say("not_checked") : at === failed ? say(`fails_${part}`) : whatHolds(part, outcome);
-          const facts = at < failed ? factsOf(part, outcome, genesis) : [];
+          const facts = at < failed ? factsOf(part, outcome) : [];
           const line = (
             <>
               <Icon name={isMissing ? "info" : icon} />

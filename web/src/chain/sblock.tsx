@@ -14,6 +14,7 @@ function entriesOf({ transactions: counts }: Sblock): string {
     counts.disputes > 0 && say("disputes_n", { n: counts.disputes }),
     counts.answers > 0 && say("answers_n", { n: counts.answers }),
     accounts > 0 && say("accounts_n", { n: accounts }),
+    counts.members > 0 && say("members_n", { n: counts.members }),
   ];
   return formatList(all.filter((one) => one !== false)) || say("no_entries");
 }
@@ -57,6 +58,7 @@ export function SblockPage({ height }: { height: string }) {
               of={[
                 [say("hash"), <code>{block.hash}</code>],
                 [say("previous"), <code>{block.previous}</code>],
+                [say("epoch"), String(block.epoch)],
                 [say("view"), String(block.view)],
                 [say("header"), <code>{block.header}</code>],
               ]}

@@ -6,11 +6,14 @@ import { say } from "../words/desk.ts";
 import { Doctors } from "./doctors.tsx";
 import { InviteDoctor, InvitePatient } from "./invite.tsx";
 import { Log } from "./log.tsx";
+import { Members } from "./members.tsx";
 import { useReport } from "./operations.ts";
 import { PatientPage, Patients } from "./patients.tsx";
 import { Readmit, WhoLostAll } from "./readmit.tsx";
 import { Records } from "./records.tsx";
 import { Today } from "./today.tsx";
+
+const ofToday = ([what]: readonly string[]) => (what === "members" ? <Members /> : <Today />);
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
@@ -27,7 +30,7 @@ function Desk() {
     <Shell
       who={status && plainName(status.identity)}
       places={[
-        { path: "today", label: say("today"), icon: "hospital", waiting: open, page: () => <Today /> },
+        { path: "today", label: say("today"), icon: "hospital", waiting: open, page: ofToday },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
         { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? <InviteDoctor /> : <Doctors />) },
         { path: "records", label: say("records"), icon: "records", page: () => <Records /> },

@@ -60,6 +60,22 @@ export type LogEntry = { number: number; time: number; patient: string; doctor: 
 
 export type Invitation = { invitation: string; link?: string; identity: string; expires: number };
 
+export type Motion = { action: "join" | "expel"; hospital: string; approvers: string[] };
+
+export type SeatChange = { epoch: number; action: "join" | "rotate" | "leave" | "expel"; hospital: string; time: number; sentence: string };
+
+export type Membership = {
+  epoch: number;
+  members: string[];
+  quorum: number;
+  self: string;
+  votes: boolean; // this hospital has a seat, and the key of it
+  warning: string; // why it does not vote
+  rotates: number | null; // when its node replaces the key
+  changes: SeatChange[]; // the oldest first
+  motions: Motion[];
+};
+
 export type DeskOperations = {
   status: { input: object; report: Status };
   invite: {
@@ -85,6 +101,11 @@ export type DeskOperations = {
   readmit: { input: { patient: string; before?: string; reason: string }; report: { patient: string } };
   log: { input: { newest: number }; report: { entries: LogEntry[] } };
   audit: { input: object; report: { entries: number; consented: number; emergencies: number } };
+  members: { input: object; report: Membership };
+  admit: { input: { application?: string; hospital?: string; fingerprint?: string; withdraw?: boolean }; report: object };
+  expel: { input: { hospital: string; withdraw?: boolean }; report: object };
+  rotate: { input: { on?: string; cancel?: boolean }; report: object };
+  "take-over": { input: { hospital: string }; report: object };
 };
 
 export const call = client<DeskOperations>("hospital");

@@ -21,6 +21,7 @@ export function Today() {
           <Tile to={["doctors", "invite"]} icon="people" text={say("invite_doctor")} />
           <Tile to={["records"]} icon="search" text={say("find_record")} />
           <Tile to={["patients", "readmit"]} icon="safety" text={say("lost_all")} />
+          <Tile to={["today", "members"]} icon="hospital" text={say("members")} />
         </ul>
       </section>
       {report && <House of={report} />}

@@ -99,6 +99,7 @@ export const { say, tell, table } = wordsOf({
   target: ["Target of the work", "工作量目标"],
   header: ["Header, encoded", "区块头（编码）"],
   as_json: ["The same as JSON", "以 JSON 格式查看"],
+  epoch: ["Epoch of the committee", "委员会任期"],
   view: ["View", "轮次"],
   signers: ["Signed by", "签署医院"],
   signers_of: ["{signers}: {n} of {all}, and {enough} are enough", "{signers}：{all} 家中的 {n} 家，至少需要 {enough} 家"],
@@ -112,6 +113,7 @@ export const { say, tell, table } = wordsOf({
   disputes_n: ["{n} {n|objection|objections} of patients", "{n} 次患者异议"],
   answers_n: ["{n} {n|answer|answers} to them", "{n} 次答复"],
   accounts_n: ["{n} new {n|account|accounts}", "{n} 个新账户"],
+  members_n: ["{n} {n|decision|decisions} about members or their keys", "{n} 项关于成员或其密钥的决定"],
   no_entries: ["none", "无"],
   no_such_block: ["There is no such block here", "这里没有这个区块"],
   no_such_block_why: [

@@ -39,7 +39,7 @@ export const { say, tell, table } = wordsOf({
   // What is wrong.
   fails_file: ["this is no receipt, or not a whole one", "这不是凭证，或内容不完整"],
   fails_version: ["it is of a newer format than this page knows", "其格式比本页面所支持的更新"],
-  fails_epoch: ["other hospitals signed than this page knows", "签署医院的组成与本页面所知不同"],
+  fails_epoch: ["it does not show how the hospitals that signed follow from the first ones", "它未能证明签署医院是由最初的医院依次变更而来"],
   fails_network: ["it is of another consortium", "它属于另一个联盟"],
   fails_anchor: ["the hospitals did not sign this", "医院签名无效"],
   fails_block: ["the block was changed, or has no proof of work", "区块已被改动，或没有工作量证明"],
@@ -62,6 +62,11 @@ export const { say, tell, table } = wordsOf({
   signed_block: ["block {height} of the hospitals' chain, {time}", "医院共用链区块 {height}，{time}"],
   enough: ["Enough are", "至少需要"],
   enough_of: ["{enough} of {all} hospitals", "{all} 家医院中的 {enough} 家"],
+  members_then: ["Members then", "当时的成员"],
+  members_after: [
+    "{members}, after {n} {n|change|changes} of members or keys. Those who were members before signed each change.",
+    "{members}，此前成员或密钥有过 {n} 次变更，每次均由变更前的成员签署。",
+  ],
   take_out: ["Save the record itself", "保存病历本身"],
 
   // What is believed.

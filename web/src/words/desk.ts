@@ -23,6 +23,7 @@ export const { say, tell, table } = wordsOf({
   invite_doctor: ["Invite a doctor", "邀请医生"],
   find_record: ["Find or erase a record", "查找或删除病历"],
   lost_all: ["A patient lost everything", "患者丢失了全部数据"],
+  members: ["Members of the consortium", "联盟成员"],
   readmit: ["She lost everything", "她丢失了全部数据"],
   house: ["The hospital", "医院"],
   records_of: [

@@ -1,7 +1,7 @@
 // Whether SUP's hospitals committed a block (docs/protocol.md §8).
-import type { Genesis } from "./genesis.ts";
+import { type Committee, epochOf } from "./committee.ts";
 import { bigEndian, H, isListSigned, isSigned, joined, measured, textBytes } from "./hash.ts";
-import { areEqual, type Reader } from "./reader.ts";
+import { areEqual, Reader } from "./reader.ts";
 
 interface Certificate {
   view: bigint;
@@ -12,7 +12,7 @@ interface Certificate {
 
 interface Signers {
   of: number; // hospitals
-  places: number[]; // in genesis
+  places: number[]; // in the committee
 }
 
 function readSigners(from: Reader): Signers {
@@ -45,10 +45,15 @@ export interface SupHeader {
   view: bigint;
   parent: Uint8Array;
   time: number;
+  body: Uint8Array; // its hash
+  isClosing: boolean; // it ends an epoch, and is no part of the chain
   anchor: Uint8Array; // the newest block of MED that is final
   anchorHeight: number;
   hash: Uint8Array;
 }
+
+// No state has these roots: all are zero, but for the last one.
+const closingRoots = new Uint8Array(32 + 8 + 3 * 32).fill(0xff, -32);
 
 function readHeader(from: Reader): SupHeader {
   let header: Omit<SupHeader, "hash"> | undefined;
@@ -57,10 +62,10 @@ function readHeader(from: Reader): SupHeader {
     const parent = readCertificate(from).block;
     from.optional(() => readTimeout(from));
     const time = Number(from.u64());
-    from.take(32); // the body's hash
-    const [anchor, anchorHeight] = [from.take(32), Number(from.u64())];
-    from.take(3 * 32); // other roots
-    header = { height, view, parent, time, anchor, anchorHeight };
+    const [body, roots] = [from.take(32), from.take(closingRoots.length)];
+    const first = new Reader(roots);
+    const [anchor, anchorHeight] = [first.take(32), Number(first.u64())];
+    header = { height, view, parent, time, body, isClosing: areEqual(roots, closingRoots), anchor, anchorHeight };
   });
   return { ...header!, hash: H(textBytes("sblock"), bytes) };
 }
@@ -78,24 +83,26 @@ export function readCommit(from: Reader): Commit {
 }
 
 // Returns the names of the hospitals that said this of a block. Throws unless they are enough.
-function signersOfBlock(said: "VOTE" | "ORDER", block: SupHeader, certificate: Certificate, genesis: Genesis): string[] {
+function signersOfBlock(said: "VOTE" | "ORDER", block: SupHeader, certificate: Certificate, committee: Committee): string[] {
   if (!areEqual(certificate.block, block.hash) || certificate.view !== block.view) throw new Error("these blocks commit nothing");
-  const signers = certificate.signers.places.map((place) => genesis.hospitals[place]!);
-  if (certificate.signers.of !== genesis.hospitals.length || signers.length < genesis.enough) throw new Error("too few hospitals signed");
-  const statement = joined(measured(textBytes(`CADUCEUS-V1-${said}`)), genesis.network, bigEndian(block.view, 8), block.hash);
+  if (epochOf(block.view) !== committee.epoch) throw new Error("the block is of another epoch");
+  const signers = certificate.signers.places.map((place) => committee.seats[place]!);
+  if (certificate.signers.of !== committee.seats.length || signers.length < committee.enough) throw new Error("too few hospitals signed");
+  const statement = joined(measured(textBytes(`CADUCEUS-V1-${said}`)), committee.name, bigEndian(block.view, 8), block.hash);
   const { sum } = certificate;
   const holds = Array.isArray(sum)
-    ? genesis.hasLists && isListSigned(statement, signers.map((one) => one.forLists), sum)
-    : !genesis.hasLists && isSigned(statement, signers.map((one) => one.key), sum);
+    ? committee.hasLists && isListSigned(statement, signers.map((one) => one.forLists), sum)
+    : !committee.hasLists && isSigned(statement, signers.map((one) => one.key), sum);
   if (!holds) throw new Error("the signature does not hold");
-  return signers.map((one) => one.name);
+  return signers.map((one) => one.hospital.name);
 }
 
-// Returns the names of the hospitals that voted. Throws unless the block is committed.
-export function signersOf({ block, above, certificate, ordered }: Commit, genesis: Genesis): string[] {
+// Returns the names of the hospitals that voted. Throws unless this committee committed the block.
+export function signersOf({ block, above, certificate, ordered }: Commit, committee: Committee, depth: number): string[] {
   const row = [block, ...above];
   const isRow = row.every((one, i) => i === 0 || (areEqual(one.parent, row[i - 1]!.hash) && one.view === row[i - 1]!.view + 1n));
-  if (ordered) signersOfBlock("ORDER", block, ordered, genesis);
-  else if (row.length !== genesis.depth || !isRow) throw new Error("these blocks commit nothing");
-  return signersOfBlock("VOTE", row.at(-1)!, certificate, genesis);
+  if (epochOf(block.view) !== committee.epoch) throw new Error("the block is of another epoch");
+  if (ordered) signersOfBlock("ORDER", block, ordered, committee);
+  else if (row.length !== depth || !isRow) throw new Error("these blocks commit nothing");
+  return signersOfBlock("VOTE", row.at(-1)!, certificate, committee);
 }

@@ -1,13 +1,12 @@
 // The consortium's genesis: all that a check believes.
-import { H, isListSigned, isSigned, joined, type Key, keyOf, measured, textBytes } from "./hash.ts";
+import { type Committee, quorumOf, type Seat } from "./committee.ts";
+import { H, isListSigned, isSigned, joined, keyOf, measured, textBytes } from "./hash.ts";
 import { decode, hexOf, type Reader, readIdentity } from "./reader.ts";
 
 export interface Genesis {
   name: string;
   network: Uint8Array;
-  hospitals: { name: string; key: Key; forLists?: Uint8Array }[];
-  hasLists: boolean; // certificates are lists of signatures
-  enough: number; // hospitals that make a quorum
+  founders: Committee; // of epoch 0
   depth: number; // blocks in a row that commit one
   mblockVersion: number;
   easiestTarget: Uint8Array;
@@ -16,8 +15,9 @@ export interface Genesis {
 const g1 = 48;
 const g2 = 96;
 
-function readHospital(from: Reader) {
-  const { name } = readIdentity(from);
+function readHospital(from: Reader): Seat {
+  const hospital = readIdentity(from);
+  const { name } = hospital;
   const [forLists, listProof] = from.peek() === 1 ? [from.take(1 + 32).subarray(1), from.take(64)] : [];
   const [encoded, proof] = [from.take(g2), from.take(g1)];
   const key = keyOf(encoded);
@@ -25,15 +25,15 @@ function readHospital(from: Reader) {
   if (!isSigned(encoded, [key], proof, "POP")) throw new Error(`nobody has the key of ${name}`);
   const statement = joined(measured(textBytes("CADUCEUS-V1-LIST-KEY")), encoded);
   if (listProof && !isListSigned(statement, [forLists], [listProof])) throw new Error(`nobody has the key of ${name}`);
-  return { name, key, forLists };
+  return { hospital, key, forLists };
 }
 
-function readGenesis(from: Reader): Omit<Genesis, "network"> {
+function readGenesis(from: Reader, network: Uint8Array): Genesis {
   const name = from.text();
   from.u64(); // when it was made
   from.take(g1 + g1 + g2 + g1 + g2 + g2 + g1); // the authority's keys
   from.variable(); // its certificate
-  const hospitals = from.list(() => readHospital(from));
+  const seats = from.list(() => readHospital(from));
   const depth = from.number(1);
   from.take(5 * 8); // SUP's timing
   from.take(3 * 8); // MED's
@@ -42,12 +42,12 @@ function readGenesis(from: Reader): Omit<Genesis, "network"> {
   const format = from.isAtEnd() ? undefined : from.number(1);
   const mblockVersion = format === undefined ? 1 : 2;
   if (![undefined, 2, 3, 4].includes(format)) throw new Error("a newer program made this network");
-  const faults = Math.floor((hospitals.length - 1) / 3);
-  return { name, hospitals, hasLists: format === 4, enough: hospitals.length - faults, depth, mblockVersion, easiestTarget };
+  const founders = { epoch: 0, name: network, seats, hasLists: format === 4, enough: quorumOf(seats) };
+  return { name, network, founders, depth, mblockVersion, easiestTarget };
 }
 
 export function parseGenesis(bytes: Uint8Array): Genesis {
-  return { ...decode(bytes, readGenesis), network: H(textBytes("genesis"), bytes) };
+  return decode(bytes, (from) => readGenesis(from, H(textBytes("genesis"), bytes)));
 }
 
 // Returns the network's name as people compare it: "3fa2 90bc …".

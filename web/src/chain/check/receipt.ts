@@ -1,6 +1,8 @@
 // Checks a receipt (docs/formats.md, "Receipts") with nothing but a genesis. It shares no code with the program that
 // makes receipts, and asks nobody.
 import { type Commit, readCommit, signersOf } from "./commit.ts";
+import { type Committee, epochOf } from "./committee.ts";
+import { committeeAfter, readEpochEnd } from "./epochs.ts";
 import type { Genesis } from "./genesis.ts";
 import { bigEndian, H, joined, measured, sha256 } from "./hash.ts";
 import { areEqual, bytesOf, decode, hexOf, type Identity, type Reader, readIdentity } from "./reader.ts";
@@ -31,6 +33,7 @@ export interface Outcome {
   standing: "confirmed" | "open" | "lost" | "refused";
   refused?: Part; // the first part that does not hold
   // What was found on the way there.
+  committee?: Committee; // that signed
   signers?: string[];
   commit?: Commit;
   block?: MblockHeader;
@@ -107,12 +110,19 @@ function finalBlock(block: MblockHeader, above: readonly MblockHeader[], commit:
 }
 
 type File = Record<string, unknown> & { proof: Record<string, unknown> };
-const members = ["caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor"];
+const members = ["caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor", "epochs"];
 
 function parseFile(text: string): File {
   const file = JSON.parse(text) as File;
   if (file.caduceus !== "receipt" || Object.keys(file).some((key) => !members.includes(key))) throw new Error("this is no receipt");
   return file;
+}
+
+// Reads the ends of the epochs before the receipt's own. A receipt of epoch 0 has no such list, not even an empty one.
+function endsIn({ epoch, epochs }: File) {
+  if (epoch === 0 && epochs === undefined) return [];
+  if (!Array.isArray(epochs) || epoch === 0 || epoch !== epochs.length) throw new Error("the epochs are not as many as it says");
+  return epochs.map((one) => decode(bytesOf(one), readEpochEnd));
 }
 
 // Returns whether the receipt holds, and as far as it does what it says.
@@ -128,12 +138,19 @@ export function checkReceipt(text: string, genesis: Genesis): Outcome {
   try {
     const file = step("file", () => parseFile(text));
     step("version", () => expect(file.version === 1));
-    step("epoch", () => expect(file.epoch === 0));
+    const ends = step("epoch", () => endsIn(file));
     step("network", () => expect(file.network === hexOf(genesis.network)));
-    if (file.anchor !== undefined) {
+    const commit = step("anchor", () => (file.anchor === undefined ? undefined : decode(bytesOf(file.anchor), readCommit)));
+    const committee = step("epoch", () => {
+      // The ends lead to the anchor's epoch and no further, so no committee signs after an end that the receipt knows of.
+      expect(ends.length === 0 || (commit !== undefined && epochOf(commit.block.view) === ends.length));
+      return ends.reduce((before, end) => committeeAfter(before, end, genesis.depth), genesis.founders);
+    });
+    if (commit) {
       step("anchor", () => {
-        const commit = decode(bytesOf(file.anchor), readCommit);
-        found.signers = signersOf(commit, genesis);
+        expect(!commit.block.isClosing);
+        found.signers = signersOf(commit, committee, genesis.depth);
+        found.committee = committee;
         found.commit = commit;
       });
     }
