@@ -9,7 +9,7 @@ import { Machines, isolate, skip } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
 const guide = join(dirname(fileURLToPath(import.meta.url)), '../../docs/operations.md');
-const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient'];
+const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient', 'h5'];
 const hospitals = names.slice(1, 5);
 
 // ```sh on=h1,h2 after=lost
@@ -101,6 +101,16 @@ async function main() {
   await follow('moved');
   await inStep();
   await follow('watch');
+
+  await on('h5', blocks[0].script);
+  for (const change of ['joins', 'rotates', 'closes']) await follow(change);
+  await until('the patient has her record at h5', async () => {
+    const { records } = (await on('patient', 'as patient sync --dir $DIR; as patient records --dir $DIR --verify --json')).json;
+    return records.some((one) => one.hospital === 'h5' && one.state === 'anchored');
+  });
+  await follow('expelled');
+  const { epoch, members } = (await on('h5', 'as hospital members --dir $DIR --json')).json;
+  expect(epoch === 4 && members.join() === 'h2,h3,h5', `epoch ${epoch} has ${members}`);
   console.log(`all of it, on ${names.length} machines, in ${Math.round((Date.now() - began) / 1000)} s`);
 }
 

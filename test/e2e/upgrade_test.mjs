@@ -1,5 +1,5 @@
 // The hospitals of a network that an earlier release made are upgraded one after the other while SUP runs, as docs/operations.md says it: at each step
-// hospitals of both programs revoke and reinstate a doctor together.
+// hospitals of both programs revoke and reinstate a doctor together. Then each rotates its key.
 //   node upgrade_test.mjs BUILD RELEASE     RELEASE: a folder of test/compat
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
 
 const [build, release] = process.argv.slice(2).map((path) => resolve(path));
 const dir = mkdtempSync(join(tmpdir(), 'upgrade-'));
@@ -50,14 +51,21 @@ async function main() {
       await commit(hospitals.find((other) => other !== name));
       await after.start(name);
       const { sup } = await status(hospitals.find((other) => other !== name));
-      const until = Date.now() + 60_000;
+      const limit = Date.now() + 60_000;
       for (let now = await status(name); now.sup < sup || now.votes_again !== 0; now = await status(name)) {
-        if (Date.now() > until) throw new Error(`${name} is not in step a minute after its upgrade: ${JSON.stringify(now)}, the others are at ${sup}`);
+        if (Date.now() > limit) throw new Error(`${name} is not in step a minute after its upgrade: ${JSON.stringify(now)}, the others are at ${sup}`);
         await sleep(200);
       }
       await commit(name);
       await commit(hospitals.at(-1));
+      if (name !== hospitals[0]) continue;
+      // An older hospital could not follow.
+      await until('a change of members is refused', async () => /older-release|release 0.1.0/.test((await after.attemptOf(name, 'hospital', 'expel', '--hospital', 'h4')).err));
     }
+    // The network is epoch 0 as it is. When all have rotated their keys, it has keys for lists.
+    for (const name of hospitals) await after.of(name, 'hospital', 'rotate');
+    const { epoch } = await after.of('h2', 'hospital', 'members');
+    if (epoch !== hospitals.length) throw new Error(`after all rotations the epoch is ${epoch}`);
     // Whoever has a quorum now has it by the new program alone.
     await after.daemon('h1').stop();
     await commit('h2');

@@ -1,0 +1,65 @@
+// A devnet that hospitals join, as docs/operations.md says it. Nobody but a newcomer gets a network file that names it.
+import { writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Devnet, hospitals } from '../../tools/devnet/world.mjs';
+
+export async function until(what, ask, patience = 180_000) {
+  let why = '';
+  for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
+    try {
+      const found = await ask();
+      if (found) return found;
+    } catch (error) {
+      why = error.message;
+    }
+  }
+  throw new Error(`in vain: ${what} ${why}`);
+}
+
+export class DevnetWithNewcomers extends Devnet {
+  newcomers = [];
+  gone = [];
+
+  get servers() { return [...super.servers, ...this.newcomers].filter((name) => !this.gone.includes(name)); }
+  // A newcomer's ports lie between those of the founders.
+  portsOf(name) {
+    if (hospitals.includes(name)) return this.network.hospitals[name];
+    const at = (offset) => `127.0.0.1:${this.port + 10 * this.newcomers.indexOf(name) + offset}`;
+    return { sup: at(15), med: at(16), records: at(17) };
+  }
+  start(name, more) {
+    if (!this.newcomers.includes(name)) return super.start(name, more);
+    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), '--json', ...this.words], more);
+  }
+  // Stops the node of a hospital that has left, for good.
+  async retire(name) {
+    this.gone.push(name);
+    await this.daemon(name).stop();
+    if (this.daemon(name).bug) throw new Error(`${name} has a bug: ${this.daemon(name).bug}`);
+  }
+  membersAt(name) { return this.of(name, 'hospital', 'members'); }
+
+  // Enrols a hospital, lets it apply and starts its node. Returns the fingerprint of its application.
+  async apply(name) {
+    this.newcomers.push(name);
+    const token = this.path(`${name}.token`), file = this.path(`${name}.json`);
+    await this.call('pkg', 'token', '--dir', this.path('authority'), '--role', 'hospital', '--name', name, '--address', this.network.pkg, '--out', token);
+    await this.of(name, 'enrol', '--token', token);
+    writeFileSync(file, JSON.stringify({ ...this.network, hospitals: { ...this.network.hospitals, [name]: this.portsOf(name) } }));
+    await this.of(name, 'hospital', 'init', '--genesis', this.path('genesis'), '--network', file, '--publish-seconds', '1', '--confirm-emergencies', 'no');
+    const { fingerprint } = await this.of(name, 'hospital', 'apply', '--out', this.path(`${name}.application`));
+    await this.start(name);
+    return fingerprint;
+  }
+  admit(member, name, fingerprint) {
+    return this.of(member, 'hospital', 'admit', '--application', this.path(`${name}.application`), '--fingerprint', fingerprint);
+  }
+  // The members approve one after the other, until they are a quorum. Then the newcomer's node takes its seat by itself.
+  async join(name, members) {
+    const fingerprint = await this.apply(name);
+    const { quorum } = await this.membersAt(members[0]);
+    for (const member of members.slice(0, quorum)) await until(`${member} approves of ${name}`, () => this.admit(member, name, fingerprint));
+    await until(`${name} votes`, async () => (await this.membersAt(name)).votes);
+    await until(`${name} has an account`, () => this.register(name));
+  }
+}
