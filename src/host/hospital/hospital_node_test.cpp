@@ -130,7 +130,7 @@ TEST_F(hospital_node, what_is_mined_is_anchored_everywhere) {
     const auto reply = hospitals_[i]->node->med().node().node().answer(med::AskAnchor{Height(1'000'000)});
     const auto* proof = std::get_if<CommitProof>(&reply);
     ASSERT_NE(proof, nullptr);
-    EXPECT_TRUE(verify(consortium_.genesis.network(), *committee, 3, *proof));
+    EXPECT_TRUE(verify(consortium_.genesis.network(), *committee, consortium_.genesis.commit_depth, *proof));
     EXPECT_GE(proof->block.roots.anchor_height, Height(5));
   }
   // Miners name the newest Sblock that they know; the first blocks may be older than any.
