@@ -51,7 +51,8 @@ async function tryCommands() {
   const all = await commands(async (words) => (await attempt(path('wrong', 'deep', 'here'), net.program, words)).out);
   if (all.length < 60) note(`only ${all.length} commands found: does the help look otherwise now?`);
   // Any bytes may be a new passphrase, and then the keys open by no other. `try` makes any folder, and serves until it is ended.
-  const harmless = all.filter(({ words }) => !['change-passphrase', 'try'].includes(words.at(-1)));
+  // `rotate` needs no option to take a key out of the keystore: members_test.mjs gives it wrong days.
+  const harmless = all.filter(({ words }) => !['change-passphrase', 'try', 'rotate'].includes(words.at(-1)));
   const lines = harmless.flatMap((command) => [...wrongLines(command, usual, files)]);
   let refused = 0;
   await inParallel(lines, 3, async (args) => {

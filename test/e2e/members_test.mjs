@@ -83,6 +83,7 @@ async function grow() {
 }
 
 async function rotate() {
+  for (const day of ['soon', '2020-01-31']) refused(await net.attemptOf('h3', 'hospital', 'rotate', '--on', day), /no day that is to come/);
   const planned = await net.of('h3', 'hospital', 'rotate', '--on', '2099-01-31');
   expect(planned.rotates === Date.UTC(2099, 0, 31) && !planned.done, JSON.stringify(planned));
   await net.daemon('h2').stop();
