@@ -90,7 +90,8 @@ TEST_F(Med, who_is_no_node_or_is_asked_for_nothing_says_so) {
   expect_failure(caduceus("light proof --record 12" + light), "is no htxM");
   expect_failure(caduceus("light proof --record " + std::string(64, '0') + light), "none of its nodes has that");
   expect_failure(caduceus("light index --account nobody --entry 12" + light), "is no entry's id");
-  expect_failure(caduceus("light init --dir " + path("l1") + " --genesis " + path("genesis") + " --node h3=127.0.0.1:1"), "no hospital h3");
+  expect_failure(caduceus("light init --dir " + path("l1") + " --genesis " + path("genesis") + " --node H_3=127.0.0.1:1"),
+                 "(identity_name)");
   expect_failure(caduceus("light status --dir " + path("dr-lee") + sesame()), "run caduceus light init first");
 }
 
