@@ -20,7 +20,7 @@ const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'f
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
   base: [], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
-  med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain'], roles: core,
+  med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
   store: ['base'], net: ['base'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,

@@ -29,8 +29,8 @@ Result<std::optional<QuorumCertificate>> certificate_over(const ChainView& view,
 
 // Counts transactions by the names of their kinds.
 json count_kinds(const SupBody& body) {
-  constexpr std::array<const char*, 7> kinds{"emergencies", "revocations",      "disputes", "answers",
-                                             "accounts",    "patient_accounts", "members"};
+  constexpr std::array<const char*, 8> kinds{"emergencies", "revocations",      "disputes", "answers",
+                                             "accounts",    "patient_accounts", "members",  "custody"};
   static_assert(std::variant_size_v<SupTransaction> == kinds.size());
   std::array<std::size_t, kinds.size()> counts{};
   for (const SupTransaction& one : body.transactions.items) ++counts.at(one.index());

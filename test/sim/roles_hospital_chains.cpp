@@ -57,6 +57,8 @@ void HospitalChains::submit(SupTransaction transaction, std::function<void(const
   submitted_.push_back({std::move(transaction), ledger().now(), std::move(then)});
 }
 
+void HospitalChains::speak(Bytes /*word*/, std::function<void(const sup::Reply&)> then) { then(Refusal::of(Reject::seat_signer)); }
+
 void HospitalChains::hand_in(const SupTransaction& transaction) {
   hospital_.consult([this, transaction] { ledger().submit(transaction); }, [](bool /*is_heard*/) {});
 }

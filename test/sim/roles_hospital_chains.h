@@ -23,6 +23,7 @@ class HospitalChains final : public ChainAccess {
   [[nodiscard]] const sup::SupState& sup() const override;
   [[nodiscard]] Heights heights() const override;
   void submit(SupTransaction transaction, std::function<void(const sup::Reply&)> then) override;
+  void speak(Bytes word, std::function<void(const sup::Reply&)> then) override;
   [[nodiscard]] Identity account_of(const NetworkId& net, const Identity& patient) const override;
   [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem item) override;
   [[nodiscard]] Fate fate_of(const TransactionHash& htxm) const override;

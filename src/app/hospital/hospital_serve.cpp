@@ -132,6 +132,8 @@ Result<void> serve(const ServeOptions& options) {
   RecordServer::Options record_options;
   record_options.publish_every = std::chrono::seconds(config.publish_seconds);
   record_options.checkpoint = folder.checkpoint();
+  ShareFile shares(options.directory / "shares");
+  record_options.shares = &shares;
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,

@@ -92,7 +92,9 @@ Result<void> sup_status(const QuestionOptions& options) {
 }
 
 std::string_view kind_of(const SupTransaction& transaction) {
-  constexpr std::array<std::string_view, 7> kinds{"tx_ur", "tx_qr", "tx_dispute", "tx_answer", "tx_reg", "tx_reg.patient", "tx_member"};
+  constexpr std::array<std::string_view, 8> kinds{"tx_ur",  "tx_qr",          "tx_dispute", "tx_answer",
+                                                  "tx_reg", "tx_reg.patient", "tx_member",  "tx_custody"};
+  static_assert(std::variant_size_v<SupTransaction> == kinds.size());
   return kinds.at(transaction.index());
 }
 

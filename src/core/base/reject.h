@@ -200,6 +200,7 @@
   X(seat_too_few, "too few members would be left")                                                \
   X(seat_too_soon, "the hospital got its key a short time ago")                                   \
   X(seat_not_approved, "no quorum of the members approves of this newcomer")                      \
+  X(seat_holds_shares, "too few holders would be left: the shares are dealt anew first")          \
   X(hospital_gone, "the hospital has left the consortium, or was expelled")                       \
   X(handover_unwanted, "this hospital has not agreed to take over those records")                 \
   /* MED, §5 and §9. */                                                                           \
@@ -249,6 +250,7 @@
   X(certificate_request, "not a request for an Ed25519 key, signed by that key")                  \
   X(certificate_encoding, "not an X.509 certificate of at most 4 KiB")                            \
   X(certificate_name, "not exactly one name, or not one of ours")                                 \
+  X(certificate_signature, "a member's own certificate that its identity did not sign")           \
   /* A browser's session, §11. */                                                                 \
   X(session_version, "a session of a version that is not known here")                             \
   X(session_server, "the session reached another server than the one that was meant")             \
@@ -267,6 +269,14 @@
   X(deal_share, "a share that does not fit the dealer's commitments")                             \
   X(complaint_proof, "not the key under which the share was sealed")                              \
   X(complaint_false, "the share that is complained of is right")                                  \
+  X(custody_none, "the hospitals hold no shares: the authority has not handed over")              \
+  X(custody_held, "the authority has handed its secrets over already")                            \
+  X(custody_round, "a word for another round or phase of dealing, or a second one")               \
+  X(share_missing, "this hospital has no share of the sharing in force")                          \
+  X(admission_taken, "an identity that has keys already, or is admitted for somebody else")       \
+  X(admission_unknown, "SUP has no admission of this identity for this newcomer")                 \
+  X(admission_waits, "a new hospital that no quorum of the members has admitted yet")             \
+  X(admission_limit, "the hospital has admitted as many as it may in a day")                      \
   X(key_part_invalid, "a holder's part of a key that does not fit its share")                     \
   X(nonce_unknown, "a signing nonce that this holder did not draw, or has used")                  \
   X(scan_positions, "too few positions of the scan, or ones that the template lacks")             \

@@ -57,6 +57,12 @@ struct AloneCheck {
     return terms.change.key ? terms.change.key->verify() : Checked<void>();
   }
 
+  Checked<void> operator()(const CustodyTransaction& transaction) const {
+    TRY(const G2 key, transaction.terms.key.value());
+    TRY(const G1 signature, transaction.signature.value());
+    return verify_part(AffineG2(key), custody_statement(keys.net, transaction.terms), signature);
+  }
+
   [[nodiscard]] Checked<void> check_pkg(const Bytes& statement, const EncodedG1& encoded) const {
     TRY(const G1 signature, encoded.value());
     if (!verify_part(AffineG2(keys.pkg), statement, signature)) return reject(Reject::transaction_pkg);
@@ -91,6 +97,11 @@ SeatTransaction sign_seat_change(const NetworkId& net, SeatChange change, const 
                                  bool withdraws) {
   const SeatTerms terms{std::move(change), hospital, EncodedG2::of(key.public_key), withdraws, ts};
   return {terms, EncodedG1::of(sign_part(key, seat_statement(net, terms)))};
+}
+
+CustodyTransaction sign_custody_word(const NetworkId& net, Bytes word, const Identity& hospital, const BlsKey& key) {
+  const CustodyTerms terms{hospital, EncodedG2::of(key.public_key), {std::move(word)}};
+  return {terms, EncodedG1::of(sign_part(key, custody_statement(net, terms)))};
 }
 
 std::optional<Bytes32> SignatureCache::find(const Bytes32& digest) const {

@@ -67,6 +67,9 @@ template <class Terms>
 [[nodiscard]] SeatTransaction sign_seat_change(const NetworkId& net, SeatChange change, const Identity& hospital, const BlsKey& key,
                                                Time ts, bool withdraws = false);
 
+// Signs an encoded word about the master secrets.
+[[nodiscard]] CustodyTransaction sign_custody_word(const NetworkId& net, Bytes word, const Identity& hospital, const BlsKey& key);
+
 // TransactionKeys are what every transaction is verified against. They come from genesis.
 struct TransactionKeys {
   NetworkId net{};

@@ -80,6 +80,8 @@ Bytes patient_account_statement(const NetworkId& net, const PatientRegistrationT
 
 Bytes seat_statement(const NetworkId& net, const SeatTerms& terms) { return statement("CADUCEUS-V1-MEMBER", net, hash_of(terms)); }
 
+Bytes custody_statement(const NetworkId& net, const CustodyTerms& terms) { return statement("CADUCEUS-V1-CUSTODY", net, hash_of(terms)); }
+
 Bytes32 patient_key_hash(const Identity& patient, const G1& public_point) { return hash({encode(patient), public_point.encode()}); }
 
 Checked<void> Codec<SupTransaction>::read(Reader& reader, SupTransaction& transaction) {

@@ -1,5 +1,5 @@
 // Defines SUP's transactions (docs/protocol.md §2 R3, §7, §8): accounts, emergency requests, revocations, disputes,
-// and changes of the committee (§14).
+// changes of the committee (§14), and what the holders of the master secrets say (§12).
 //
 // A transaction is what it says (its terms) and the signatures of who stands for it. Its hash htx is taken over the
 // terms, and names the transaction: it is not sent, and a transaction that was signed again is the same one. Group
@@ -199,6 +199,30 @@ struct SeatTransaction {
   friend bool operator==(const SeatTransaction&, const SeatTransaction&) = default;
 };
 
+// CustodyTerms are the terms of tx_custody: a member's word about the master secrets, or the authority's when it hands
+// them over. core/sup/custody_words.h has the words.
+struct CustodyTerms {
+  static constexpr Byte lambda = 8;
+
+  Identity hospital;  // who says so; the authority names any member
+  EncodedG2 key;      // that signs: the member's consensus key, or the authority's key of accounts
+  Blob<1, 65'536> word;
+
+  static auto fields(auto& self) { return std::tie(self.hospital, self.key, self.word); }
+  [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
+  friend bool operator==(const CustodyTerms&, const CustodyTerms&) = default;
+};
+
+struct CustodyTransaction {
+  using Terms = CustodyTerms;
+
+  CustodyTerms terms;
+  EncodedG1 signature;  // BLS, over custody_statement()
+
+  static auto fields(auto& self) { return std::tie(self.terms, self.signature); }
+  friend bool operator==(const CustodyTransaction&, const CustodyTransaction&) = default;
+};
+
 using EmergencyTransaction = SupSigned<EmergencyTerms>;
 using RevocationTransaction = SupSigned<RevocationTerms>;
 using Dispute = SupSigned<DisputeTerms>;
@@ -206,8 +230,8 @@ using DisputeAnswer = SupSigned<DisputeAnswerTerms>;
 using PatientRegistration = SupSigned<PatientRegistrationTerms>;
 
 // SupTransaction lists the types in the order of λ, from 1. λ0 is MED's tx_mr.
-using SupTransaction =
-    std::variant<EmergencyTransaction, RevocationTransaction, Dispute, DisputeAnswer, Registration, PatientRegistration, SeatTransaction>;
+using SupTransaction = std::variant<EmergencyTransaction, RevocationTransaction, Dispute, DisputeAnswer, Registration, PatientRegistration,
+                                    SeatTransaction, CustodyTransaction>;
 
 // Returns htx = H(λ, the terms one by one).
 template <class Terms>
@@ -228,6 +252,8 @@ Bytes account_statement(const NetworkId& net, const RegistrationTerms& terms);
 Bytes patient_account_statement(const NetworkId& net, const PatientRegistrationTerms& terms);
 // Returns what a consensus key signs for a tx_member.
 Bytes seat_statement(const NetworkId& net, const SeatTerms& terms);
+// Returns what is signed for a tx_custody.
+Bytes custody_statement(const NetworkId& net, const CustodyTerms& terms);
 // Returns H(ID_C, L_C). Whoever is told L_C can check it against the account.
 Bytes32 patient_key_hash(const Identity& patient, const G1& public_point);
 

@@ -32,7 +32,7 @@ TEST(sup_transaction, has_one_encoding) {
     for (std::size_t size = 0; size < bytes.size(); ++size) EXPECT_FALSE(decode<SupTransaction>(ByteView(bytes).first(size)));
   }
   EXPECT_THAT(decode<SupTransaction>(Bytes{0}), refused_as(Reject::unknown_value));
-  EXPECT_THAT(decode<SupTransaction>(Bytes{8}), refused_as(Reject::unknown_value));
+  EXPECT_THAT(decode<SupTransaction>(Bytes{9}), refused_as(Reject::unknown_value));
 }
 
 // The hash is computed by the formula on the page, so that no field is left out.

@@ -227,11 +227,26 @@ struct AskRecordList {
   static auto fields(auto& self) { return std::tie(self.after); }
 };
 
+// To a holder of the master secrets: a message of an enrolment (§12), or of the vault by matching (§13). Both are long
+// and costly to decode, so a worker does that. Answered by HolderAnswer.
+struct AskIssuer {
+  Blob<1, 1U << 16U> message;
+  static auto fields(auto& self) { return std::tie(self.message); }
+};
+struct AskVaultHolder {
+  Blob<1, 1U << 20U> message;
+  static auto fields(auto& self) { return std::tie(self.message); }
+};
+struct HolderAnswer {
+  Blob<0, 1U << 20U> message;
+  static auto fields(auto& self) { return std::tie(self.message); }
+};
+
 using RecordRequest =
     std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
                  CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
-                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver>;
+                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 
@@ -342,9 +357,9 @@ struct RecordList {
   static auto fields(auto& self) { return std::tie(self.records, self.is_all); }
 };
 
-using RecordResponse =
-    std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
-                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart>;
+using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
+                                    sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
+                                    PatientNames, NetworkFiles, HandedPart, HolderAnswer>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

@@ -92,7 +92,7 @@ Rules Genesis::rules(const Roster& roster) const {
 
 SeatRules Genesis::seat_rules() const {
   constexpr std::uint64_t slot_epochs = 6;  // an hour in production
-  SeatRules rules{{}, slot_epochs * med.epoch_length};
+  SeatRules rules{{}, slot_epochs * med.epoch_length, {network(), authority.parameters, authority.accounts, med.epoch_length}};
   for (const Hospital& one : hospitals.items) {
     const auto& listed = one.consensus.for_lists;
     rules.founders.push_back({one.identity, EncodedG2::of(one.consensus.key), listed ? std::optional(listed->key) : std::nullopt, {}});

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/sup/custody.h"
+
 namespace caduceus::sup {
 namespace {
 
@@ -31,6 +33,7 @@ class Seating {
     if (!is_by_member()) return reject(Reject::seat_signer);
     if (change_.action == SeatAction::rotate || change_.action == SeatAction::leave) {
       if (!is_own) return reject(Reject::seat_signer);
+      if (change_.action == SeatAction::leave && is_needed_as_holder()) return reject(Reject::seat_holds_shares);
       return carry();
     }
     approve();
@@ -50,6 +53,14 @@ class Seating {
   [[nodiscard]] bool is_by_member() const {
     const Seat* signer = seat_of(terms_.hospital);
     return signer != nullptr && signer->key == terms_.key;
+  }
+
+  // Of 2k − 1 holders k are honest, and can deal the master secrets anew. With fewer they might be lost for ever.
+  [[nodiscard]] bool is_needed_as_holder() const {
+    const auto custody = state_.record<Custody>(StateKey::custody());
+    if (!custody || !custody->has_confirmed(change_.hospital)) return false;
+    const auto holds = [&](const Seat& seat) { return custody->has_confirmed(seat.hospital); };
+    return std::cmp_less(std::ranges::count_if(seats_, holds), 2 * custody->threshold());
   }
 
   // No key is ever used twice, and no name of a hospital that went.
@@ -126,6 +137,20 @@ class Seating {
 };
 
 }  // namespace
+
+const Seat* Seated::seat_of(const Identity& hospital) const {
+  const auto found = std::ranges::find(seats, hospital, &Seat::hospital);
+  return found == seats.end() ? nullptr : &*found;
+}
+
+Seated seated_in(const TrieDraft& state, const SeatRules& rules) {
+  Seated seated{0, rules.founders};
+  while (const auto record = state.record<ChangeRecord>(StateKey::change_into(seated.epoch + 1))) {
+    change_seats(seated.seats, record->change, record->committed.time);
+    ++seated.epoch;
+  }
+  return seated;
+}
 
 Checked<void> apply_to_seats(TrieDraft& state, const SeatRules& rules, const SeatTerms& terms, const Committed& now) {
   Bytes key = StateKey::transaction(hash_of(terms));

@@ -14,16 +14,35 @@ constexpr std::uint64_t approval_life = std::uint64_t{30} * 86'400'000;
 // Nobody leaves a committee of this size. An expulsion may leave one less: the thief was no help either.
 constexpr std::size_t fewest_seats = 4;
 
+// CustodyRules are what the rules of tx_custody need of genesis (custody_rules.h).
+struct CustodyRules {
+  NetworkId net{};
+  SystemParameters parameters;
+  G2 accounts;              // the authority's key
+  std::uint64_t phase = 0;  // ms for which a phase of dealing waits for everybody
+};
+
 struct SeatRules {
   std::vector<Seat> founders;
   // A hospital rotates a key that it got after genesis no sooner than this many ms later, since every reader of the
   // chain has to keep the end of every epoch.
   std::uint64_t rotation_pause = 0;
+  CustodyRules custody{};
 };
+
+// Seated is the committee as a state has it, with a change that the state's last block made.
+struct Seated {
+  EpochNumber epoch = 0;
+  std::vector<Seat> seats;
+
+  // Returns a member's seat, or null.
+  [[nodiscard]] const Seat* seat_of(const Identity& hospital) const;
+};
+[[nodiscard]] Seated seated_in(const TrieDraft& state, const SeatRules& rules);
 
 // Applies a tx_member. A refused one leaves no trace. REQUIRES: its signatures were verified. Errors:
 // Reject::transaction_known, transaction_time, seat_changing, seat_signer, seat_taken, seat_unknown, seat_too_few,
-// seat_too_soon, seat_not_approved.
+// seat_too_soon, seat_not_approved, seat_holds_shares.
 [[nodiscard]] Checked<void> apply_to_seats(TrieDraft& state, const SeatRules& rules, const SeatTerms& terms, const Committed& now);
 
 // Motion is a join or an expulsion, with the members that approve of it.

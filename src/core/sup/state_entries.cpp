@@ -42,6 +42,12 @@ Bytes StateKey::sblock(Height height) { return key(Table::sblock, height); }
 Bytes StateKey::change_into(EpochNumber epoch) { return key(Table::change, epoch); }
 Bytes StateKey::approvals(const Identity& member) { return key(Table::approvals, hashed(member)); }
 Bytes StateKey::departure(const Identity& hospital) { return key(Table::departure, hashed(hospital)); }
+Bytes StateKey::custody() { return key(Table::custody, Byte{0}); }
+Bytes StateKey::custody_round() { return key(Table::custody, Byte{1}); }
+Bytes StateKey::phase_end() { return key(Table::custody, Byte{2}); }
+Bytes StateKey::deals(std::uint16_t from) { return key(Table::custody, Byte{3}, from); }
+Bytes StateKey::admission(const Identity& subject) { return key(Table::admission, hashed(subject)); }
+Bytes StateKey::admitted_today(const Identity& hospital) { return key(Table::admitted_today, hashed(hospital)); }
 
 Checked<void> check_named(const std::optional<SblockRecord>& named, const MblockHeader& header) {
   if (!named || named->hash != header.sblock) return reject(Reject::observed_sblock);

@@ -126,6 +126,9 @@ enum class Table : Byte {
   change = 13,
   approvals = 14,
   departure = 15,
+  custody = 16,
+  admission = 17,
+  admitted_today = 18,
 };
 
 // StateKey makes keys of up to 63 bytes, so that a snapshot's cursor has room for one more.
@@ -148,6 +151,16 @@ struct StateKey {
   static Bytes approvals(const Identity& member);
   // Makes the key of the SeatChange by which a hospital left, or was expelled.
   static Bytes departure(const Identity& hospital);
+  // The next keys are those of the records of custody.h.
+  static Bytes custody();
+  static Bytes custody_round();
+  // Makes the key of the Time at which a phase ends. It is there only while a round is under way.
+  static Bytes phase_end();
+  // Makes the key of a recipient's Deals, or under 0 of the authority's.
+  static Bytes deals(std::uint16_t from);
+  // Makes the key of an AdmissionRecord. The subject is a member's identity, or a patient's account on MED.
+  static Bytes admission(const Identity& subject);
+  static Bytes admitted_today(const Identity& hospital);
 
   // Returns the byte with which all keys of a table begin.
   static Bytes table(Table table) { return {static_cast<Byte>(table)}; }

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/check.h"
+#include "core/sup/custody_rules.h"
 #include "core/trie/merkle_tree.h"
 
 namespace caduceus::sup {
@@ -24,6 +25,7 @@ Transition::Transition(const SupState& parent, const BlockPlace& place, const An
   tick(rules.fresh_step);
   anchor(rules);
   forget_sblocks();
+  if (seats_ != nullptr) end_late_phase(state_, *seats_, place_.time);
 }
 
 void Transition::expire() {
@@ -188,6 +190,15 @@ Checked<void> Transition::apply(const SeatTerms& terms, const TransactionHash& /
   if (seats_ == nullptr) return reject(Reject::seat_signer);
   signers_.erase(terms.change.hospital);  // it may be gone after this
   return apply_to_seats(state_, *seats_, terms, now());
+}
+
+Checked<void> Transition::apply(const CustodyTerms& terms, const TransactionHash& htx) {
+  if (seats_ == nullptr) return reject(Reject::seat_signer);
+  Bytes key = StateKey::transaction(htx);
+  if (state_.contains(key)) return reject(Reject::transaction_known);
+  TRY_VOID(apply_to_custody(state_, *seats_, terms, place_.time));
+  state_.put(std::move(key), encode(now()));
+  return {};
 }
 
 Checked<void> Transition::apply(Place replica, const Equivocation& evidence) {

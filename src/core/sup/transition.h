@@ -23,7 +23,8 @@ constexpr std::uint64_t observed_window = 120'000;
 
 class Transition {
  public:
-  // Takes off revocations whose time is over, and then anchors the branch that was observed before this block.
+  // Takes off revocations whose time is over, anchors the branch that was observed before this block, and ends a
+  // phase of dealing whose time is over.
   // Without `seats` nobody is a member. REQUIRES: `seats` outlives the transition.
   Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules, const SeatRules* seats = nullptr);
 
@@ -36,6 +37,7 @@ class Transition {
   //   tx_dispute  dispute_request, dispute_repeated
   //   tx_answer   dispute_unknown, dispute_hospital, dispute_answered
   //   tx_member   as apply_to_seats()
+  //   tx_custody  as apply_to_custody()
   [[nodiscard]] Checked<void> apply(const SupTransaction& transaction);
   // Applies evidence against this replica. REQUIRES: the evidence was verified. Errors: Reject::evidence_known;
   // epoch_other if it is not of this block's epoch.
@@ -56,6 +58,7 @@ class Transition {
   [[nodiscard]] Checked<void> apply(const RegistrationTerms& terms, const TransactionHash& htx);
   [[nodiscard]] Checked<void> apply(const PatientRegistrationTerms& terms, const TransactionHash& htx);
   [[nodiscard]] Checked<void> apply(const SeatTerms& terms, const TransactionHash& htx);
+  [[nodiscard]] Checked<void> apply(const CustodyTerms& terms, const TransactionHash& htx);
   // Signer is an account that was looked up in this block. An account stays as it is for ever.
   struct Signer {
     Account account;

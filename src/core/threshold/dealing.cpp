@@ -79,6 +79,11 @@ ShareReceipt make_receipt(const DealTerms& terms, const KeyShare& share, Rng& rn
   return {share.holder, receipt_relation(terms, share.holder, secret * G1::generator()).prove({secret}, rng)};
 }
 
+Checked<void> verify_receipt(const DealTerms& terms, const SharedSecret& made, const ShareReceipt& receipt) {
+  TRY(const G1 key, made.share_key(receipt.holder));
+  return receipt_relation(terms, receipt.holder, key).verify(receipt.proof, Reject::deal_share);
+}
+
 DealRound::DealRound(DealTerms terms) : terms_(std::move(terms)) { CHECK(terms_.check()); }
 
 Checked<G1> DealRound::round_key(HolderNumber holder) const {
@@ -161,9 +166,8 @@ Checked<KeyShare> DealRound::share(const RoundKey& key) const {
 
 Checked<void> DealRound::add(const ShareReceipt& receipt) {
   if (!result_) return reject(Reject::deal_terms);
-  TRY(const G1 key, result_->share_key(receipt.holder));
   if (std::ranges::count(confirmed_, receipt.holder) != 0) return reject(Reject::holder_unknown);
-  TRY_VOID(receipt_relation(terms_, receipt.holder, key).verify(receipt.proof, Reject::deal_share));
+  TRY_VOID(verify_receipt(terms_, *result_, receipt));
   confirmed_.push_back(receipt.holder);
   return {};
 }

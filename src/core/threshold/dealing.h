@@ -74,6 +74,8 @@ Deal make_deal(const DealTerms& terms, const KeyShare& own, Rng& rng);
 // Shows everybody the holder's share in a deal. REQUIRES: a DealRound has accepted the deal.
 Complaint make_complaint(const Deal& deal, const RoundKey& key, Rng& rng);
 ShareReceipt make_receipt(const DealTerms& terms, const KeyShare& share, Rng& rng);
+// Verifies a receipt for the sharing that a round of these terms made. Errors: Reject::holder_unknown, deal_share.
+[[nodiscard]] Checked<void> verify_receipt(const DealTerms& terms, const SharedSecret& made, const ShareReceipt& receipt);
 
 // DealRound judges the messages of one round in the order of their commits. It has no secret, so everybody comes to the
 // same result; a party that restarts feeds it the same messages again. A message that is refused changes nothing. A

@@ -29,6 +29,9 @@ struct Admission {
   static auto fields(auto& self) { return std::tie(self.identity, self.commitment, self.account); }
   // Errors: Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
+  // Return what SUP shows of it: whom it is for, which for a patient is her account, and its hash.
+  [[nodiscard]] const Identity& subject() const { return identity.role == Role::patient ? account : identity; }
+  [[nodiscard]] Bytes32 seal() const { return digest("admission", *this); }
 };
 
 struct NonceCommitment {

@@ -1,5 +1,5 @@
 // Describes a secret that k of n holders have together (docs/protocol.md §12): Shamir's sharing with Feldman's
-// commitments. No program uses this folder yet.
+// commitments.
 #pragma once
 
 #include "core/crypto/registration.h"

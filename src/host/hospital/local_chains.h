@@ -15,6 +15,7 @@ class LocalChains : public ChainAccess {
   [[nodiscard]] const sup::SupState& sup() const override { return sup_.state(); }
   [[nodiscard]] Heights heights() const override;
   void submit(SupTransaction transaction, std::function<void(const sup::Reply&)> then) override;
+  void speak(Bytes word, std::function<void(const sup::Reply&)> then) override { sup_.speak(std::move(word), std::move(then)); }
   [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem item) override { return med_.node().submit(std::move(item)); }
   [[nodiscard]] Fate fate_of(const TransactionHash& htxm) const override;
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& account) const override;

@@ -1,10 +1,11 @@
 caduceus_library(records
   HEADERS answer_body.h answer_masks.h backup_keeper.h chain_access.h consent_batches.h daily_budget.h record_access.h record_admin.h
           record_answers.h record_backings.h record_context.h record_deliveries.h record_disputes.h record_handovers.h record_letters.h
-          record_publisher.h record_server.h record_store.h record_streams.h record_visits.h
+          record_publisher.h record_server.h record_store.h record_streams.h record_visits.h share_keeper.h
   SOURCES answer_body.cpp answer_masks.cpp backup_keeper.cpp consent_batches.cpp record_access.cpp record_admin.cpp record_answers.cpp
           record_backings.cpp record_context.cpp record_deliveries.cpp record_disputes.cpp record_handovers.cpp record_letters.cpp
           record_publisher.cpp record_server.cpp record_store.cpp record_streams.cpp record_visits.cpp
+          share_keeper.cpp
   USES hospital_roles runtime)
 
 caduceus_test(records

@@ -32,6 +32,9 @@ class ChainAccess {
   [[nodiscard]] virtual Heights heights() const = 0;
   // Submits as SUP's clients do (core/sup/query.h): `then` gets Committed once a quorum has it on disk, or why not.
   virtual void submit(SupTransaction transaction, std::function<void(const sup::Reply&)> then) = 0;
+  // Signs an encoded sup::CustodyWord by the key of the hospital's seat, and submits it. Without that key `then` gets
+  // Reject::seat_signer.
+  virtual void speak(Bytes word, std::function<void(const sup::Reply&)> then) = 0;
 
   // Returns a patient's account on MED, which takes a tenth of a second to compute. Any thread may call it.
   [[nodiscard]] virtual Identity account_of(const NetworkId& net, const Identity& patient) const { return med_account(net, patient); }

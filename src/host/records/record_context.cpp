@@ -90,6 +90,11 @@ Checked<std::shared_ptr<const roles::Visit>> RecordContext::visit_of(const Ident
   return visits_.emplace(patient, std::make_shared<const roles::Visit>(std::move(visit))).first->second;
 }
 
+Checked<std::shared_ptr<const roles::HeldShares>> RecordContext::shares() const {
+  if (shares_) return shares_;
+  return reject(chains_.sup().state().get(sup::StateKey::custody()) ? Reject::share_missing : Reject::custody_none);
+}
+
 Checked<RecordBody> RecordContext::read_whole(const Bytes32& body, const TransactionHash& htxm, const Blob<0, 65'536>& proof) const {
   TRY(auto reader, or_busy(records_.read(body)));
   if (!reader) return reject(Reject::record_erased);

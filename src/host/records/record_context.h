@@ -21,6 +21,10 @@
 
 namespace caduceus {
 
+namespace roles {
+struct HeldShares;
+}
+
 struct HospitalKeys {
   IdentityKeys keys;
   SealingKey sealing;
@@ -121,6 +125,11 @@ class RecordContext {
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> visit_of(const Identity& patient);
   void visit_changed(const Identity& patient) { visits_.erase(patient); }
 
+  // Returns the hospital's shares of the sharing in force (core/roles/hospital/hospital_shares.h), which any thread may
+  // read. Errors: Reject::custody_none, share_missing.
+  [[nodiscard]] Checked<std::shared_ptr<const roles::HeldShares>> shares() const;
+  void hold(std::shared_ptr<const roles::HeldShares> shares) { shares_ = std::move(shares); }
+
   // The whole bytes of a record that is not long, on any thread. Reject::record_erased, hospital_busy.
   [[nodiscard]] Checked<RecordBody> read_whole(const Bytes32& body, const TransactionHash& htxm, const Blob<0, 65'536>& proof) const;
 
@@ -151,6 +160,7 @@ class RecordContext {
   FlowControl<Identity> unanswered_{most_unanswered};
   std::map<Identity, std::shared_ptr<const roles::Visit>> visits_;
   std::map<Identity, roles::Party> parties_;  // an account never changes (R3)
+  std::shared_ptr<const roles::HeldShares> shares_;
   std::vector<std::unique_ptr<Worker>> workers_;
 };
 

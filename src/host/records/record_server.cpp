@@ -52,7 +52,8 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       admin_(*context_, letters_, streams_, options.checkpoint),
       handovers_(*context_),
       publisher_(*context_, options.publish_every),
-      backups_(*context_, options.elsewhere, [this] { return has_room(); }) {}
+      backups_(*context_, options.elsewhere, [this] { return has_room(); }),
+      shares_(*context_, options.shares) {}
 
 RecordServer::~RecordServer() { context_->stop(); }
 
@@ -73,6 +74,7 @@ void RecordServer::start(Transport& transport) {
   answers_.start();
   publisher_.start();
   backups_.start();
+  shares_.start();
 }
 
 void RecordServer::meet(const Members& members) {
@@ -208,6 +210,10 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::TakeOver& one) { handovers_.on(std::move(call), one); },
                  [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
                  [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
+
+                 [&](const roles::AskIssuer& /*one*/) { context_->refuse(call, Reject::custody_none); },
+
+                 [&](const roles::AskVaultHolder& /*one*/) { context_->refuse(call, Reject::custody_none); },
 
                  [&](const roles::AskRecords& /*one*/) { CHECK(false); },  // was opened before it came here
              },

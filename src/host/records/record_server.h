@@ -11,6 +11,7 @@
 #include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_visits.h"
+#include "host/records/share_keeper.h"
 #include "host/runtime/fair_queue.h"
 #include "host/runtime/member_peers.h"
 
@@ -22,6 +23,7 @@ class RecordServer final : public TransportEvents {
     std::chrono::milliseconds publish_every{30'000};
     std::filesystem::path checkpoint{};  // the folder that holds a copy of the store when the operator asks for one; on the store's disk
     std::vector<std::string> elsewhere{};  // where the other hospitals' records ports listen
+    ShareStore* shares = nullptr;  // without it the hospital takes no share of the master secrets
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as
@@ -77,6 +79,7 @@ class RecordServer final : public TransportEvents {
   RecordHandovers handovers_;
   RecordPublisher publisher_;
   BackupKeeper backups_;
+  ShareKeeper shares_;
 };
 
 }  // namespace caduceus

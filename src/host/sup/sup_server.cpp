@@ -60,6 +60,14 @@ void SupServer::start(Transport& transport) {
   look_at_members();
 }
 
+void SupServer::speak(Bytes word, SupService::Then then) {
+  const std::vector<HeldKey> keys = member_.keys();
+  const CommitteeChain& committees = node_->committees();
+  const HeldKey* seated = seated_key(keys, committees.newest(), member_.self);
+  if (seated == nullptr) return then(Refusal::of(Reject::seat_signer));
+  submit(sign_custody_word(committees.at(0).name, std::move(word), member_.self, seated->key), std::move(then));
+}
+
 void SupServer::seen(std::span<const MblockHeader> mblocks) {
   for (const MblockHeader& header : mblocks) ledger_.step({header, node_->now()});
   node_->pool_changed();

@@ -41,6 +41,8 @@ class SupServer {
 
   // Submits a transaction of this hospital itself, as SupService::submit() does.
   void submit(SupTransaction transaction, SupService::Then then) { service_->submit(std::move(transaction), std::move(then)); }
+  // Signs an encoded sup::CustodyWord by the key of the hospital's seat, and submits it.
+  void speak(Bytes word, SupService::Then then);
   // Connects a hospital's node of MED (host/hospital/hospital_node.h). REQUIRES: start() was not called yet.
   void supervise(SupService::Med med) { service_->supervise(std::move(med)); }
   // Adds who hears of the members at the start, and whenever they change. REQUIRES: start() was not called yet.

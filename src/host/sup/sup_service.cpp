@@ -146,9 +146,9 @@ void SupService::receive(const Asker& asker, SupTransaction transaction) {
     answer(asker, refusal("busy", "too many transactions wait here: try again, or ask another hospital"));
     return;
   }
-  if (asker.waits() && std::holds_alternative<SeatTransaction>(transaction) && node_->has_older_peer()) {
-    answer(asker,
-           refusal("older-release", "a hospital still runs release 0.1.0, which cannot follow a change of members: upgrade it first"));
+  const bool is_newer = std::holds_alternative<SeatTransaction>(transaction) || std::holds_alternative<CustodyTransaction>(transaction);
+  if (asker.waits() && is_newer && node_->has_older_peer()) {
+    answer(asker, refusal("older-release", "a hospital still runs release 0.1.0, which cannot follow this change: upgrade it first"));
     return;
   }
   if (asker.waits()) relay_early(transaction);

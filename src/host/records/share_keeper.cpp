@@ -1,0 +1,107 @@
+#include "host/records/share_keeper.h"
+
+#include <iostream>
+
+#include "core/crypto/aead.h"
+#include "core/roles/hospital/hospital_shares.h"
+#include "host/store/durable_file.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::chrono::milliseconds look_every{100};
+constexpr std::uint64_t word_patience = 5'000;  // ms, after which a word that SUP has not taken is made anew
+
+}  // namespace
+
+Result<Bytes> ShareFile::read() {
+  constexpr std::size_t most_bytes = 65'536;
+  if (!std::filesystem::exists(path_)) return Bytes();
+  TRY(const SecretBytes sealed, read_whole(path_, most_bytes));
+  return Bytes(sealed.expose().begin(), sealed.expose().end());
+}
+
+Result<void> ShareFile::write(ByteView sealed) { return write_durably(path_, sealed, IfExists::replace); }
+
+struct ShareKeeper::Tended {
+  Result<void> saved;
+  std::optional<Bytes> word;
+  std::shared_ptr<const roles::HeldShares> held;
+};
+
+ShareKeeper::ShareKeeper(RecordContext& context, ShareStore* store)
+    : context_(context),
+      store_(store),
+      sealing_(derive_key(KeyHash::hsk, "shares", {context.keys().tables.expose()})),
+      rules_(std::make_unique<sup::SeatRules>(context.genesis().seat_rules())),
+      own_(std::make_unique<roles::OwnShares>()) {}
+
+ShareKeeper::~ShareKeeper() = default;
+
+void ShareKeeper::start() {
+  if (store_ == nullptr) return;
+  const Result<Bytes> sealed = store_->read();
+  if (!sealed || !sealed->empty()) {
+    const auto plain = sealed ? open(sealing_, {}, *sealed) : reject(Reject::truncated);
+    auto own = plain ? decode<roles::OwnShares>(plain->expose()) : reject(plain.error());
+    if (own) *own_ = *std::move(own);
+    if (!own) complain("ALARM: the file of this hospital's shares cannot be opened, so it asks the others for new ones");
+  }
+  look();
+}
+
+void ShareKeeper::look() {
+  context_.after(look_every, [this] { look(); });
+  if (is_tending_) return;
+  Bytes now = news();
+  if (now.empty() || (now == tended_ && (next_word_ == Time() || context_.now() < next_word_))) return;
+  tended_ = std::move(now);
+  tend();
+}
+
+Bytes ShareKeeper::news() const {
+  const sup::SupState& state = context_.chains().sup();
+  auto news = state.state().get(sup::StateKey::custody_round());
+  if (!news) return {};
+  const auto append = [&](const Bytes& more) { news->insert(news->end(), more.begin(), more.end()); };
+  append(state.state().get(sup::StateKey::custody()).value_or(Bytes()));
+  append(encode(sup::seated_in(TrieDraft(state.state()), *rules_).epoch));
+  append(encode(state.tip().time >= round_ends_));  // the pause after a round leaves no other trace
+  return *std::move(news);
+}
+
+void ShareKeeper::tend() {
+  is_tending_ = true;
+  roles::CustodyView seen = roles::CustodyView::of(TrieDraft(context_.chains().sup().state()), *rules_).value();
+  round_ends_ = seen.round.ends;
+  context_.work(
+      [this, view = std::move(seen)](RecordContext::Worker& worker) {
+        const roles::SharesStep step = roles::tend_shares(*own_, view, context_.self(), worker.random);
+        Tended tended;
+        if (step.is_changed || is_unsaved_) tended.saved = store_->write(seal(sealing_, {}, encode_secret(*own_).expose(), worker.random));
+        if (step.word) tended.word = encode(*step.word);
+        if (auto held = roles::held_shares(*own_, view)) tended.held = std::make_shared<const roles::HeldShares>(*std::move(held));
+        return tended;
+      },
+      [this](Tended tended) { go_on(std::move(tended)); });
+}
+
+void ShareKeeper::go_on(Tended tended) {
+  is_tending_ = false;
+  is_unsaved_ = !tended.saved;
+  context_.hold(std::move(tended.held));
+  next_word_ = tended.word || is_unsaved_ ? context_.now() + word_patience : Time();
+  if (is_unsaved_) return complain("ALARM: this hospital cannot keep its shares: " + tended.saved.error().message);
+  if (!tended.word) return;
+  context_.chains().speak(*std::move(tended.word), [this](const sup::Reply& reply) {
+    const auto* refusal = std::get_if<Refusal>(&reply);
+    // A word may come too late, or twice: the state shows what is to be said next.
+    if (refusal != nullptr && refusal->reason.value != name(Reject::custody_round)) complain("SUP refused: " + refusal->explanation.value);
+  });
+}
+
+void ShareKeeper::complain(const std::string& why) {
+  if (std::exchange(complained_, why) != why) std::clog << "shares: " << why << '\n';
+}
+
+}  // namespace caduceus
