@@ -279,6 +279,12 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"FHIR bundles or resources as JSON, any other files, and folders of them", "JSON 格式的 FHIR Bundle 或资源、其他任意文件，或含有它们的文件夹"},
     {"the receipt, as the patient's program or page saved it", "患者的程序或页面保存的凭证"},
     {"what is to be written: texts, images, documents, FHIR; they are imported first", "要写入的文本、图片、文档或 FHIR 文件；会先导入"},
+    // The master secrets.
+    {"deal the master secrets to the hospitals, and destroy them here for good", "把主密钥分发给各医院，并在此处永久销毁"},
+    {"of the network whose hospitals are to hold the secrets", "将由其医院持有主密钥的网络的创世文件"},
+    {"a hospital's node of SUP, h1=HOST:PORT; may be given several times", "某医院的 SUP 节点，h1=主机:端口；可多次给出"},
+    {"go on although some people have no account yet, or another network has this authority", "即使有人还没有账户，或另一个网络也使用该注册机构，仍继续"},
+    {"which hospitals hold the master secrets together", "哪些医院共同持有主密钥"},
     // The members of the consortium, and replaced keys.
     {"who belongs to the consortium, who is about to, and what has changed", "联盟有哪些成员、谁将加入，以及历次变更"},
     {"ask for a seat in the consortium, or for a lost key of it to be replaced", "申请加入联盟，或申请更换丢失的席位密钥"},

@@ -87,6 +87,9 @@ set_tests_properties(e2e.recovery PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS 
 # Hospitals join, rotate their keys, close and are expelled; a patient replaces her keys.
 add_test(NAME e2e.members COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/members_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.members PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE LABELS long)
+# The authority deals its secrets to the hospitals.
+add_test(NAME e2e.hand_over COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/hand_over_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.hand_over PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # A doctor's PIN, and his revocation.
 add_test(NAME e2e.confirmation COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/confirmation_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.confirmation PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)

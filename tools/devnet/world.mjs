@@ -78,13 +78,9 @@ export class Devnet {
   // Everybody enrolled and known, all servers healthy. `tell(what)` hears of progress.
   async up(tell = () => {}) {
     await this.enrolAll(tell);
-    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--authority', this.path('authority', 'authority'),
-      ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));
+    await this.makeGenesis();
     tell('hospitals');
-    await inParallel(hospitals, 2, async (name) => {
-      await this.once(`init-${name}`, () => this.of(name, 'hospital', 'init', ...this.where, '--publish-seconds', '1', '--confirm-emergencies', 'no'));
-      await this.start(name);
-    });
+    await this.startHospitals();
     tell('miners');
     await inParallel(miners, 2, async (name) => {
       await this.once(`init-${name}`, () => this.of(name, 'miner', 'init', ...this.where));
@@ -98,6 +94,17 @@ export class Devnet {
       await this.of(name, 'doctor', 'init', ...this.where, '--licence', this.path(`${name}.licence`));
     }));
     await inParallel(patients, 2, (name) => this.once(`init-${name}`, () => this.of(name, 'patient', 'init', ...this.where, '--relay', 'h1')));
+  }
+
+  async makeGenesis() {
+    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--authority', this.path('authority', 'authority'),
+      ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));
+  }
+  async startHospitals() {
+    await inParallel(hospitals, 2, async (name) => {
+      await this.once(`init-${name}`, () => this.of(name, 'hospital', 'init', ...this.where, '--publish-seconds', '1', '--confirm-emergencies', 'no'));
+      await this.start(name);
+    });
   }
 
   get where() { return ['--genesis', this.path('genesis'), '--network', this.path('network.json')]; }
@@ -118,7 +125,16 @@ export class Devnet {
     return this.of(name, 'register', '--genesis', this.path('genesis'), '--pkg', this.network.pkg, ...nodes);
   }
 
+  // The authority deals its secrets to the hospitals, and is gone for good.
+  async handOver(...more) {
+    await this.daemon('authority').stop();
+    const nodes = hospitals.flatMap((hospital) => ['--node', `${hospital}=${this.network.hospitals[hospital].sup}`]);
+    return this.of('authority', 'pkg', 'hand-over', '--genesis', this.path('genesis'), ...nodes, ...more);
+  }
+  get hasHandedOver() { return existsSync(this.path('authority', 'handed-over')); }
+
   startAuthority() {
+    if (this.hasHandedOver) return undefined;
     return this.daemon('authority').start(this.program, ['pkg', 'serve', '--dir', this.path('authority'), '--listen', this.network.pkg, '--json', ...this.words]);
   }
   // A hospital or a miner.
@@ -126,7 +142,7 @@ export class Devnet {
     const how = hospitals.includes(name) ? ['hospital', 'serve'] : ['miner', 'serve', '--cpu-share', '25'];
     return this.daemon(name).start(this.program, [...how, '--dir', this.path(name), '--json', ...this.words], more);
   }
-  get servers() { return ['authority', ...hospitals, ...miners]; }
+  get servers() { return [...(this.hasHandedOver ? [] : ['authority']), ...hospitals, ...miners]; }
 
   // Fails when one of those that it stops had a bug, a sanitizer's report or a CHECK, whatever else went well.
   async down() {

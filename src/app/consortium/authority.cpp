@@ -1,5 +1,8 @@
 #include "app/consortium/authority.h"
 
+#include <fcntl.h>
+#include <sys/file.h>
+
 #include "client/consortium/member.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/index_key.h"
@@ -87,6 +90,10 @@ std::filesystem::path AuthorityFolder::invited(const Identity& hospital) const {
 std::filesystem::path AuthorityFolder::accounts(const Identity& patient) const { return folder_ / "accounts" / file_name(patient); }
 
 Result<void> AuthorityFolder::check(Language language) const {
+  if (std::filesystem::exists(handed_over())) {
+    const bool has_secrets = std::filesystem::exists(keystore());
+    return failure(say(language, has_secrets ? Phrase::hand_over_unfinished : Phrase::hand_over_is_done, {folder_.string()}));
+  }
   if (exists()) return {};
   return failure(say(language, Phrase::no_authority_here, {folder_.string()}));
 }
@@ -116,8 +123,57 @@ Result<void> AuthorityFolder::publish(const AuthoritySecrets& secrets) const {
   return {};
 }
 
+Result<FileDescriptor> AuthorityFolder::lock(Use use, Language language) const {
+  FileDescriptor lock(::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (!lock.is_open()) return system_failure("cannot open", folder_);
+  if (::flock(lock.get(), (use == Use::alone ? LOCK_EX : LOCK_SH) | LOCK_NB) == 0) return lock;
+  return failure(say(language, Phrase::hand_over_serves, {folder_.string()}));
+}
+
+Result<EnrolledSubjects> AuthorityFolder::enrolled(const NetworkId& net) const {
+  EnrolledSubjects all;
+  std::error_code error;
+  for (const auto& file : std::filesystem::directory_iterator(folder_ / "issued", error)) {
+    // A write that a crash cut short has an ending behind the version, and its keys never left.
+    const std::string name = file.path().filename().string();
+    if (name.find('.', name.rfind('-')) != std::string::npos) continue;
+    TRY(const Issued issued, load<Issued>(file.path(), "a record of what was issued"));
+    const Identity& identity = issued.identity;
+    if (identity.role != Role::patient) {
+      all.subjects.push_back(identity);
+      continue;
+    }
+    TRY(const auto terms, load_if_there<PatientRegistrationTerms>(accounts(identity) / to_hex(net), "a record of a patient's account"));
+    all.subjects.push_back(terms ? terms->account : med_account(net, identity));
+    std::error_code none;
+    const std::filesystem::directory_iterator networks(accounts(identity), none);
+    if (std::distance(begin(networks), end(networks)) > (terms ? 1 : 0)) all.has_other_network = true;
+  }
+  if (error) return failure("cannot read {0}: {1}", {(folder_ / "issued").string(), error.message()});
+  return all;
+}
+
+Result<void> AuthorityFolder::begin_hand_over() const { return write_durably(handed_over(), {}, IfExists::replace); }
+
+Result<void> AuthorityFolder::end_hand_over(bool is_in_force) const {
+  if (is_in_force) TRY_VOID(begin_hand_over());
+  // What was issued holds members' keys, sealed. The keystore goes last: while it is there, the command can go on.
+  using Paths = std::vector<std::filesystem::path>;
+  const Paths secret{folder_ / "issued", folder_ / "tokens", folder_ / "accounts", folder_ / "invited", keystore()};
+  for (const std::filesystem::path& path : is_in_force ? secret : Paths{handed_over()}) {
+    std::error_code error;
+    std::filesystem::remove_all(path, error);
+    if (error) return failure("cannot remove {0}: {1}", {path.string(), error.message()});
+  }
+  return sync_folder(folder_);
+}
+
 TlsCredentials EnrolmentAuthority::credentials() const {
-  return {secrets_.server.bytes(), secrets_.server_certificate.value, secrets_.known.certificate.value};
+  return credentials_of(secrets_, secrets_.server.bytes(), secrets_.server_certificate.value);
+}
+
+TlsCredentials EnrolmentAuthority::credentials_of(const AuthoritySecrets& secrets, SecretBytes key, Bytes certificate) {
+  return {std::move(key), std::move(certificate), secrets.known.certificate.value};
 }
 
 Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& request, Time now) {

@@ -7,12 +7,15 @@
 //   DIR/issued/NAME       what an identity was given; NAME = role-name-version
 //   DIR/accounts/NAME/NET a patient's account that was signed for the network NET (PatientRegistrationTerms)
 //   DIR/invited/NAME      how many tokens a hospital was given today
+//   DIR/handed-over       is there from when its deals leave (§12); once the hospitals hold the secrets, all that is not
+//                         public is deleted
 #pragma once
 
 #include "client/consortium/enrolment.h"
 #include "client/consortium/sealed_file.h"
 #include "client/words/phrases.h"
 #include "host/net/certificate.h"
+#include "host/store/file_descriptor.h"
 
 namespace caduceus {
 
@@ -29,6 +32,12 @@ struct AuthoritySecrets {
   static auto fields(auto& self) {
     return std::tie(self.master, self.accounts, self.tls, self.server, self.answers, self.known, self.server_certificate);
   }
+};
+
+// EnrolledSubjects are all who have keys of an authority, as SUP would name them: a patient by her account on MED.
+struct EnrolledSubjects {
+  std::vector<Identity> subjects;
+  bool has_other_network = false;  // a patient has an account on one
 };
 
 // Finds an authority's files, with or without its secrets.
@@ -49,11 +58,21 @@ class AuthorityFolder {
   // Opens the keystore, and writes the public files again if they are gone. Errors: no authority here, another
   // passphrase.
   [[nodiscard]] Result<AuthoritySecrets> open(const SecretBytes& passphrase, Language language = language_of({})) const;
-  // Fails if there is no authority here.
+  // Fails if there is no authority here, or it has begun to hand over.
   [[nodiscard]] Result<void> check(Language language) const;
-  [[nodiscard]] bool exists() const { return std::filesystem::exists(keystore()); }
+  [[nodiscard]] bool exists() const { return std::filesystem::exists(keystore()) || std::filesystem::exists(handed_over()); }
+
+  // Keeps a hand-over and a server apart, for as long as the descriptor lives. Failure: the other one runs.
+  enum class Use : std::uint8_t { beside_others, alone };
+  [[nodiscard]] Result<FileDescriptor> lock(Use use, Language language) const;
+  [[nodiscard]] Result<EnrolledSubjects> enrolled(const NetworkId& net) const;
+  // Makes the authority enrol nobody any more, durably.
+  [[nodiscard]] Result<void> begin_hand_over() const;
+  // Deletes the secrets if the hospitals hold them; otherwise the authority enrols again.
+  [[nodiscard]] Result<void> end_hand_over(bool is_in_force) const;
 
  private:
+  [[nodiscard]] std::filesystem::path handed_over() const { return folder_ / "handed-over"; }
   [[nodiscard]] Result<void> publish(const AuthoritySecrets& secrets) const;
 
   std::filesystem::path folder_;
@@ -88,6 +107,8 @@ class EnrolmentAuthority {
 
   [[nodiscard]] const sup::Authority& known() const { return secrets_.known; }
   [[nodiscard]] TlsCredentials credentials() const;
+  // Returns credentials that trust this authority.
+  [[nodiscard]] static TlsCredentials credentials_of(const AuthoritySecrets& secrets, SecretBytes key, Bytes certificate);
 
  private:
   // Returns whom the hospital may invite. Errors: as invite().

@@ -37,6 +37,7 @@ void show_parameters(const PkgOptions& options, const AuthoritySecrets& secrets)
 Result<void> init(const PkgOptions& options) {
   const AuthorityFolder folder(options.directory);
   if (folder.exists()) {
+    TRY_VOID(folder.check(language_of(options.language)));
     return options.fail(Phrase::authority_is_there, {folder.keystore().string()});
   }
   TRY(const SecretBytes passphrase,
@@ -65,6 +66,7 @@ void add_pkg(const Command& app) {
                           "pkg parameters --dir authority --passphrase-file passphrase", parameters);
   add_pkg_token(pkg);
   add_pkg_serve(pkg);
+  add_pkg_hand_over(pkg);
 }
 
 }  // namespace caduceus

@@ -7,5 +7,6 @@ namespace caduceus {
 
 void add_pkg_token(const Command& pkg);
 void add_pkg_serve(const Command& pkg);
+void add_pkg_hand_over(const Command& pkg);
 
 }  // namespace caduceus

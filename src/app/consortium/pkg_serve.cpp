@@ -143,6 +143,7 @@ Result<void> serve(const PkgServeOptions& options) {
   if (!address) return options.fail(Phrase::no_address, {options.listen});
   const AuthorityFolder folder(options.directory);
   TRY_VOID(folder.check(language_of(options.language)));
+  TRY(const FileDescriptor lock, folder.lock(AuthorityFolder::Use::beside_others, language_of(options.language)));
   TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::master_passphrase)));
   TRY(AuthoritySecrets secrets, folder.open(passphrase, language_of(options.language)));
   const std::string server = to_hex(fingerprint(secrets.server_certificate.value));

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "host/store/public_file.h"
-
 namespace caduceus {
 namespace {
 
@@ -25,17 +23,6 @@ Result<Proven> SupReader::prove(const sup::AskProof& question) {
   auto proven = client_.prove(question, seen_);
   if (proven) seen_ = proven->height;
   return proven;
-}
-
-template <class T>
-Result<Known<std::optional<T>>> SupReader::read(Bytes key) {
-  TRY(const Proven proven, prove(in_state(std::move(key))));
-  Known<std::optional<T>> known{{}, proven.height, proven.time};
-  if (!proven.value) return known;
-  auto value = decode<T>(*proven.value);
-  if (!value) return refused("a record on SUP", value.error());
-  known.value = *std::move(value);
-  return known;
 }
 
 Result<Known<std::optional<MemberAccount>>> SupReader::account(const Identity& identity) {

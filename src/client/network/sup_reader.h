@@ -4,6 +4,7 @@
 #include "client/network/sup_client.h"
 #include "core/chain/revocation.h"
 #include "core/sup/state_entries.h"
+#include "host/store/public_file.h"
 
 namespace caduceus {
 
@@ -38,12 +39,24 @@ class SupReader {
   using Emergency = std::pair<TransactionHash, sup::EmergencyRecord>;
   [[nodiscard]] Result<Known<std::vector<Emergency>>> emergencies(Height since);
 
+  // Returns the record under any key of the state.
+  template <class T>
+  [[nodiscard]] Result<Known<std::optional<T>>> read(Bytes key) {
+    TRY(const Proven proven, prove({sup::SnapshotTrie::state, {std::move(key)}}));
+    Known<std::optional<T>> known{{}, proven.height, proven.time};
+    if (!proven.value) return known;
+    auto value = decode<T>(*proven.value);
+    if (!value) return refused("a record on SUP", value.error());
+    known.value = *std::move(value);
+    return known;
+  }
+  // Makes later answers wait for this block.
+  void have_seen(Height height) { seen_ = std::max(seen_, height); }
+
   // What is not read but written.
   [[nodiscard]] SupClient& client() { return client_; }
 
  private:
-  template <class T>
-  [[nodiscard]] Result<Known<std::optional<T>>> read(Bytes key);
   [[nodiscard]] Result<Proven> prove(const sup::AskProof& question);
   [[nodiscard]] Result<void> add_page(const Proven& page, std::vector<Emergency>& all);
 

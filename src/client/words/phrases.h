@@ -7,6 +7,7 @@
 
 #include "client/words/chain_phrases.h"
 #include "client/words/common_messages.h"
+#include "client/words/custody_phrases.h"
 #include "client/words/desk_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
@@ -65,6 +66,7 @@ enum class Language { english, chinese };
   CADUCEUS_HOSPITAL_PHRASES(X)   \
   CADUCEUS_HOUSE_PHRASES(X)      \
   CADUCEUS_INVITATION_PHRASES(X) \
+  CADUCEUS_CUSTODY_PHRASES(X)    \
   CADUCEUS_MEMBER_PHRASES(X)     \
   CADUCEUS_PAGE_PHRASES(X)       \
   CADUCEUS_PATIENT_PHRASES(X)    \

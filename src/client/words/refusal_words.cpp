@@ -311,7 +311,7 @@ constexpr auto words = std::to_array<RefusalWords>({
      "too few hospitals would be left that hold shares of the master secrets: start those that are down, and try again when caduceus hospital shares lists them",
      "持有主密钥份额的医院将会过少：请启动已停机的医院，待 caduceus hospital shares 列出它们后重试"},
     {"custody_none", "the authority has not handed its secrets over to the hospitals: ask the consortium's operators",
-     "密钥中心尚未把主密钥移交给各医院：请联系联盟的运维人员"},
+     "注册机构尚未把主密钥移交给各医院：请联系联盟的运维人员"},
     {"custody_held", "the hospitals hold the master secrets already: ask a hospital for an invitation",
      "主密钥已由各医院共同持有：请向医院索取邀请"},
     {"share_missing", "this hospital has no share of the master secrets at the moment: try again in some minutes, or ask another hospital",

@@ -10,7 +10,7 @@ add_subdirectory(doctor)
 add_subdirectory(patient)
 
 caduceus_test(roles
-  SOURCES doctor/doctor_test.cpp doctor/doctor_written_test.cpp
+  SOURCES doctor/doctor_test.cpp doctor/doctor_written_test.cpp hospital/hospital_shares_test.cpp
   TOGETHER access_log_test.cpp letter_test.cpp mailbox_test.cpp tables_test.cpp hospital/hospital_test.cpp
            hospital/hospital_disputes_test.cpp hospital/hospital_readmission_test.cpp
            hospital/verified_licences_test.cpp doctor/doctor_cases_test.cpp patient/patient_index_test.cpp

@@ -9,7 +9,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::chrono::milliseconds look_every{100};
+constexpr std::chrono::milliseconds shares_look_every{100};
 constexpr std::uint64_t word_patience = 5'000;  // ms, after which a word that SUP has not taken is made anew
 
 }  // namespace
@@ -51,7 +51,7 @@ void ShareKeeper::start() {
 }
 
 void ShareKeeper::look() {
-  context_.after(look_every, [this] { look(); });
+  context_.after(shares_look_every, [this] { look(); });
   if (is_tending_) return;
   Bytes now = news();
   if (now.empty() || (now == tended_ && (next_word_ == Time() || context_.now() < next_word_))) return;

@@ -1,0 +1,15 @@
+// Reads from SUP who holds the master secrets (docs/protocol.md §12), with proofs.
+#pragma once
+
+#include "client/network/sup_reader.h"
+#include "core/sup/custody.h"
+
+namespace caduceus {
+
+// Returns the sharing in force, or nothing while the authority has not handed over. Failure: as SupReader::read().
+[[nodiscard]] inline Result<std::optional<sup::Custody>> read_custody(SupReader& sup) {
+  TRY(auto known, sup.read<sup::Custody>(sup::StateKey::custody()));
+  return std::move(known.value);
+}
+
+}  // namespace caduceus
