@@ -104,7 +104,9 @@ struct CustodySteps {
     ASSERT_THAT(authority_says(beginning(round)), accepted());
     speak();
     if (view().round.phase == RoundPhase::keys) wait_a_phase();
-    if (view().round.phase == RoundPhase::deals) EXPECT_THAT(authority_says(authoritys_deals()), accepted());
+    if (view().round.phase == RoundPhase::deals) {
+      EXPECT_THAT(authority_says(authoritys_deals()), accepted());
+    }
     finish_round();
   }
 
