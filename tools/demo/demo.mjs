@@ -28,6 +28,10 @@ async function records(story, net) {
     await net.up((what) => story.wait(`${story.texts.doing.up}: ${story.texts.up[what]}`));
     return { hospitals: hospitals.length, processes: net.servers.length };
   });
+  await story.step('handOver', async () => {
+    const { holders, threshold } = await net.handOver();
+    return { holders: holders.length, threshold };
+  });
   await story.step('import', async () => {
     let resources = 0, accepted = 0, refused = 0, found = 0;
     for (const name of patients) {

@@ -15,7 +15,7 @@ const en = {
   },
   up: { authority: 'the enrolment authority', enrol: 'everybody enrols', hospitals: 'four hospitals', miners: 'two miners', accounts: 'accounts on SUP', people: 'licences and wallets' },
   doing: {
-    up: 'starting the network', import: 'reading two FHIR bundles', visits: 'first visits', write: 'doctors write', received: 'records reach the patients',
+    up: 'starting the network', handOver: 'the authority hands its secrets over', import: 'reading two FHIR bundles', visits: 'first visits', write: 'doctors write', received: 'records reach the patients',
     anchored: 'mining and anchoring', grant: 'asking and granting', share: 'one record', share3: 'three records', fourth: 'a fourth one', expired: 'after expiry',
     revoked: 'after revocation', seen: 'what the patient sees', allergy: 'a doctor notes an allergy', down: 'a hospital does not answer', biometrics: 'enrolling biometrics, publishing the index', open: 'opening the index in an emergency',
     read: 'reading a record in an emergency', wakes: 'the patient wakes', dispute: 'she disputes it', grants: 'grants at four hospitals', licence: 'the licence is revoked',
@@ -25,6 +25,7 @@ const en = {
   },
   done: {
     up: (o) => `${o.processes} processes are up: an authority, ${o.hospitals} hospitals, two miners. Doctors and patients are enrolled.`,
+    handOver: (o) => `The authority deals its secrets to ${o.holders} hospitals, and destroys them. From now on it takes ${o.threshold} hospitals together to issue keys or to open a vault.`,
     import: (o) => `${o.accepted} of ${o.resources} FHIR resources are valid R4, ${o.refused} are refused with an OperationOutcome: ${o.records} records.`,
     visits: (o) => `The patients meet their hospitals: ${o.visits} key agreements.`,
     write: (o) => `Four doctors write ${o.records} records; each signs under slots that are never used twice.`,
@@ -76,7 +77,7 @@ const zh = {
   },
   up: { authority: '注册机构', enrol: '所有人注册', hospitals: '四家医院', miners: '两名矿工', accounts: 'SUP 账户', people: '执照与钱包' },
   doing: {
-    up: '启动网络', import: '读取两个 FHIR 数据包', visits: '初次就诊', write: '医生书写病历', received: '病历送达患者', anchored: '挖矿与锚定', grant: '请求与授权',
+    up: '启动网络', handOver: '注册机构移交主密钥', import: '读取两个 FHIR 数据包', visits: '初次就诊', write: '医生书写病历', received: '病历送达患者', anchored: '挖矿与锚定', grant: '请求与授权',
     share: '一份病历', share3: '三份病历', fourth: '第四份', expired: '过期之后', revoked: '撤销之后', seen: '患者看到的', allergy: '医生记录过敏', down: '一家医院没有响应', biometrics: '登记生物特征并发布索引',
     open: '紧急情况下打开索引', read: '紧急情况下读取病历', wakes: '患者醒来', dispute: '她提出异议', grants: '在四家医院授权', licence: '吊销执照', reinstated: '恢复执照',
     forged: '伪造的授权', replay: '重放的请求', stolen: '别的医生使用该授权', tampered: '篡改病历的医院', killed: '用 -9 终止一家医院', audit: '审计所有访问日志',
@@ -84,6 +85,7 @@ const zh = {
   },
   done: {
     up: (o) => `${o.processes} 个进程已启动：一个注册机构、${o.hospitals} 家医院、两名矿工。医生与患者均已注册。`,
+    handOver: (o) => `注册机构把主密钥分发给 ${o.holders} 家医院后将其销毁。此后须由 ${o.threshold} 家医院合作，才能签发密钥或打开保险库。`,
     import: (o) => `${o.resources} 个 FHIR 资源中 ${o.accepted} 个符合 R4，${o.refused} 个被拒绝并附 OperationOutcome：共 ${o.records} 份病历。`,
     visits: (o) => `患者与医院初次见面：${o.visits} 次密钥协商。`,
     write: (o) => `四位医生书写了 ${o.records} 份病历，每个签名槽位绝不重复使用。`,
