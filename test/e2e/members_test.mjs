@@ -163,7 +163,12 @@ async function replaceKeys(grant) {
   writeFileSync(net.path('code'), `${code}\n`);
   await net.of('h3', 'hospital', 'invite', '--role', 'patient', '--out', net.path('new.invitation'));
   await net.of('new', 'patient', 'start', net.path('new.invitation'));
-  const done = await net.of('new', 'patient', 'replace-keys', '--old', net.path('recovered'), '--code-file', net.path('code'));
+  const replace = ['patient', 'replace-keys', '--old', net.path('recovered'), '--code-file', net.path('code')];
+  await net.daemon('h7').stop({ signal: 'SIGKILL' });
+  const partly = await net.attemptOf('new', ...replace);
+  expect(partly.status === 1 && partly.json?.waiting.join() === 'h7', `with a hospital down: ${partly.err} ${partly.out}`);
+  await net.start('h7');
+  const done = await until('the same command goes on', () => net.of('new', ...replace));
   expect(done.hospitals.includes('h7') && done.hospitals.includes('h2') && done.waiting.length === 0, JSON.stringify(done));
   refused(await fetch(net, grant), /grant_/);
   const [record] = await anchored('new', 'h7', 1);

@@ -38,6 +38,7 @@ Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   if (const auto synced = sync(wallet); !synced) report.troubles.push_back(wallet.say(synced.error()));
   report.add({"hospitals", "", moved}).add({"waiting", "", waiting});
   if (!moved.empty()) report.say(wallet.say(Phrase::replace_done, {ShownValue(moved).text(), old.folder().string()}));
+  if (moved.empty() && waiting.empty()) report.say(wallet.say(Phrase::replace_nothing));
   if (!waiting.empty()) report.missing = wallet.say(Phrase::replace_waits, {ShownValue(waiting).text()});
   return report;
 }

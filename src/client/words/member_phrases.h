@@ -78,6 +78,8 @@
   X(replace_needs_new,                                                                                                                                                            \
     "the old wallet and the new one are the same patient's, or of two networks: start a new wallet first, by " "an invitation of any hospital",                                   \
     "新旧钱包属于同一身份，或不在同一网络：请先凭任一医院的邀请码建立新钱包")                                                                                                     \
+  X(replace_nothing, "No hospital knows the old keys, so there is nothing to move. Go on with this new wallet.",                                                                  \
+    "没有医院登记过旧密钥，因此没有需要转移的内容。请继续使用这个新钱包。")                                                                                                       \
   X(replace_done, \
     "Your records at {0} belong to your new keys now, and all that was granted by the old ones has ended. " \
     "Give your doctors your new card, and enrol your biometrics again. Who read your records before, {1} " \

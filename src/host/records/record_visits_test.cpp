@@ -53,6 +53,21 @@ TEST_F(record_readmission, of_a_patient_without_her_keys_gives_her_all_records_a
   EXPECT_EQ(refusal(patient(), roles::Meet{card(), other->hello()}), name_of(Reject::agreement_pinned));
 }
 
+TEST_F(record_readmission, to_another_name_by_her_own_order_needs_the_wish_of_that_name) {
+  visit();
+  deliver({text(1)});
+  const Identity renamed{Role::patient, {"0a11"}, 1}, stranger{Role::patient, {"0b22"}, 1};
+  const roles::Readmit own{renamed, patient(), {std::string(roles::own_order)}};
+  EXPECT_EQ(refusal(patient(), own), name_of(Reject::readmission));
+  EXPECT_EQ(refusal(stranger, own), name_of(Reject::caller_other));
+  get<roles::Done>(renamed, roles::Readmit{renamed, stranger, own.reason});
+  EXPECT_EQ(refusal(patient(), own), name_of(Reject::readmission)) << "the new name wants somebody else's records";
+  get<roles::Done>(renamed, own);
+  EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 1U) << "a wish orders nothing";
+  get<roles::Done>(patient(), own);
+  EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 2U) << "with its notice";
+}
+
 TEST_F(record_readmission, leaves_the_pinned_agreement_until_she_confirms_another) {
   visit();
   deliver({text(1)});
