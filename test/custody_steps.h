@@ -5,7 +5,6 @@
 #include <set>
 
 #include "core/roles/hospital/hospital_shares.h"
-#include "test/attacks/refusal.h"
 #include "test/epochs.h"
 #include "test/sup_steps.h"
 
@@ -31,12 +30,12 @@ struct CustodySteps {
   [[nodiscard]] std::optional<roles::HeldShares> held(int hospital) { return roles::held_shares(disks[hospital], view()); }
   [[nodiscard]] EncodedG2 key_of(int member) const { return seated_in(state(), rules).seat_of(TestEpochs::hospital(member))->key; }
 
-  // Makes a block. Expects that a refused transaction leaves no trace.
+  // Makes a block. Checks that a refused transaction leaves no trace.
   Checked<void> block(const std::optional<SupTransaction>& transaction = std::nullopt) {
     const auto next = [&] { return Transition(*steps.state, steps.place(), steps.anchoring, &rules); };
     Transition after = next();
     if (const auto applied = transaction ? after.apply(*transaction) : Checked<void>(); !applied) {
-      EXPECT_EQ(after.state()->roots, next().state()->roots);
+      CHECK(after.state()->roots == next().state()->roots);
       return applied;
     }
     steps.state = after.state();
@@ -61,8 +60,8 @@ struct CustodySteps {
   // Has the first `approvers` members approve of a newcomer, whose node runs from then on.
   void seat(int newcomer, int approvers) {
     const SeatChange join = epochs.join(newcomer);
-    for (int member = 1; member <= approvers; ++member) EXPECT_THAT(change(member, join), accepted());
-    EXPECT_THAT(change(newcomer, join), accepted());
+    for (int member = 1; member <= approvers; ++member) CHECK(change(member, join).has_value());
+    CHECK(change(newcomer, join).has_value());
     up.insert(newcomer);
   }
 
@@ -81,7 +80,7 @@ struct CustodySteps {
         auto word = word_of(hospital);
         if (!word) continue;
         tamper(hospital, *word);
-        ASSERT_THAT(say(hospital, *word), accepted()) << "h" << hospital;
+        CHECK(say(hospital, *word).has_value());
         has_spoken = true;
       }
     }
@@ -101,12 +100,10 @@ struct CustodySteps {
     return word;
   }
   void hand_over(std::uint64_t round = 1) {
-    ASSERT_THAT(authority_says(beginning(round)), accepted());
+    CHECK(authority_says(beginning(round)).has_value());
     speak();
     if (view().round.phase == RoundPhase::keys) wait_a_phase();
-    if (view().round.phase == RoundPhase::deals) {
-      EXPECT_THAT(authority_says(authoritys_deals()), accepted());
-    }
+    if (view().round.phase == RoundPhase::deals) CHECK(authority_says(authoritys_deals()).has_value());
     finish_round();
   }
 

@@ -8,7 +8,7 @@ target_link_libraries(fuzz_world PUBLIC med roles sup sup_world threshold_world 
 target_include_directories(fuzz_world PUBLIC ${CMAKE_SOURCE_DIR})
 
 add_library(fuzz_core_targets OBJECT target.cpp)
-target_link_libraries(fuzz_core_targets PUBLIC fuzz_world doctor_roles patient_roles)
+target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
 add_executable(fuzz)
 target_link_libraries(fuzz PRIVATE fuzz_core_targets commands)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
@@ -66,6 +66,6 @@ caduceus_fuzz_targets(fuzz_core_targets 300
   med_message multi_signature notice open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
-  timeout_certificate verification_key wallet_letter threshold_message epoch_ends)
+  timeout_certificate verification_key wallet_letter threshold_message epoch_ends custody_word)
 caduceus_fuzz_targets(fuzz 300
   authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)

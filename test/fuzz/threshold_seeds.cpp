@@ -1,4 +1,5 @@
 #include "test/fuzz/corpus.h"
+#include "test/fuzz/custody_run.h"
 #include "test/fuzz/threshold_run.h"
 
 namespace caduceus::fuzz {
@@ -23,6 +24,10 @@ void add_threshold(const Corpus& corpus) {
   add("valid_opening_part", run.opened.parts[0]);
   run.anew.terms.threshold = 4;
   add("threshold_above_holders", run.anew.terms);
+
+  const sup::HonestHandOver hand_over;
+  int number = 0;
+  for (const auto& moment : hand_over.moments) corpus.add_value("custody_word", moment.word, "valid_" + std::to_string(++number));
 }
 
 }  // namespace caduceus::fuzz

@@ -1,3 +1,4 @@
+#include "test/attacks/refusal.h"
 #include "test/custody_steps.h"
 
 namespace caduceus::sup {
