@@ -72,6 +72,7 @@ async function sharesComeByThemselves() {
   await net.start('h2');
   now = await allHold(now.round);
   expect(/ALARM: the file of this hospital's shares/.test(net.daemon('h2').errors), net.daemon('h2').errors);
+  await until('the damaged file goes', () => readdirSync(net.path('h2')).filter((name) => name.startsWith('shares')).length === 1);
   await net.of('h3', 'hospital', 'rotate');
   const began = Date.now();
   now = await allHold(now.round);

@@ -31,6 +31,9 @@ Checked<void> admit(TrieDraft& state, const Seated& seated, const Identity& memb
     return reject(Reject::admission_taken);
   AdmissionRecord record = state.record<AdmissionRecord>(StateKey::admission(subject)).value_or(AdmissionRecord{word.seal, {}, false});
   auto& admitters = record.admitters.items;
+  // The word of a hospital that has gone neither counts, nor keeps a name from anybody.
+  if (!record.is_made) std::erase_if(admitters, [&](const Identity& one) { return seated.seat_of(one) == nullptr; });
+  if (!record.is_made && admitters.empty()) record.seal = word.seal;
   if (record.is_made || record.seal != word.seal || std::ranges::count(admitters, member) != 0) return reject(Reject::admission_taken);
   if (subject.role == Role::doctor) TRY_VOID(check_next_keys(state, member, subject));
 
@@ -40,7 +43,6 @@ Checked<void> admit(TrieDraft& state, const Seated& seated, const Identity& memb
   if (++today.count > most_admissions) return reject(Reject::admission_limit);
 
   // A hospital licenses doctors and backs emergencies, so one member alone must not make up another.
-  std::erase_if(admitters, [&](const Identity& one) { return seated.seat_of(one) == nullptr; });
   admitters.push_back(member);
   record.is_made = subject.role != Role::hospital || admitters.size() >= quorum_of(seated.seats.size());
   state.put(StateKey::admission(subject), encode(record));

@@ -37,7 +37,7 @@ std::vector<threshold::DealRound> deal_rounds(const NetworkId& net, const Custod
   for (Byte secret = 0; secret < secret_count; ++secret) rounds.emplace_back(round.terms(net, threshold::SecretName{secret}));
   for (const auto& [from, sent] : deals) {
     const auto secrets = round.dealt_by(from);
-    for (std::size_t i = 0; i < secrets.size(); ++i) CHECK(rounds[static_cast<std::size_t>(secrets[i])].add(sent.deals.items[i]));
+    for (std::size_t i = 0; i < secrets.size(); ++i) rounds[static_cast<std::size_t>(secrets[i])].add_committed(sent.deals.items[i]);
   }
   for (threshold::DealRound& one : rounds) one.end_deals();
   return rounds;

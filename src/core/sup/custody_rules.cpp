@@ -79,7 +79,7 @@ class Dealing {
       state_.remove(StateKey::deals(from));
     }
     round_.recipients.items[holder - 1U].has_judged = true;
-    if (std::ranges::all_of(round_.recipients.items, &RoundRecipient::has_judged)) end_verdicts();
+    if (std::ranges::all_of(round_.recipients.items, &RoundRecipient::has_judged)) round_.ends = now_;  // with this block
     return keep();
   }
 
@@ -186,7 +186,6 @@ class Dealing {
 };
 
 Checked<void> apply_authority_word(TrieDraft& state, const SeatRules& rules, const CustodyWord& word, Time now) {
-  if (state.contains(StateKey::custody())) return reject(Reject::custody_held);
   if (const auto* begin = std::get_if<BeginHandOver>(&word)) return Dealing(state, rules, now).begin(*begin);
   if (const auto* deals = std::get_if<Deals>(&word)) return Dealing(state, rules, now).deal(nullptr, *deals);
   const auto* enrolled = std::get_if<AlreadyEnrolled>(&word);
@@ -202,6 +201,7 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   const Seat* seat = seated.seat_of(terms.hospital);
   const bool is_authority = terms.key == EncodedG2::of(rules.custody.accounts);
   if (seat == nullptr || (!is_authority && seat->key != terms.key)) return reject(Reject::seat_signer);
+  if (is_authority && state.contains(StateKey::custody())) return reject(Reject::custody_held);
   TRY(const CustodyWord word, decode<CustodyWord>(terms.word.value));
   if (is_authority) return apply_authority_word(state, rules, word, now);
   if (const auto* admission = std::get_if<Admit>(&word)) return admit(state, seated, terms.hospital, *admission, now);
@@ -211,6 +211,18 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   if (const auto* verdict = std::get_if<Verdict>(&word)) return dealing.judge(terms.hospital, *verdict);
   if (const auto* receipts = std::get_if<Receipts>(&word)) return dealing.confirm(terms.hospital, *receipts);
   return reject(Reject::seat_signer);
+}
+
+bool is_admission(const CustodyTerms& terms) { return terms.word.value.front() == CustodyWord(Admit()).index(); }
+
+void break_off_round(TrieDraft& state, Time now) {
+  if (!state.contains(StateKey::phase_end())) return;
+  CustodyRound round = state.record<CustodyRound>(StateKey::custody_round()).value();
+  round.phase = RoundPhase::over;
+  round.ends = now;
+  round.made.reset();
+  state.put(StateKey::custody_round(), encode(round));
+  state.remove(StateKey::phase_end());
 }
 
 void end_late_phase(TrieDraft& state, const SeatRules& rules, Time now) {

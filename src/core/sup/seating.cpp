@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/sup/custody.h"
+#include "core/sup/custody_rules.h"
 
 namespace caduceus::sup {
 namespace {
@@ -120,6 +121,7 @@ class Seating {
       for (const Seat& seat : seats_) take_out(seat.hospital, [&](const Approval& one) { return one.change.hospital == change_.hospital; });
     }
     put(change_.hospital, {});
+    if (change_.action != SeatAction::rotate && seat_of(change_.hospital) != nullptr) break_off_round(state_, now_.time);
     state_.put(StateKey::change_into(epoch_ + 1), encode(ChangeRecord{now_, change_}));
     if (change_.unseats()) state_.put(StateKey::departure(change_.hospital), encode(change_));
     return {};

@@ -25,7 +25,6 @@ Transition::Transition(const SupState& parent, const BlockPlace& place, const An
   tick(rules.fresh_step);
   anchor(rules);
   forget_sblocks();
-  if (seats_ != nullptr) end_late_phase(state_, *seats_, place_.time);
 }
 
 void Transition::expire() {
@@ -237,6 +236,7 @@ Checked<void> Transition::observe(const MblockHeader& header) {
 }
 
 std::shared_ptr<const SupState> Transition::state() {
+  if (seats_ != nullptr) end_late_phase(state_, *seats_, place_.time);
   state_.put(StateKey::tip(), encode(tip_));
   std::ranges::sort(emergencies_);  // so that independent transactions leave one state in any order
   for (std::size_t begin = 0; begin < emergencies_.size(); begin += most_in_page) {

@@ -23,8 +23,7 @@ constexpr std::uint64_t observed_window = 120'000;
 
 class Transition {
  public:
-  // Takes off revocations whose time is over, anchors the branch that was observed before this block, and ends a
-  // phase of dealing whose time is over.
+  // Takes off revocations whose time is over, and then anchors the branch that was observed before this block.
   // Without `seats` nobody is a member. REQUIRES: `seats` outlives the transition.
   Transition(const SupState& parent, const BlockPlace& place, const AnchorRules& rules, const SeatRules* seats = nullptr);
 

@@ -87,6 +87,8 @@ class DealRound {
 
   // Takes a deal, until end_deals(). Errors: Reject::deal_terms, holder_unknown, deal_secret, deal_proof.
   [[nodiscard]] Checked<void> add(const Deal& deal);
+  // Takes a deal that add() has accepted under these terms before.
+  void add_committed(const Deal& deal) { deals_.push_back(deal); }
   void end_deals() { takes_deals_ = false; }
 
   // Returns a complaint for each deal whose share for this recipient is wrong.

@@ -4,6 +4,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/hospital_shares.h"
+#include "host/runtime/halt.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -16,12 +17,25 @@ constexpr std::uint64_t word_patience = 5'000;  // ms, after which a word that S
 
 Result<Bytes> ShareFile::read() {
   constexpr std::size_t most_bytes = 65'536;
-  if (!std::filesystem::exists(path_)) return Bytes();
+  std::error_code error;
+  if (!std::filesystem::exists(path_, error) && !error) return Bytes();
   TRY(const SecretBytes sealed, read_whole(path_, most_bytes));
   return Bytes(sealed.expose().begin(), sealed.expose().end());
 }
 
 Result<void> ShareFile::write(ByteView sealed) { return write_durably(path_, sealed, IfExists::replace); }
+
+Result<void> ShareFile::set_aside(ByteView sealed) {
+  return write_durably(path_.string() + ".unopened-" + to_hex(sha256(sealed)).substr(0, 8), sealed, IfExists::replace);
+}
+
+void ShareFile::erase_leftovers() {
+  const std::string beginning = path_.filename().string() + ".";
+  std::error_code none;
+  for (const auto& file : std::filesystem::directory_iterator(path_.parent_path(), none)) {
+    if (file.path().filename().string().starts_with(beginning)) std::filesystem::remove(file.path(), none);
+  }
+}
 
 struct ShareKeeper::Tended {
   Result<void> saved;
@@ -41,11 +55,13 @@ ShareKeeper::~ShareKeeper() = default;
 void ShareKeeper::start() {
   if (store_ == nullptr) return;
   const Result<Bytes> sealed = store_->read();
-  if (!sealed || !sealed->empty()) {
-    const auto plain = sealed ? open(sealing_, {}, *sealed) : reject(Reject::truncated);
-    auto own = plain ? decode<roles::OwnShares>(plain->expose()) : reject(plain.error());
-    if (own) *own_ = *std::move(own);
-    if (!own) complain("ALARM: the file of this hospital's shares cannot be opened, so it asks the others for new ones");
+  if (!sealed) halt(sealed.error().message);
+  const auto plain = open(sealing_, {}, *sealed);
+  if (auto own = plain ? decode<roles::OwnShares>(plain->expose()) : reject(plain.error())) {
+    *own_ = *std::move(own);
+  } else if (!sealed->empty()) {
+    if (const auto kept = store_->set_aside(*sealed); !kept) halt(kept.error().message);
+    complain("ALARM: the file of this hospital's shares cannot be opened, so it asks the others for new ones");
   }
   look();
 }
@@ -81,6 +97,7 @@ void ShareKeeper::tend() {
         if (step.is_changed || is_unsaved_) tended.saved = store_->write(seal(sealing_, {}, encode_secret(*own_).expose(), worker.random));
         if (step.word) tended.word = encode(*step.word);
         if (auto held = roles::held_shares(*own_, view)) tended.held = std::make_shared<const roles::HeldShares>(*std::move(held));
+        if (tended.held && tended.saved) store_->erase_leftovers();
         return tended;
       },
       [this](Tended tended) { go_on(std::move(tended)); });

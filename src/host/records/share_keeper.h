@@ -24,6 +24,10 @@ class ShareStore {
   [[nodiscard]] virtual Result<Bytes> read() = 0;
   // Replaces it, durably. A worker calls this.
   [[nodiscard]] virtual Result<void> write(ByteView sealed) = 0;
+  // Keeps a copy of what cannot be opened: if all hospitals have that trouble, there are no other shares.
+  [[nodiscard]] virtual Result<void> set_aside(ByteView sealed) = 0;
+  // Erases such copies, and what a crash has left of a write. A worker calls this.
+  virtual void erase_leftovers() = 0;
 };
 
 class ShareFile final : public ShareStore {
@@ -32,6 +36,8 @@ class ShareFile final : public ShareStore {
 
   [[nodiscard]] Result<Bytes> read() override;
   [[nodiscard]] Result<void> write(ByteView sealed) override;
+  [[nodiscard]] Result<void> set_aside(ByteView sealed) override;
+  void erase_leftovers() override;
 
  private:
   std::filesystem::path path_;

@@ -2,6 +2,8 @@
 
 #include <mutex>
 
+#include "core/sup/custody_rules.h"
+
 namespace caduceus {
 namespace {
 
@@ -146,14 +148,30 @@ void SupService::receive(const Asker& asker, SupTransaction transaction) {
     answer(asker, refusal("busy", "too many transactions wait here: try again, or ask another hospital"));
     return;
   }
-  const bool is_newer = std::holds_alternative<SeatTransaction>(transaction) || std::holds_alternative<CustodyTransaction>(transaction);
-  if (asker.waits() && is_newer && node_->has_older_peer()) {
+  const auto* const word = std::get_if<CustodyTransaction>(&transaction);
+  if (word != nullptr && !may_bring(asker, word->terms)) return answer(asker, Refusal::of(Reject::seat_signer));
+  if (asker.waits() && (word != nullptr || std::holds_alternative<SeatTransaction>(transaction)) && would_lose_a_peer()) {
     answer(asker, refusal("older-release", "a hospital still runs release 0.1.0, which cannot follow this change: upgrade it first"));
     return;
   }
-  if (asker.waits()) relay_early(transaction);
+  if (asker.waits() && word == nullptr) relay_early(transaction);
   wait({std::move(transaction), asker});
   if (!is_verifying_) verify();
+}
+
+bool SupService::may_bring(const Asker& asker, const CustodyTerms& terms) {
+  constexpr std::uint64_t pause = 1'000, at_once = 12;
+  if (asker.number) return terms.key == EncodedG2::of(genesis_.authority.accounts);
+  if (asker.then || sup::is_admission(terms)) return true;
+  Tick& used_until = words_until_[asker.peer];
+  if (used_until > node_->now() + at_once * pause) return false;
+  used_until = std::max(used_until, node_->now()) + pause;
+  return true;
+}
+
+// Once the chain has what that release cannot follow, a liar must not hold up the others by posing as one.
+bool SupService::would_lose_a_peer() const {
+  return node_->has_older_peer() && node_->committees().epoch() == 0 && !ledger_.state().state().get(sup::StateKey::custody_round());
 }
 
 void SupService::relay_early(const SupTransaction& transaction) {

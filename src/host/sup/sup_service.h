@@ -70,6 +70,11 @@ class SupService final : public Service {
 
   void answer(const Asker& asker, const sup::Reply& reply);
   void receive(const Asker& asker, SupTransaction transaction);
+  // Says whether a word about the master secrets is looked at, which takes the loop's time. A client may bring the
+  // authority's alone, and a peer one a second. A hospital proposes its own word itself, if its peers have dropped it.
+  [[nodiscard]] bool may_bring(const Asker& asker, const CustodyTerms& terms);
+  // Says whether a hospital of release 0.1.0 still follows the chain.
+  [[nodiscard]] bool would_lose_a_peer() const;
   // Relays a transaction before it is verified, if nothing else is to be done: then all hospitals verify it side by side.
   void relay_early(const SupTransaction& transaction);
   // Says whether a false transaction shows that who sent it is not honest.
@@ -111,6 +116,7 @@ class SupService final : public Service {
   std::vector<PeerId> told_early_;  // who has the one transaction that is being verified
   Tick relays_early_;               // from then on
   std::map<PeerId, Tick> on_probation_;  // until when, of peers whose early relay was false
+  std::map<PeerId, Tick> words_until_;  // up to when a peer has used up its words
   std::multimap<TransactionHash, Asker> open_;
   std::size_t passed_on_ = 0;  // passed on to MED, and not answered yet
   Height found_;  // newest committed height when the node started

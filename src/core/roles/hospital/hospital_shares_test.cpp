@@ -195,6 +195,40 @@ TEST_F(dealing_over_sup, no_holder_leaves_while_the_others_could_not_deal_withou
   EXPECT_THAT(change(2, TestEpochs::leave(2)), accepted());
 }
 
+// Two of seven lie, and one of six: each committee keeps its bound, but the two together would be a quorum of the second.
+TEST_F(dealing_over_sup, a_recipient_that_leaves_gets_no_share) {
+  hand_over();
+  for (const auto& [newcomer, approvers] : {std::pair(5, 3), std::pair(6, 4), std::pair(7, 5)}) seat(newcomer, approvers);
+  speak();
+  wait_a_phase();
+  const std::uint64_t opened = view().round.number + 1;
+  ASSERT_THAT(say(7, JoinRound{opened, G1::generator(), true}), accepted());
+  ASSERT_THAT(change(7, TestEpochs::leave(7)), accepted());
+  EXPECT_THAT(say(6, JoinRound{opened, G1::generator(), true}), refused_as(Reject::custody_round));
+  up.erase(7);
+  speak();
+  EXPECT_EQ(custody()->round, opened + 1);
+  EXPECT_EQ(custody()->threshold(), 2U);
+  EXPECT_EQ(custody()->number_of(TestEpochs::hospital(7)), 0);
+}
+
+TEST_F(dealing_over_sup, the_receipt_of_a_hospital_that_leaves_puts_nothing_in_force) {
+  hand_over();
+  seat(5, 3);
+  speak();
+  const std::uint64_t before = custody()->round;
+  ASSERT_THAT(change(2, epochs.rotate(2)), accepted());
+  speak(RoundPhase::receipts);
+  const CustodyWord late = *word_of(3);
+  for (const int member : {1, 2}) ASSERT_THAT(say(member, *word_of(member)), accepted());
+  ASSERT_THAT(change(1, TestEpochs::leave(1)), accepted());
+  EXPECT_THAT(say(3, late), refused_as(Reject::custody_round));
+  EXPECT_EQ(custody()->round, before);
+  up.erase(1);
+  speak();
+  EXPECT_TRUE(opens_vault({4, 5}));
+}
+
 TEST_F(dealing_over_sup, a_node_that_is_behind_keeps_later_shares) {
   hand_over();
   const StatePtr earlier = steps.state;
@@ -251,6 +285,15 @@ TEST_F(admissions, a_new_hospital_takes_a_quorum) {
   EXPECT_FALSE(is_made(word.subject));
   ASSERT_THAT(say(3, word), accepted());
   EXPECT_TRUE(is_made(word.subject));
+}
+
+TEST_F(admissions, an_expelled_members_word_keeps_no_name) {
+  hand_over();
+  const Admit word{TestEpochs::hospital(5), {1}};
+  ASSERT_THAT(say(4, Admit{word.subject, {9}}), accepted());
+  for (const int member : {1, 2, 3}) ASSERT_THAT(change(member, TestEpochs::expel(4)), accepted());
+  for (const int member : {1, 2}) ASSERT_THAT(say(member, word), accepted());
+  EXPECT_EQ(state().record<AdmissionRecord>(StateKey::admission(word.subject))->seal, word.seal);
 }
 
 TEST_F(admissions, a_member_admits_a_thousand_a_day) {
