@@ -8,6 +8,8 @@ caduceus_units(simulators sim_people roles_cheats.cpp roles_disk.cpp roles_docto
   roles_patient.cpp roles_patient_watch.cpp roles_person.cpp roles_setup.cpp)
 caduceus_units(simulators sim_roles roles_checker.cpp roles_cluster.cpp roles_hospital.cpp roles_hospital_chains.cpp roles_hospital_disk.cpp
   roles_hospital_runtime.cpp roles_ledger.cpp roles_world.cpp)
+caduceus_units(simulators sim_custody roles_authority.cpp roles_custody.cpp roles_custody_answers.cpp roles_custody_checker.cpp
+  roles_errand.cpp roles_liar.cpp roles_newcomer.cpp roles_opener.cpp roles_share_disk.cpp roles_slot_owner.cpp)
 add_library(sim STATIC ${simulators})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
@@ -125,6 +127,26 @@ foreach(plant IN LISTS roles_plants)
     COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=roles -D PLANT=${plant} -D SEEDS=200 "-DWHERE=${where}" -P ${CMAKE_CURRENT_SOURCE_DIR}/plant_test.cmake)
   set_tests_properties(sim.roles.finds.${plant} PROPERTIES TIMEOUT 600)
 endforeach()
+
+# The same hospitals with the master secrets. An opening costs seconds, so a plant gets only the people that it needs.
+add_test(NAME sim.roles.custody.seeds COMMAND caduceus-lab sim roles --custody --seeds 4)
+add_test(NAME sim.roles.custody.dealing_and_enrolment COMMAND caduceus-lab sim roles --custody --openers 0 --seed 5 --seeds 6)
+set_tests_properties(sim.roles.custody.seeds sim.roles.custody.dealing_and_enrolment PROPERTIES TIMEOUT 600)
+set(custody_plants receipt-before-share keep-old-share erase-share-early repeat-nonce blind-before-sync)
+foreach(plant IN LISTS custody_plants)
+  set(where "--newcomers;0;--openers;0;--faults;none")
+  if(plant STREQUAL repeat-nonce)
+    # A newcomer asks again who was given a wrong part.
+    set(where "--openers;0;--faults;cheats")
+  elseif(plant STREQUAL blind-before-sync)
+    set(where "--steps;1;--newcomers;0;--openers;1;--faults;none")
+  endif()
+  add_test(NAME sim.roles.finds.${plant}
+    COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=roles -D PLANT=${plant} -D SEEDS=20
+            "-DWHERE=--custody;--hospitals;4;--jobs;1;${where}" -P ${CMAKE_CURRENT_SOURCE_DIR}/plant_test.cmake)
+  set_tests_properties(sim.roles.finds.${plant} PROPERTIES TIMEOUT 600)
+endforeach()
+
 add_test(NAME caduceus.knows_nothing_of_the_laboratory
   COMMAND ${CMAKE_COMMAND} -D CADUCEUS=$<TARGET_FILE:caduceus> -D LAB=$<TARGET_FILE:caduceus-lab>
-          "-DPLANTS=${sup_plants};${med_plants};${both_plants};${roles_plants}" -P ${CMAKE_CURRENT_SOURCE_DIR}/product_test.cmake)
+          "-DPLANTS=${sup_plants};${med_plants};${both_plants};${roles_plants};${custody_plants}" -P ${CMAKE_CURRENT_SOURCE_DIR}/product_test.cmake)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/hospital_comparisons.h"
 #include "core/roles/hospital/hospital_disputes.h"
 #include "core/roles/hospital/hospital_patient_names.h"
 #include "core/roles/hospital/hospital_visits.h"
@@ -253,6 +254,7 @@ void RolesChecker::audit_log(const HospitalNode& hospital, const WriteSet& table
     if (!memory || memory->used != count) fail("a grant's uses are not those in the log");
   }
   for (const auto& [htxu, count] : emergencies) {
+    if (count == 1 && tables.get(comparison_attempts, htxu)) continue;  // all attempts of a comparison are one opening
     const auto memory = tables.get(emergency_memories, htxu);
     if (!memory || memory->answered.items.size() != count) fail("an emergency request's uses are not those in the log");
   }

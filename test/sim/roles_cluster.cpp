@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_counts.h"
+#include "test/sim/roles_custody.h"
 
 namespace caduceus::sim {
 namespace {
@@ -17,10 +18,10 @@ RolesCluster::RolesCluster(const RolesSetup& setup)
     : setup_(setup),
       kernel_(setup.seed),
       network_(kernel_),
-      world_(RolesWorld::of(setup.hospitals)),
+      world_(RolesWorld::of(setup.hospitals, setup.custody.has_value())),
       ledger_(kernel_, world_),
       checker_(*this) {
-  const bool has_liar = setup.faults.cheats && setup.hospitals > 2;
+  const bool has_liar = setup.faults.cheats && setup.hospitals > 2 && !setup.custody;
   const bool has_cheat = setup.faults.cheats && setup.doctors > 1;
   std::size_t number = 0;
   for (std::size_t i = 0; i < setup.hospitals; ++i) {
@@ -30,7 +31,10 @@ RolesCluster::RolesCluster(const RolesSetup& setup)
     doctors_.push_back(std::make_unique<DoctorNode>(*this, number++, i, has_cheat && i + 1 == setup.doctors));
   }
   for (std::size_t i = 0; i < setup.patients; ++i) patients_.push_back(std::make_unique<PatientNode>(*this, number++, i));
+  if (setup.custody) custody_ = std::make_unique<CustodyRun>(*this);
 }
+
+RolesCluster::~RolesCluster() = default;
 
 RolesReport RolesCluster::run() {
   const RolesFaults& faults = setup_.faults;
@@ -40,12 +44,13 @@ RolesReport RolesCluster::run() {
   if (faults.reorder) on_the_way.most_delay = 1'500;
   if (faults.reorder) on_the_way.doubled_one_in = kernel_.between(3, 20);
   network_.set(on_the_way);
-  ledger_.start();
+  ledger_.start(custody_ ? &custody_->checker() : nullptr);
   for (auto& one : hospitals_) one->start();
   for (PersonNode* one : people()) one->start();
   every(2'000, [this] { spread_sblocks(); });
   every(3'000, [this] { something_happens(); });
   every(10'000, [this] { disturb(); });
+  if (custody_) every(3'000, [this] { custody_->press_for_change(); });
 
   while (checker_.broken().empty() && steps_ < setup_.steps && kernel_.step()) {
   }
@@ -61,6 +66,7 @@ RolesReport RolesCluster::run() {
     report_.why = checker_.broken();
   }
   for (const auto& one : hospitals_) report_.records += roles::counts_of(one->tables()).records;
+  if (custody_) report_.custody = custody_->counts();
   report_.grants = checker_.grants();
   report_.accesses = checker_.accesses();
   report_.emergencies = ledger_.emergencies(Height(0)).size();
@@ -116,6 +122,8 @@ std::vector<PersonNode*> RolesCluster::people() const {
   std::vector<PersonNode*> all;
   for (const auto& one : doctors_) all.push_back(one.get());
   for (const auto& one : patients_) all.push_back(one.get());
+  if (!custody_) return all;
+  for (const auto& one : custody_->people()) all.push_back(one.get());
   return all;
 }
 
@@ -128,6 +136,10 @@ RolesNode& RolesCluster::any_node() {
 void RolesCluster::something_happens() {
   if (is_healed_) return;
   ++steps_;
+  if (custody_) {
+    const auto all = people();
+    return kernel_.happens(25) ? custody_->stir() : all[kernel_.rng().below(all.size())]->act();
+  }
   if (setup_.faults.cheats && kernel_.happens(6)) {
     for (const auto& one : doctors_) {
       if (one->cheats()) one->cheat();
@@ -192,6 +204,7 @@ std::string RolesCluster::unfinished() const {
   };
   for (const auto& one : hospitals_) add(one->identity(), one->unfinished());
   for (const PersonNode* one : people()) add(one->identity(), one->unfinished());
+  if (const std::string shares = custody_ ? custody_->unfinished() : ""; !shares.empty()) all += (all.empty() ? "" : ", ") + shares;
   return all;
 }
 

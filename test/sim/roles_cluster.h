@@ -13,6 +13,8 @@
 
 namespace caduceus::sim {
 
+class CustodyRun;
+
 enum class RolesEnd { ok = 0, no_progress = 2, broken = 3 };
 
 struct RolesReport {
@@ -27,6 +29,7 @@ struct RolesReport {
   std::uint64_t crashes = 0;
   std::uint64_t letters = 0;  // letters that were read
   std::map<std::string, std::uint64_t> refused_letters;  // by reason
+  std::map<std::string, std::uint64_t> custody;  // what has happened about the master secrets, by name
   std::uint64_t messages = 0;
   std::uint64_t events = 0;
   std::uint64_t milliseconds = 0;
@@ -38,6 +41,7 @@ RolesReport simulate(const RolesSetup& setup);
 class RolesCluster {
  public:
   explicit RolesCluster(const RolesSetup& setup);
+  ~RolesCluster();
   RolesReport run();
 
   [[nodiscard]] const RolesSetup& setup() const { return setup_; }
@@ -46,13 +50,19 @@ class RolesCluster {
   [[nodiscard]] RolesLedger& ledger() { return ledger_; }
   [[nodiscard]] const RolesLedger& ledger() const { return ledger_; }
   [[nodiscard]] RolesChecker& checker() { return checker_; }
+  // REQUIRES: the setup has a custody.
+  [[nodiscard]] CustodyRun& custody() { return *custody_; }
   [[nodiscard]] bool is_healed() const { return is_healed_; }
   [[nodiscard]] const HospitalNode& hospital(std::size_t i) const { return *hospitals_.at(i); }
   [[nodiscard]] const HospitalNode& hospital_of(const Identity& identity) const { return hospital(number_of(identity)); }
+  [[nodiscard]] HospitalNode& hospital(std::size_t i) { return *hospitals_.at(i); }
+  [[nodiscard]] HospitalNode& hospital_of(const Identity& identity) { return hospital(number_of(identity)); }
   [[nodiscard]] const DoctorNode& doctor(std::size_t i) const { return *doctors_.at(i); }
   [[nodiscard]] const DoctorNode& doctor_of(const Identity& identity) const;
   [[nodiscard]] std::size_t number_of(const Identity& hospital) const;
-  [[nodiscard]] std::size_t ledger_node() const { return setup_.hospitals + setup_.doctors + setup_.patients; }
+  [[nodiscard]] std::size_t ledger_node() const {
+    return setup_.hospitals + setup_.doctors + setup_.patients + (setup_.custody ? setup_.custody->people() : 0);
+  }
   // Returns a patient who was at this hospital, if anybody was.
   [[nodiscard]] std::size_t some_patient_of(const Identity& hospital);
   // Returns true if the person's relay drops letters, or he writes through one that does.
@@ -88,6 +98,7 @@ class RolesCluster {
   std::vector<std::unique_ptr<HospitalNode>> hospitals_;
   std::vector<std::unique_ptr<DoctorNode>> doctors_;
   std::vector<std::unique_ptr<PatientNode>> patients_;
+  std::unique_ptr<CustodyRun> custody_;
   bool is_healed_ = false;
   std::uint64_t steps_ = 0;
   RolesReport report_;

@@ -9,15 +9,6 @@ namespace caduceus::sim {
 
 using namespace roles;
 
-namespace {
-
-bool is(const RecordResponse* response, Reject reason) {
-  const auto* const refusal = response == nullptr ? nullptr : std::get_if<Refusal>(response);
-  return refusal != nullptr && refusal->reason.value == name(reason);
-}
-
-}  // namespace
-
 DoctorNode::DoctorNode(RolesCluster& cluster, std::size_t number, std::size_t place, bool cheats)
     : PersonNode(cluster, number),
       world_(cluster.world()),
@@ -165,7 +156,7 @@ void DoctorNode::deliver(PendingDelivery pending, std::size_t uploaded, Next nex
   }
   cluster_.checker().delivers(pending.deliver);
   ask(self_.hospital(), pending.deliver, [this, pending, next](const RecordResponse* response) {
-    const bool is_open = response == nullptr || is(response, Reject::upload_unknown);
+    const bool is_open = response == nullptr || is_refused(response, Reject::upload_unknown);
     if (is_open) return next();
     if (const auto* refusal = std::get_if<Refusal>(response)) cluster_.checker().delivery_refused(pending.deliver, refusal->reason.value);
     WriteSet over = step();

@@ -23,7 +23,6 @@ class DoctorNode final : public PersonNode {
   void cheat();
 
  private:
-  using Backed = std::function<void(bool)>;
   using Case = std::shared_ptr<const roles::EmergencyCase>;
 
   void wish() override;
@@ -49,7 +48,6 @@ class DoctorNode final : public PersonNode {
   void open_entries(const roles::EmergencyCase& begun, const VaultKey& vault);
   void read_records();
   void ask_reading(const roles::EmergencyReading& reading, int tries);
-  void back(const EmergencyTerms& terms, Backed backed);
 
   // These are in roles_cheats.cpp.
   void ask_falsely(const Identity& hospital, const roles::AccessRequest& request);

@@ -14,25 +14,9 @@ namespace {
 constexpr int most_tries = 6;
 constexpr std::uint64_t between_tries = 1'500;  // ms
 
-bool is_not_committed(const RecordResponse* response) {
-  const auto* const refusal = response == nullptr ? nullptr : std::get_if<Refusal>(response);
-  return refusal != nullptr && refusal->reason.value == name(Reject::emergency_not_committed);
-}
+bool is_not_committed(const RecordResponse* response) { return is_refused(response, Reject::emergency_not_committed); }
 
 }  // namespace
-
-// Has a request signed by both, and committed on SUP.
-void DoctorNode::back(const EmergencyTerms& terms, Backed backed) {
-  const auto draft = std::make_shared<BackingDraft>(self_, terms, cluster_.kernel().rng());
-  ask(self_.hospital(), draft->request(), [this, draft, backed = std::move(backed)](const RecordResponse* response) {
-    const auto* const backing = response == nullptr ? nullptr : std::get_if<Backing>(response);
-    if (backing == nullptr) return backed(false);
-    const auto completed = std::move(*draft).complete(self_, *backing, cluster_.kernel().rng());
-    CHECK(completed.has_value());
-    ask(self_.hospital(), *completed,
-        [backed](const RecordResponse* committed) { backed(committed != nullptr && std::holds_alternative<sup::Committed>(*committed)); });
-  });
-}
 
 // Opens an index. Nothing is asked of SUP for a patient who has no index that could be opened.
 void DoctorNode::open_index() {
@@ -43,7 +27,7 @@ void DoctorNode::open_index() {
   WriteSet begun = step();
   const auto opened = std::make_shared<const EmergencyCase>(begin_opening(begun, self_, who, account, 1, now(), cluster_.kernel().rng()));
   write(begun, [this, opened, patient] {
-    back(opened->terms, [this, opened, patient](bool is_backed) {
+    back(self_, opened->terms, [this, opened, patient](bool is_backed) {
       if (!is_backed) return end();
       ask_holder(opened, patient, 0, 0);
     });
@@ -119,7 +103,7 @@ void DoctorNode::read_records() {
   const auto reading = begin_reading(begun, self_, chosen.htxu(), hospital, std::move(places), now(), rng);
   CHECK(reading.has_value());
   write(begun, [this, reading = *reading] {
-    back(reading.terms, [this, reading](bool is_backed) {
+    back(self_, reading.terms, [this, reading](bool is_backed) {
       if (!is_backed) return end();
       readings_.push_back(reading);
       ask_reading(reading, 0);

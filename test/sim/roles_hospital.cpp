@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_counts.h"
 #include "core/roles/hospital/hospital_disputes.h"
 #include "test/sim/roles_cluster.h"
+#include "test/sim/roles_custody.h"
 
 namespace caduceus::sim {
 
@@ -13,6 +14,8 @@ using namespace roles;
 namespace {
 
 constexpr std::chrono::milliseconds publish_every{5'000};
+constexpr std::uint64_t first_stranger = 1'000'000;  // of the numbers of their connections
+constexpr std::uint64_t killed_after_answer_one_in = 8;
 
 template <class T>
 T copy(const T& secrets) {
@@ -33,7 +36,8 @@ HospitalNode::HospitalNode(RolesCluster& cluster, std::size_t number, const SupW
       store_(cluster.kernel(), power_),
       blobs_(power_),
       tables_(store_, RecordContext::tables_column, keys_of(self).tables.copy(), cluster.kernel().rng()),
-      chains_(*this) {
+      chains_(*this),
+      shares_(*this, keys_of(self).tables) {
   for (std::size_t i = 0; i < cluster.setup().hospitals; ++i) {
     if (i != number) others_.push_back(cluster.world().hospital(i).identity());
   }
@@ -42,13 +46,14 @@ HospitalNode::HospitalNode(RolesCluster& cluster, std::size_t number, const SupW
 
 void HospitalNode::started() {
   runtime_ = std::make_unique<HospitalRuntime>(*this);
-  auto server = RecordServer::open(*runtime_, cluster_.world().genesis(), keys_of(self_), others_, store_, blobs_, chains_,
-                                   {.publish_every = publish_every, .checkpoint = {}});
+  auto server =
+      RecordServer::open(*runtime_, cluster_.world().genesis(), keys_of(self_), others_, store_, blobs_, chains_,
+                         {.publish_every = publish_every, .checkpoint = {}, .shares = cluster_.setup().custody ? &shares_ : nullptr});
   if (!server) return cluster_.checker().fail("a hospital does not start: " + server.error().message);
   server_ = *std::move(server);
   server_->start(*this);
   for (std::size_t i = 0; i < others_.size(); ++i) connect(PeerId(i + 1), others_[i]);
-  every(10'000, [this] { operate(); });
+  if (cluster_.setup().patients > 0) every(10'000, [this] { operate(); });
 }
 
 void HospitalNode::stopped() {
@@ -59,12 +64,26 @@ void HospitalNode::stopped() {
   chains_.crash();
   clients_.clear();
   open_.clear();
+  strangers_.clear();
   cluster_.checker().audit(*this, tables());
 }
 
 bool HospitalNode::keeps(const Bytes32& body) const {
   const auto key = store_.get(RecordStore::Columns::records, body);
   return key && *key && blobs_.contains(body);
+}
+
+void HospitalNode::lose_shares() {
+  crash_for_a_while();
+  shares_.lose(cluster_.kernel().happens(2));
+}
+
+void HospitalNode::serve_stranger(const Bytes& frame, const Respond& respond) {
+  if (!is_running()) return;
+  const PeerId peer(first_stranger + ++last_request_);
+  strangers_.emplace(peer, respond);
+  server_->on_up(peer, std::nullopt);
+  server_->on_frame(peer, frame);
 }
 
 // A liar doubles letters, holds them back until others have overtaken them, or drops them and says that it did not.
@@ -104,9 +123,17 @@ void HospitalNode::take(const Asked& asked) {
     const auto* const emergency = access ? std::get_if<EmergencyRequest>(&*access) : nullptr;
     if (emergency != nullptr && has(RolesPlant::skip_sup)) chains_.make_up(*emergency);
   }
+  if (has(RolesPlant::skip_sup)) believe_opening(*asked.request);
   open_.emplace(++last_request_, asked);
   const PeerId peer = peer_of(caller);
   server_->on_frame(peer, *frame_of(Channel::request, NumberedRequest{last_request_, *asked.request}));
+}
+
+void HospitalNode::believe_opening(const RecordRequest& request) {
+  const auto* const ask = std::get_if<AskVaultHolder>(&request);
+  if (ask == nullptr) return;
+  const VaultRequest asked = decode<VaultRequest>(ask->message.value).value();
+  if (const auto* const begin = std::get_if<BeginComparison>(&asked)) chains_.make_up(begin->request);
 }
 
 void HospitalNode::answer(const Asked& asked, RecordResponse response) {
@@ -117,10 +144,21 @@ void HospitalNode::answer(const Asked& asked, RecordResponse response) {
     CHECK(access.has_value());
     cluster_.checker().answered(*this, asked.caller, *access, now());
   }
+  if (cluster_.setup().custody && !cluster_.custody().lets_out(*this, asked.caller, *asked.request, response)) return;
+  // Two rounds follow each other too quickly for a crash at random to come between them.
+  if (std::holds_alternative<HolderAnswer>(response) && cluster_.setup().faults.crash && !cluster_.is_healed() &&
+      cluster_.kernel().happens(killed_after_answer_one_in)) {
+    cluster_.custody().count("killed_after_answer");
+    after(0, [this] { restart(); });
+  }
   asked.respond(std::move(response));
 }
 
 void HospitalNode::send(PeerId peer, Frame frame) {
+  if (const auto stranger = strangers_.extract(peer)) {
+    stranger.mapped()(HolderAnswer{{*frame}});
+    return after(0, [this, peer] { server_->on_down(peer); });
+  }
   const ByteView content = ByteView(*frame).subspan(1);
   if (static_cast<Channel>(frame->front()) == Channel::request) {
     auto letter = decode<NumberedRequest>(content);
@@ -220,7 +258,8 @@ store::Batch HospitalNode::given_to_disk(const store::Batch& step) {
 }
 
 bool HospitalNode::goes_on_before_sync(const store::Batch& step) const {
-  const bool is_access = has(RolesPlant::answer_before_sync), is_delivery = has(RolesPlant::take_before_sync);
+  const bool is_access = has(RolesPlant::answer_before_sync) || has(RolesPlant::blind_before_sync);
+  const bool is_delivery = has(RolesPlant::take_before_sync);
   bool goes_on = false;
   step.for_each([&](const store::Batch::Entry& entry) {
     goes_on = goes_on || (is_access && entry.key.front() == log_entries.id) || (is_delivery && entry.key.front() == taken_deliveries.id);

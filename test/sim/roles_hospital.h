@@ -10,6 +10,7 @@
 #include "test/sim/roles_hospital_disk.h"
 #include "test/sim/roles_hospital_runtime.h"
 #include "test/sim/roles_node.h"
+#include "test/sim/roles_share_disk.h"
 #include "test/sup_world.h"
 
 namespace caduceus::sim {
@@ -26,6 +27,12 @@ class HospitalNode final : public RolesNode, private Transport {
   // Says whether the disk has a record's bytes, and the key to them.
   [[nodiscard]] bool keeps(const Bytes32& body) const;
 
+  [[nodiscard]] const ShareDisk& shares() const { return shares_; }
+  // Stops the hospital for a while, in which its file of shares is lost or spoilt.
+  void lose_shares();
+
+  // Serves a frame of somebody without a certificate. The response is a HolderAnswer with the frame that comes back.
+  void serve_stranger(const Bytes& frame, const Respond& respond);
   // Serves a request of whoever is connected as this caller.
   void serve(const Identity& caller, const roles::RecordRequest& request, const Respond& respond);
   // Notes that SUP's blocks up to this one are here.
@@ -38,6 +45,7 @@ class HospitalNode final : public RolesNode, private Transport {
  private:
   friend class HospitalChains;
   friend class HospitalRuntime;
+  friend class ShareDisk;
 
   struct Asked {
     Identity caller;
@@ -50,6 +58,8 @@ class HospitalNode final : public RolesNode, private Transport {
 
   // Hands a request to the service.
   void take(const Asked& asked);
+  // Plants a bug: SUP is said to have the tx_ur of a first round.
+  void believe_opening(const roles::RecordRequest& request);
   // Passes on what the service answers.
   void answer(const Asked& asked, roles::RecordResponse response);
   [[nodiscard]] std::optional<roles::AccessRequest> opened(const roles::RecordRequest& request) const;
@@ -86,11 +96,13 @@ class HospitalNode final : public RolesNode, private Transport {
   HospitalBlobs blobs_;
   SealedTables tables_;  // reads what is on disk
   HospitalChains chains_;
+  ShareDisk shares_;
   // These are of one life.
   std::unique_ptr<HospitalRuntime> runtime_;
   std::unique_ptr<RecordServer> server_;
   std::map<Identity, PeerId> clients_;
   std::map<std::uint64_t, Asked> open_;  // requests that are not answered, by number
+  std::map<PeerId, Respond> strangers_;
   std::uint64_t last_request_ = 0;
 
   std::set<TransactionHash> orders_;  // records that are to be erased

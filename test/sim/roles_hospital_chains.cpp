@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_records.h"
 #include "core/trie/trie_draft.h"
 #include "test/sim/roles_cluster.h"
+#include "test/sim/roles_custody.h"
 
 namespace caduceus::sim {
 namespace {
@@ -57,7 +58,17 @@ void HospitalChains::submit(SupTransaction transaction, std::function<void(const
   submitted_.push_back({std::move(transaction), ledger().now(), std::move(then)});
 }
 
-void HospitalChains::speak(Bytes /*word*/, std::function<void(const sup::Reply&)> then) { then(Refusal::of(Reject::seat_signer)); }
+// A word that is lost on its way gets no reply.
+void HospitalChains::speak(Bytes word, std::function<void(const sup::Reply&)> then) {
+  const sup::Seated seated = ledger().seated(sup_);
+  const Seat* seat = seated.seat_of(hospital_.identity());
+  if (seat == nullptr) return then(Refusal::of(Reject::seat_signer));
+  if (!hospital_.cluster_.custody().lets_out(hospital_, word)) return;
+  hospital_.say({seat->hospital, seat->key, {std::move(word)}}, [then = std::move(then)](const roles::RecordResponse* response) {
+    if (const auto* const committed = answer_in<sup::Committed>(response)) then(*committed);
+    if (const auto* const refusal = answer_in<Refusal>(response)) then(*refusal);
+  });
+}
 
 void HospitalChains::hand_in(const SupTransaction& transaction) {
   hospital_.consult([this, transaction] { ledger().submit(transaction); }, [](bool /*is_heard*/) {});

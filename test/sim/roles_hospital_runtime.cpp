@@ -34,6 +34,7 @@ void HospitalRuntime::work(Job job) {
     const bool is_killed =
         hospital_.cluster_.setup().faults.crash && !hospital_.cluster_.is_healed() && kernel.happens(killed_at_work_one_in);
     if (is_killed) hospital_.power_.fail_after(kernel.rng().below(3));
+    stuck_ = SeededRng(hospital_.number());
     Then then = job(0);
     if (is_killed) return hospital_.crash_for_a_while();
     hospital_.after(kernel.between(1, 15), std::move(then));
@@ -43,7 +44,7 @@ void HospitalRuntime::work(Job job) {
 void HospitalRuntime::write(const store::Batch& batch, Then then) {
   waiting_.push_back({hospital_.given_to_disk(batch), std::move(then), {}});
   if (hospital_.goes_on_before_sync(batch)) {
-    show();
+    if (!hospital_.has(RolesPlant::blind_before_sync)) show();
     hospital_.after(0, std::exchange(waiting_.back().then, [] {}));
   }
   if (!batch.empty()) hospital_.risk_a_crash(longest_sync);
@@ -84,6 +85,6 @@ Time HospitalRuntime::now() const {
   return hospital_.has(RolesPlant::skip_expiry) ? std::max(RolesLedger::began, Time(now.value() - behind)) : now;
 }
 
-Rng& HospitalRuntime::random() { return hospital_.cluster_.kernel().rng(); }
+Rng& HospitalRuntime::random() { return hospital_.has(RolesPlant::repeat_nonce) ? stuck_ : hospital_.cluster_.kernel().rng(); }
 
 }  // namespace caduceus::sim

@@ -42,6 +42,7 @@ class HospitalRuntime final : public Runtime {
   HospitalNode& hospital_;
   std::vector<Waiting> waiting_;
   bool will_sync_ = false;
+  SeededRng stuck_{0};  // of a planted bug
 };
 
 }  // namespace caduceus::sim

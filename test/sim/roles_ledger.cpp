@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/sup/transition.h"
+#include "test/sim/roles_custody_checker.h"
 #include "test/sim/roles_world.h"
 
 namespace caduceus::sim {
@@ -18,24 +19,30 @@ void for_each_slot(const Bundle& bundle, const auto& visit) {
 
 }  // namespace
 
-RolesLedger::RolesLedger(Kernel& kernel, const RolesWorld& world) : kernel_(kernel), world_(world), sblocks_{world.sup()} {}
+RolesLedger::RolesLedger(Kernel& kernel, const RolesWorld& world)
+    : kernel_(kernel), world_(world), sblocks_{world.sup()}, seats_(world.genesis().seat_rules()) {}
 
-void RolesLedger::start() {
+void RolesLedger::start(CustodyChecker* custody) {
+  custody_ = custody;
   next_sblock();
   next_mblock();
 }
 
 void RolesLedger::next_sblock() {
-  sup::Transition next(sup(), {{}, height() + 1, now()}, world_.genesis().anchoring);
-  for (SupTransaction& one : std::exchange(waiting_, {})) {
+  sup::Transition next(sup(), {{}, height() + 1, now()}, world_.genesis().anchoring, &seats_);
+  for (Waiting& one : std::exchange(waiting_, {})) {
     if (kernel_.happens(4)) {
       waiting_.push_back(std::move(one));  // for a later block
       continue;
     }
-    const auto* const answer = std::get_if<DisputeAnswer>(&one);
-    if (next.apply(one) && answer != nullptr) answers_.emplace(answer->terms.dispute, answer->terms);
+    const Checked<void> applied = next.apply(one.transaction);
+    if (one.then) one.then(applied.map([this] { return sup::Committed{height() + 1, now()}; }));
+    if (!applied) continue;
+    if (const auto* const answer = std::get_if<DisputeAnswer>(&one.transaction)) answers_.emplace(answer->terms.dispute, answer->terms);
+    if (const auto* const word = std::get_if<CustodyTransaction>(&one.transaction)) custody_->committed(word->terms);
   }
   sblocks_.push_back(next.state());
+  if (custody_ != nullptr) custody_->block_made();
   kernel_.after(sblock_every, [this] { next_sblock(); });
 }
 

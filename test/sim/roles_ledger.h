@@ -10,27 +10,36 @@
 
 #include "core/med/emr_index.h"
 #include "core/med/signing.h"
+#include "core/roles/hospital/hospital_shares.h"
+#include "core/sup/query.h"
 #include "core/sup/state.h"
 #include "test/sim/kernel.h"
 
 namespace caduceus::sim {
 
+class CustodyChecker;
 class RolesWorld;
 
 class RolesLedger final : public med::StorageView {
  public:
+  using Replied = std::function<void(const Checked<sup::Committed>&)>;
+
   static constexpr Time began{1'800'000'000'000};
 
   RolesLedger(Kernel& kernel, const RolesWorld& world);
-  // Begins to make blocks.
-  void start();
+  // Begins to make blocks. REQUIRES: the checker, if there is one, outlives the ledger's last block.
+  void start(CustodyChecker* custody);
   [[nodiscard]] Time now() const { return began + kernel_.now().value(); }
 
   // These are SUP's. Who reads SUP at a height is shown what was committed up to there.
   [[nodiscard]] Height height() const { return Height(sblocks_.size() - 1); }
   [[nodiscard]] const sup::SupState& sup(Height at) const { return *sblocks_.at(at.value()); }
   [[nodiscard]] const sup::SupState& sup() const { return *sblocks_.back(); }
-  void submit(SupTransaction transaction) { waiting_.push_back(std::move(transaction)); }
+  // `then` gets the reply when a block has taken or refused the transaction.
+  void submit(SupTransaction transaction, Replied then = {}) { waiting_.push_back({std::move(transaction), std::move(then)}); }
+  [[nodiscard]] sup::Seated seated(Height at) const { return sup::seated_in(TrieDraft(sup(at).state()), seats_); }
+  [[nodiscard]] sup::Seated seated() const { return seated(height()); }
+  [[nodiscard]] std::optional<roles::CustodyView> custody_view() const { return roles::CustodyView::of(TrieDraft(sup().state()), seats_); }
   void revoke(const Identity& doctor);
   [[nodiscard]] std::vector<std::pair<TransactionHash, sup::EmergencyRecord>> emergencies(Height from) const;
   [[nodiscard]] std::optional<DisputeAnswerTerms> answer(const TransactionHash& dispute) const;
@@ -53,6 +62,10 @@ class RolesLedger final : public med::StorageView {
   [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
 
  private:
+  struct Waiting {
+    SupTransaction transaction;
+    Replied then;
+  };
   struct Mblock {
     Height height;
     std::vector<Bundle> bundles;
@@ -68,7 +81,9 @@ class RolesLedger final : public med::StorageView {
   Kernel& kernel_;
   const RolesWorld& world_;
   std::vector<std::shared_ptr<const sup::SupState>> sblocks_;  // states after Sblocks, by height
-  std::vector<SupTransaction> waiting_;
+  sup::SeatRules seats_;
+  CustodyChecker* custody_ = nullptr;
+  std::vector<Waiting> waiting_;
   std::map<TransactionHash, DisputeAnswerTerms> answers_;  // by the dispute's hash
 
   std::vector<Bundle> bundles_;  // bundles that wait

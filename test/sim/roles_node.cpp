@@ -5,8 +5,7 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t longest_wait = 8'000;  // ms, for a response
-constexpr std::uint64_t most_skew = 3'000;
+constexpr std::uint64_t most_skew = 3'000;  // ms
 
 }  // namespace
 
@@ -36,6 +35,11 @@ void RolesNode::crash_for_a_while() {
   cluster_.kernel().after(cluster_.kernel().between(100, 20'000), [this] { start(); });
 }
 
+void RolesNode::restart() {
+  crash();
+  cluster_.kernel().after(cluster_.kernel().between(1, 20), [this] { start(); });
+}
+
 void RolesNode::risk_a_crash(std::uint64_t within) {
   if (!cluster_.setup().faults.crash || cluster_.is_healed() || !cluster_.kernel().happens(60)) return;
   after(cluster_.kernel().between(1, within), [this] { crash_for_a_while(); });
@@ -58,10 +62,10 @@ void RolesNode::every(std::uint64_t milliseconds, const std::function<void()>& w
   });
 }
 
-void RolesNode::exchange(std::size_t to, Serve serve, Then then) {
+void RolesNode::exchange(std::size_t to, Serve serve, Then then, std::uint64_t patience) {
   const std::uint64_t number = ++last_;
   waiting_.emplace(number, std::move(then));
-  after(longest_wait, [this, number] { hear(number, nullptr); });
+  after(patience, [this, number] { hear(number, nullptr); });
   cluster_.send(number_, to, [this, to, number, life = life_, serve = std::move(serve)] {
     serve([this, to, number, life](roles::RecordResponse response) {
       const auto shared = std::make_shared<const roles::RecordResponse>(std::move(response));
@@ -87,6 +91,15 @@ void RolesNode::consult(std::function<void()> serve, std::function<void(bool)> t
         respond(roles::Done{});
       },
       [then = std::move(then)](const roles::RecordResponse* response) { then(response != nullptr); });
+}
+
+void RolesNode::say(const CustodyTerms& terms, Then then) {
+  const Serve serve = [this, terms](const Respond& respond) {
+    cluster_.ledger().submit(CustodyTransaction{terms, {}}, [respond](const Checked<sup::Committed>& reply) {
+      respond(reply ? roles::RecordResponse(*reply) : Refusal::of(reply.error()));
+    });
+  };
+  exchange(cluster_.ledger_node(), serve, std::move(then));
 }
 
 void RolesNode::hear(std::uint64_t number, const roles::RecordResponse* response) {

@@ -4,12 +4,23 @@
 
 #include <map>
 
+#include "core/chain/sup_transaction.h"
 #include "core/roles/record_request.h"
 #include "test/sim/roles_setup.h"
 
 namespace caduceus::sim {
 
 class RolesCluster;
+
+// Returns the response if there is one of this kind, and else nullptr.
+template <class Kind>
+const Kind* answer_in(const roles::RecordResponse* response) {
+  return response == nullptr ? nullptr : std::get_if<Kind>(response);
+}
+inline bool is_refused(const roles::RecordResponse* response, Reject reason) {
+  const auto* const refusal = answer_in<Refusal>(response);
+  return refusal != nullptr && refusal->reason.value == name(reason);
+}
 
 class RolesNode {
  public:
@@ -39,6 +50,8 @@ class RolesNode {
 
   // Crashes the node now, and starts it again some seconds later.
   void crash_for_a_while();
+  // Crashes the node, and starts it again so soon that those who talk to it may not notice.
+  void restart();
   // Is called when a write is under way, and crashes the node now and then, at most so many ms later.
   void risk_a_crash(std::uint64_t within);
   // Draws how many of the steps that waited for their sync survive a crash: the first ones, or none.
@@ -46,11 +59,14 @@ class RolesNode {
   // Does `what` later, unless the node crashes before.
   void after(std::uint64_t milliseconds, std::function<void()> what);
   void every(std::uint64_t milliseconds, const std::function<void()>& what);
-  void exchange(std::size_t to, Serve serve, Then then);
+  // Waits for the response for at most `patience` ms.
+  void exchange(std::size_t to, Serve serve, Then then, std::uint64_t patience = 8'000);
   void ask(std::size_t hospital, const Identity& caller, roles::RecordRequest request, Then then);
   // Reads both chains, or hands something to them, through a node that follows them. `serve` is called there.
   // `then(false)` says that nobody heard the question.
   void consult(std::function<void()> serve, std::function<void(bool)> then);
+  // Hands a tx_custody in, once. The response is sup::Committed, or SUP's refusal.
+  void say(const CustodyTerms& terms, Then then);
   [[nodiscard]] bool has(RolesPlant plant) const;
 
   RolesCluster& cluster_;

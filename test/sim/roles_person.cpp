@@ -37,6 +37,18 @@ void PersonNode::ask(const Identity& hospital, RecordRequest request, Then then)
   RolesNode::ask(cluster_.number_of(hospital), identity(), std::move(request), std::move(then));
 }
 
+void PersonNode::back(const DoctorSelf& self, const EmergencyTerms& terms, Backed backed) {
+  const auto draft = std::make_shared<BackingDraft>(self, terms, cluster_.kernel().rng());
+  ask(self.hospital(), draft->request(), [this, &self, draft, backed = std::move(backed)](const RecordResponse* response) {
+    const auto* const backing = response == nullptr ? nullptr : std::get_if<Backing>(response);
+    if (backing == nullptr) return backed(false);
+    const auto completed = std::move(*draft).complete(self, *backing, cluster_.kernel().rng());
+    CHECK(completed.has_value());
+    ask(self.hospital(), *completed,
+        [backed](const RecordResponse* committed) { backed(committed != nullptr && std::holds_alternative<sup::Committed>(*committed)); });
+  });
+}
+
 void PersonNode::collect(const Identity& relay, Next next) {
   ask(relay, Collect{0}, [this, relay, next = std::move(next)](const RecordResponse* response) {
     const auto* const mail = response == nullptr ? nullptr : std::get_if<MailList>(response);

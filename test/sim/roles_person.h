@@ -3,6 +3,7 @@
 // had synced.
 #pragma once
 
+#include "core/roles/doctor/doctor_cases.h"
 #include "test/sim/roles_disk.h"
 #include "test/sim/roles_node.h"
 
@@ -22,6 +23,7 @@ class PersonNode : public RolesNode {
 
  protected:
   using Next = std::function<void()>;
+  using Backed = std::function<void(bool)>;
 
   virtual void wish() = 0;  // ends with end()
   virtual void sync() = 0;
@@ -39,6 +41,8 @@ class PersonNode : public RolesNode {
   void write(const roles::WriteSet& step, std::function<void()> then = [] {});
 
   void ask(const Identity& hospital, roles::RecordRequest request, Then then);
+  // Has a doctor's request signed by him and his hospital, and committed on SUP. REQUIRES: `self` outlives the call back.
+  void back(const roles::DoctorSelf& self, const EmergencyTerms& terms, Backed backed);
   // Reads the mail that waits at the relay.
   void collect(const Identity& relay, Next next);
   // Outgoing is a letter on its way to its relay. `sent` is called when the relay has it.

@@ -41,4 +41,16 @@ RolesSetup draw_roles_setup(std::uint64_t seed) {
   return setup;
 }
 
+RolesSetup draw_custody_setup(std::uint64_t seed) {
+  SeededRng rng(seed ^ 0x637573746f6479);
+  RolesSetup setup;
+  setup.seed = seed;
+  setup.hospitals = CustodySetup::fewest_hospitals + rng.below(2);
+  setup.doctors = setup.patients = 0;
+  setup.steps = 150;
+  setup.custody.emplace().openers = 1 + rng.below(2);
+  for (const auto& [name, fault] : words) setup.faults.*fault = rng.below(3) != 0;
+  return setup;
+}
+
 }  // namespace caduceus::sim

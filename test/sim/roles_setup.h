@@ -17,7 +17,8 @@ struct RolesFaults {
   // At a crash, the first of the steps that wait for their sync survive, and none of them was answered.
   bool torn = false;
   bool reorder = false;  // messages overtake each other, and come twice
-  // One doctor forges, replays and steals. One hospital lies about its log, and relays letters as it likes.
+  // One doctor forges, replays and steals. One hospital lies about its log, and relays letters as it likes. With a
+  // CustodySetup one hospital lies as a holder instead.
   bool cheats = false;
 };
 // Reads "loss,delay", or "none". Returns nothing if a word is unknown.
@@ -43,15 +44,33 @@ enum class RolesPlant {
   drop_grant,           // a grant that a doctor's mail brings is read, and not kept
   take_before_sync,     // a delivery is acknowledged before its records are on disk
   hide_access,          // a hospital logs an access, and tells its patient nothing of it
+  // These need a CustodySetup.
+  receipt_before_share,  // new shares reach the disk a second after they were written
+  keep_old_share,        // a share stays in the file when another sharing is in force
+  erase_share_early,     // a share is erased as soon as there is a newer one
+  repeat_nonce,          // a hospital's workers draw the same numbers for every job
+  blind_before_sync,     // a holder blinds before its attempt and its log entry are on disk
 };
-constexpr std::array<std::string_view, 16> roles_plant_names{
-    "answer-before-sync", "forget-use",        "skip-expiry",      "skip-log",   "accept-other-doctor", "drop-letter-on-crash",
-    "forget-revocation",  "check-out-of-turn", "forget-slot-mark", "skip-sup",   "forget-reading",      "lose-delivery",
-    "keep-first-keyslot", "drop-grant",        "take-before-sync", "hide-access"};
+constexpr std::array<std::string_view, 21> roles_plant_names{
+    "answer-before-sync", "forget-use",        "skip-expiry",      "skip-log",    "accept-other-doctor",  "drop-letter-on-crash",
+    "forget-revocation",  "check-out-of-turn", "forget-slot-mark", "skip-sup",    "forget-reading",       "lose-delivery",
+    "keep-first-keyslot", "drop-grant",        "take-before-sync", "hide-access", "receipt-before-share", "keep-old-share",
+    "erase-share-early",  "repeat-nonce",      "blind-before-sync"};
 std::optional<RolesPlant> roles_plant_named(std::string_view name);
 
+// CustodySetup says who comes when the hospitals are dealt the master secrets (roles_custody.h).
+struct CustodySetup {
+  static constexpr std::size_t fewest_hospitals = 4, most_newcomers = 9, most_openers = 2;
+
+  std::size_t newcomers = 3;
+  std::size_t openers = 1;  // doctors who open a keyslot of version 3
+
+  // Counts the nodes: the authority, the newcomers, the slot's owner and the doctors.
+  [[nodiscard]] std::size_t people() const { return 1 + newcomers + 1 + openers; }
+};
+
 struct RolesSetup {
-  static constexpr std::size_t most_hospitals = 5, most_doctors = 6, most_patients = 4;
+  static constexpr std::size_t most_hospitals = 7, most_doctors = 6, most_patients = 4;
 
   std::uint64_t seed = 1;
   std::size_t hospitals = 3;
@@ -60,8 +79,11 @@ struct RolesSetup {
   std::uint64_t steps = 80;  // things that somebody begins to do before all is healed
   RolesFaults faults;
   std::optional<RolesPlant> plant;
+  std::optional<CustodySetup> custody;  // REQUIRES: no doctors and no patients
 };
 // Draws 2 or 3 of each party, and any faults. Cheats need three hospitals and three doctors.
 RolesSetup draw_roles_setup(std::uint64_t seed);
+// Draws 4 or 5 hospitals that are dealt the master secrets, who comes to them, and any faults.
+RolesSetup draw_custody_setup(std::uint64_t seed);
 
 }  // namespace caduceus::sim

@@ -12,14 +12,23 @@ namespace {
 
 constexpr std::uint64_t licence_life = 31'536'000'000;  // ms
 constexpr std::size_t cached_identities = 64;
+constexpr std::uint64_t dealing_phase = 20'000;  // ms
+
+// Draws again what a SupWorld of this seed draws first.
+MasterSecrets master_secrets_of(std::uint64_t seed) {
+  SeededRng rng(seed);
+  return MasterSecrets::random(rng);
+}
 
 // Makes a network of the world's hospitals, to which the world moves.
-sup::Genesis make_genesis(SupWorld& world, std::size_t hospitals) {
+sup::Genesis make_genesis(SupWorld& world, std::size_t hospitals, bool is_for_custody) {
   sup::Genesis genesis;
   genesis.name = {"simulated"};
   genesis.time = RolesLedger::began;
   genesis.authority = {world.keys().parameters, world.pkg().public_key, prove_possession(world.pkg()), {{1}}};
-  for (std::size_t i = 0; i < hospitals; ++i) {
+  if (is_for_custody) genesis.med.epoch_length = dealing_phase;
+  const std::size_t founders = is_for_custody && hospitals > CustodySetup::fewest_hospitals ? hospitals - 1 : hospitals;
+  for (std::size_t i = 0; i < founders; ++i) {
     const BlsKey key = BlsKey::random(world.rng);
     genesis.hospitals.items.push_back({world.hospital(i).identity(), {key.public_key, prove_possession(key)}});
   }
@@ -29,17 +38,19 @@ sup::Genesis make_genesis(SupWorld& world, std::size_t hospitals) {
 
 }  // namespace
 
-RolesWorld& RolesWorld::of(std::size_t hospitals) {
-  static std::map<std::size_t, std::unique_ptr<RolesWorld>> worlds;
-  auto& world = worlds[hospitals];
-  if (!world) world.reset(new RolesWorld(hospitals));
+RolesWorld& RolesWorld::of(std::size_t hospitals, bool is_for_custody) {
+  static std::map<std::pair<std::size_t, bool>, std::unique_ptr<RolesWorld>> worlds;
+  auto& world = worlds[{hospitals, is_for_custody}];
+  if (!world) world.reset(new RolesWorld(hospitals, is_for_custody));
   return *world;
 }
 
-RolesWorld::RolesWorld(std::size_t hospitals)
+RolesWorld::RolesWorld(std::size_t hospitals, bool is_for_custody)
     : world_(hospitals, hospitals, (RolesSetup::most_doctors + hospitals - 1) / hospitals, 0),
-      genesis_(make_genesis(world_, hospitals)),
+      master_(master_secrets_of(hospitals)),
+      genesis_(make_genesis(world_, hospitals, is_for_custody)),
       transactions_(world_.keys(), cached_identities) {
+  CHECK(SystemParameters::of(master_) == world_.keys().parameters);
   for (std::size_t i = 0; i < hospitals; ++i) members_.emplace(hospital(i).identity(), &hospital(i));
   for (std::size_t i = 0; i < RolesSetup::most_doctors; ++i) {
     const SupWorld::Member& one = doctor(i);
@@ -67,8 +78,13 @@ RolesWorld::RolesWorld(std::size_t hospitals)
   sup_ = first.state();
 }
 
-Template RolesWorld::scan(std::size_t patient, SeededRng& rng) const {
-  Template made{eyes_.at(patient).value.copy(), eyes_.at(patient).usable};
+threshold::KeyShare RolesWorld::authoritys_secret(threshold::SecretName name) const {
+  const std::array all{&master_.signing, &master_.agreement, &master_.aggregate, &world_.pkg().secret};
+  return {1, all.at(static_cast<std::size_t>(name))->copy()};
+}
+
+Template RolesWorld::rescan(const Template& eye, SeededRng& rng) {
+  Template made{eye.value.copy(), eye.usable};
   for (std::size_t bit = 0; bit < Template::bits; ++bit) {
     if (rng.below(10) == 0) made.value.expose()[bit / 8] ^= static_cast<Byte>(1U << (bit % 8));
   }
@@ -92,9 +108,9 @@ roles::Party RolesWorld::party_of(const Identity& identity) const {
   return {found->keys.signing.verification_key(), found->sealing.public_key, found->hospital};
 }
 
-const Identity& RolesWorld::account_of(const Identity& patient) const {
+Identity RolesWorld::account_of(const Identity& patient) const {
   const auto found = std::ranges::find(patients_, patient, &SupWorld::Person::identity);
-  CHECK(found != patients_.end());
+  if (found == patients_.end()) return {Role::patient_med, {to_hex(sha256(encode(patient)))}, patient.version};
   return found->known.account.identity;
 }
 

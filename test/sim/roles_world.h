@@ -11,14 +11,16 @@
 #include "core/roles/patient/patient.h"
 #include "core/sup/genesis.h"
 #include "core/sup/state.h"
+#include "core/threshold/shared_secret.h"
 #include "test/sup_world.h"
 
 namespace caduceus::sim {
 
 class RolesWorld {
  public:
-  // Returns the world with this many hospitals, and as many doctors and patients as a setup may want.
-  static RolesWorld& of(std::size_t hospitals);
+  // Returns the world with this many hospitals, and as many doctors and patients as a setup may want. In a world for
+  // custody a phase of dealing is short, and of more than four hospitals the last one is no founder.
+  static RolesWorld& of(std::size_t hospitals, bool is_for_custody);
 
   [[nodiscard]] const sup::Genesis& genesis() const { return genesis_; }
   // Returns SUP's state after everybody was registered.
@@ -31,7 +33,10 @@ class RolesWorld {
   [[nodiscard]] const SignedLicence& licence(std::size_t doctor) const { return licences_.at(doctor); }
   [[nodiscard]] const roles::Card& card(std::size_t patient) const { return cards_.at(patient); }
   // Scans her eye anew: one bit in ten is another.
-  [[nodiscard]] Template scan(std::size_t patient, SeededRng& rng) const;
+  [[nodiscard]] Template scan(std::size_t patient, SeededRng& rng) const { return rescan(eyes_.at(patient), rng); }
+  [[nodiscard]] static Template rescan(const Template& eye, SeededRng& rng);
+  // Returns one of the authority's four secrets, as the share of its only holder.
+  [[nodiscard]] threshold::KeyShare authoritys_secret(threshold::SecretName name) const;
 
   // Returns what SUP says of an account, or nullptr if it is neither a hospital's nor a doctor's.
   [[nodiscard]] const SupWorld::Member* member(const Identity& identity) const;
@@ -39,14 +44,16 @@ class RolesWorld {
   [[nodiscard]] roles::Party party_of(const Identity& member) const;
   // Returns the transaction by which a doctor's hospital revokes him.
   [[nodiscard]] const RevocationTransaction& revocation(const Identity& doctor) const { return revocations_.at(doctor); }
-  [[nodiscard]] const Identity& account_of(const Identity& patient) const;  // on MED
+  // Returns a patient's account on MED. A newcomer's is a stand-in, since the derivation takes a tenth of a second.
+  [[nodiscard]] Identity account_of(const Identity& patient) const;
 
   [[nodiscard]] TransactionVerifier& transactions() { return transactions_; }
 
  private:
-  explicit RolesWorld(std::size_t hospitals);
+  RolesWorld(std::size_t hospitals, bool is_for_custody);
 
   SupWorld world_;
+  MasterSecrets master_;
   sup::Genesis genesis_;
   std::shared_ptr<const sup::SupState> sup_;
   std::vector<SupWorld::Person> patients_;
