@@ -139,12 +139,22 @@ Result<void> ExampleNetwork::init(const std::string& hospital) {
   return {};
 }
 
-Result<void> ExampleNetwork::open_account(const std::string& hospital) {
-  std::vector<std::string> command{"register", "--genesis", genesis(), "--pkg", address(0)};
+std::vector<std::string> ExampleNetwork::with_nodes(std::vector<std::string> command) const {
+  append(command, {"--genesis", genesis()});
   for (std::size_t i = 0; i < hospitals.size(); ++i) {
     append(command, {"--node", std::string(hospitals.at(i)) + "=" + address(first_hospital + ports_a_hospital * i)});
   }
-  TRY_VOID(run(hospital, std::move(command)));
+  return command;
+}
+
+Result<void> ExampleNetwork::open_account(const std::string& hospital) {
+  TRY_VOID(run(hospital, with_nodes({"register", "--pkg", address(0)})));
+  return {};
+}
+
+Result<void> ExampleNetwork::hand_over() {
+  if (servers_.front().first == "authority") servers_.front().second.stop();
+  if (std::filesystem::exists(path("authority") / "master.keystore")) TRY_VOID(run("authority", with_nodes({"pkg", "hand-over"})));
   return {};
 }
 
@@ -153,7 +163,7 @@ Result<void> ExampleNetwork::start() {
     return for_each(hospitals, [&, work](const std::string& name) { return once(step + name, [&] { return (this->*work)(name); }); });
   };
   TRY_VOID(once("authority", [&] { return make_authority(); }));
-  TRY_VOID(serve("authority", {"pkg", "serve", "--listen", address(0)}));
+  if (!std::filesystem::exists(path("authority") / "handed-over")) TRY_VOID(serve("authority", {"pkg", "serve", "--listen", address(0)}));
   TRY_VOID(once_each("enrol-", &ExampleNetwork::enrol));
   TRY_VOID(once("genesis", [&] { return make_genesis(); }));
   TRY_VOID(once_each("init-", &ExampleNetwork::init));
@@ -163,7 +173,8 @@ Result<void> ExampleNetwork::start() {
       append(command, {"--pages", std::to_string(port_ + first_page), "--door", address(door), "--door-url", "http://" + address(door)});
     TRY_VOID(serve(std::string(name), std::move(command)));
   }
-  return once_each("register-", &ExampleNetwork::open_account);
+  TRY_VOID(once_each("register-", &ExampleNetwork::open_account));
+  return hand_over();
 }
 
 Result<void> ExampleNetwork::invite(const std::string& name, const std::string& role, const std::string& hospital,

@@ -58,6 +58,9 @@ class ExampleNetwork {
   [[nodiscard]] Result<void> enrol(const std::string& hospital);
   [[nodiscard]] Result<void> init(const std::string& hospital);
   [[nodiscard]] Result<void> open_account(const std::string& hospital);
+  // Ends the authority, which deals its secrets to the hospitals.
+  [[nodiscard]] Result<void> hand_over();
+  [[nodiscard]] std::vector<std::string> with_nodes(std::vector<std::string> command) const;
   [[nodiscard]] std::string genesis() const { return path("genesis").string(); }
   [[nodiscard]] std::vector<std::string> words() const { return {"--passphrase-file", path("passphrase").string()}; }
   [[nodiscard]] std::string address(std::size_t offset) const { return "127.0.0.1:" + std::to_string(port_ + offset); }
