@@ -111,6 +111,10 @@ async function main() {
   await follow('expelled');
   const { epoch, members } = (await on('h5', 'as hospital members --dir $DIR --json')).json;
   expect(epoch === 4 && members.join() === 'h2,h3,h5', `epoch ${epoch} has ${members}`);
+  await until('the three hold the master secrets', async () => {
+    const { holders, current } = (await on('h5', 'as hospital shares --dir $DIR --json')).json;
+    return current && holders.join() === 'h2,h3,h5';
+  });
   console.log(`all of it, on ${names.length} machines, in ${Math.round((Date.now() - began) / 1000)} s`);
 }
 
