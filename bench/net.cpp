@@ -46,7 +46,7 @@ struct Pair {
     const auto start = [&](const Identity& self, const Identity& peer, const std::string& address, Counter& events) {
       SecretBytes key = make_tls_key();
       const Bytes request = *certificate_request(key);
-      TlsCredentials credentials{std::move(key), *issue_certificate(authority, request, self, always), authority.certificate};
+      TlsCredentials credentials{std::move(key), *issue_certificate(authority, request, self, always), {authority.certificate, {}}};
       auto started = start_tls_transport(loop, {std::move(credentials), "127.0.0.1:0", {{peer, address}}, {}, {}, {}}, events, rng);
       CHECK(started);
       return std::move(*started);

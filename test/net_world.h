@@ -22,7 +22,7 @@ constexpr Validity always{Time(1'000'000'000'000), Time(4'000'000'000'000)};  //
 inline TlsCredentials enrol(const TlsAuthority& authority, const Subject& subject, const Validity& validity = always) {
   SecretBytes key = make_tls_key();
   const Bytes request = *certificate_request(key);
-  return {std::move(key), *issue_certificate(authority, request, subject, validity), authority.certificate};
+  return {std::move(key), *issue_certificate(authority, request, subject, validity), {authority.certificate, {}}};
 }
 
 // Recorder records what a node hears of the network.

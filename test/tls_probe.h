@@ -57,7 +57,9 @@ class TlsProbe {
   using Outcome = TlsSession::Outcome;
 
   TlsProbe(std::uint16_t port, const TlsCredentials* credentials, Purpose purpose)
-      : context_(unchecking(credentials)), tcp_(port), session_(context_, tcp_.get(), TlsSession::Side::connects, purpose) {
+      : TlsProbe(port, *TlsContext::make(credentials), purpose) {}
+  TlsProbe(std::uint16_t port, TlsContext context, Purpose purpose)
+      : context_(unchecking(std::move(context))), tcp_(port), session_(context_, tcp_.get(), TlsSession::Side::connects, purpose) {
     SSL_CTX_set_app_data(context_.get(), this);
   }
 
@@ -103,8 +105,7 @@ class TlsProbe {
 
  private:
   // Makes a context that trusts everybody, so that it is the other side that refuses.
-  static TlsContext unchecking(const TlsCredentials* credentials) {
-    TlsContext context = *TlsContext::make(credentials);
+  static TlsContext unchecking(TlsContext context) {
     SSL_CTX_set_verify(context.get(), SSL_VERIFY_NONE, nullptr);
     SSL_CTX_set_info_callback(context.get(), [](const SSL* tls, int /*where*/, int /*result*/) {
       static_cast<TlsProbe*>(SSL_CTX_get_app_data(SSL_get_SSL_CTX(tls)))->tls_ = const_cast<SSL*>(tls);

@@ -23,7 +23,7 @@ const arrows = {
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
-  store: ['base'], net: ['base'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
+  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],

@@ -41,7 +41,7 @@ wallet_sources(core core/crypto aead aggregate_equation aggregate_signature answ
 wallet_sources(core core/crypto hashed_identities index_key key_agreement keystore licence multi_signature one_time_string record_body
   registration request_proof)
 wallet_sources(core core/crypto ed25519 scalar sealing_key slot_ledger stream_pieces vault)
-wallet_sources(core core/door session x509)
+wallet_sources(core core/door session member_name own_certificate x509)
 wallet_sources(core core/trie merkle_tree nibbles patricia_trie rlp trie_beginning trie_draft trie_node trie_proof trie_store trie_update)
 wallet_sources(core core/chain bls_committee commit committee committee_chain consensus_key list_committee mblock_header med_body med_parameters med_transaction
   quorum_certificate record_prover revocation seat sup_block sup_body sup_signing sup_transaction work)

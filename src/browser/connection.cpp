@@ -2,6 +2,7 @@
 // posted to the door that served the page.
 #include "browser/worker.h"
 #include "core/crypto/hash.h"
+#include "core/door/own_certificate.h"
 #include "core/door/session.h"
 #include "host/net/client.h"
 #include "host/runtime/system_random.h"
@@ -78,9 +79,9 @@ Client::~Client() = default;
 Result<Client> Client::connect(const ClientOptions& options, std::chrono::milliseconds timeout) {
   auto state = std::make_unique<State>();
   state->address = state->to = options.address;
-  if (options.self) state->self = {SecretBytes(options.self->key.expose()), options.self->certificate, {}};
+  if (options.self) state->self = options.self->copy();
   if (const auto* const subject = std::get_if<Subject>(&options.server)) {
-    state->meant = {certificate_name(*subject), options.self ? options.self->authority : options.authority, {}};
+    state->meant = {certificate_name(*subject), options.self ? options.self->trust : options.trust, {}};
     if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
   } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
     state->meant.fingerprint = *pinned;
@@ -127,7 +128,7 @@ Checked<Subject> subject_of(ByteView certificate) {
 
 Result<void> check(const TlsCredentials& credentials) {
   const auto own = door::read_certificate(credentials.certificate);
-  if (own && own->key == door::public_key(credentials.key) && door::check_issued(*own, credentials.authority, wall_clock())) return {};
+  if (own && own->key == door::public_key(credentials.key) && door::check_trusted(*own, credentials.trust, wall_clock())) return {};
   return tl::unexpected(Failure::of(Reject::session_certificate));
 }
 

@@ -12,7 +12,7 @@ add_subdirectory(hospital)
 
 caduceus_test(client
   SOURCES doctor/doctor_warnings_test.cpp hospital/warnings_test.cpp
-  TOGETHER words/columns_test.cpp words/failure_words_test.cpp words/refusals_test.cpp operation/report_test.cpp consortium/invitation_test.cpp
+  TOGETHER words/columns_test.cpp words/failure_words_test.cpp words/refusals_test.cpp operation/report_test.cpp consortium/invitation_test.cpp consortium/member_test.cpp
            network/receipt_file_test.cpp
           patient/access_words_test.cpp patient/chosen_records_test.cpp patient/grant_words_test.cpp
           patient/numbered_test.cpp patient/patient_summary_test.cpp patient/record_file_name_test.cpp

@@ -64,9 +64,7 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
 
   const auto& [name, where] = *server;
   if (!relays_.contains(name)) {
-    const TlsCredentials& own = setting_.hospital;
-    TlsCredentials self{SecretBytes(own.key.expose()), own.certificate, own.authority};
-    relays_.emplace(name, ClientOptions{where.address, std::move(self), where.subject, door::most_answer, {}, true});
+    relays_.emplace(name, ClientOptions{where.address, setting_.hospital.copy(), where.subject, door::most_answer, {}, true});
   }
   ByteArray<8> network;
   std::copy_n(hash({salt_, as_bytes(caller_network(std::string(browser_of(request))))}).begin(), network.size(), network.begin());

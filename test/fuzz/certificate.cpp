@@ -1,7 +1,7 @@
 #include "host/net/certificate.h"
 
 #include "core/base/check.h"
-#include "core/door/x509.h"
+#include "core/door/own_certificate.h"
 #include "test/fuzz/target.h"
 
 namespace caduceus::fuzz {
@@ -16,7 +16,7 @@ FUZZ_TARGET(certificate) {
   // A session reads certificates without OpenSSL. Where both find a name, it is the same.
   const auto read = door::read_certificate(input);
   if (read && subject && !read->name.empty()) CHECK(read->name == certificate_name(*subject));
-  if (read) CHECK(!door::check_issued(*read, authority.certificate, validity.from));
+  if (read) CHECK(!door::check_trusted(*read, {authority.certificate, encode(G1::generator())}, read->from));
   const auto issued = issue_certificate(authority, input, Pkg{}, validity);
   if (issued) CHECK(subject_of(*issued) == Subject(Pkg{}));
   accepted = subject.has_value() || issued.has_value();

@@ -10,6 +10,7 @@
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sample.h"
 #include "test/fuzz/world.h"
+#include "test/own_certificates.h"
 
 namespace caduceus::fuzz {
 namespace {
@@ -36,7 +37,9 @@ void add_base(const Corpus& corpus) {
   corpus.add("frame", "no_bytes", Bytes{0, 0, 0, 1, 7, 0, 0, 0, 0});
   corpus.add("frame", "four_gibibytes", Bytes{255, 255, 255, 255, 1});
   corpus.add("frame", "not_whole", Bytes{0, 0, 0, 5, 1, 2});
-  // Certificates hold fresh keys: corpus.tar.xz keeps the seeds of "certificate".
+  // Issued certificates hold fresh keys: corpus.tar.xz keeps those seeds of "certificate".
+  test::OwnCertificates own;
+  corpus.add("certificate", "valid_own", own.make(own.key_of({Role::patient, {"ann"}, 1})).certificate);
   corpus.add("certificate_name", "valid_pkg", as_bytes("caduceus:pkg"));
   corpus.add("certificate_name", "valid_doctor", as_bytes("caduceus:doctor:dr-lee.h1:1"));
   corpus.add("certificate_name", "valid_longest", as_bytes("caduceus:pn-med:" + std::string(64, 'a') + ":4294967295"));

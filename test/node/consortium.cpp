@@ -38,7 +38,7 @@ TlsCredentials Consortium::credentials(const Identity& identity) const {
   CHECK(request.has_value());
   auto certificate = issue_certificate(authority, *request, identity, validity);
   CHECK(certificate.has_value());
-  return {std::move(key), *std::move(certificate), authority.certificate};
+  return {std::move(key), *std::move(certificate), {authority.certificate, encode(genesis.authority.parameters.signing)}};
 }
 
 }  // namespace caduceus

@@ -117,7 +117,7 @@ Result<void> AuthorityFolder::publish(const AuthoritySecrets& secrets) const {
 }
 
 TlsCredentials EnrolmentAuthority::credentials() const {
-  return {secrets_.server.bytes(), secrets_.server_certificate.value, secrets_.known.certificate.value};
+  return {secrets_.server.bytes(), secrets_.server_certificate.value, trust_in(secrets_.known)};
 }
 
 Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& request, Time now) {
@@ -142,7 +142,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
   SystemRandom random;
   auto keys = issue_keys(secrets_.master, secrets_.known.parameters, request.registration, random);
   if (!keys) return reject(keys.error());
-  const TlsAuthority tls{secrets_.tls.bytes(), secrets_.known.certificate.value};
+  const TlsAuthority tls{secrets_.tls.bytes(), trust_in(secrets_.known)};
   auto certificate = issue_certificate(tls, request.certificate_request.value, identity, valid_for(now, member_life));
   if (!certificate) return reject(certificate.error());
   const G1 public_point = keys->public_point;

@@ -1,5 +1,7 @@
 #include "client/consortium/member.h"
 
+#include "core/door/own_certificate.h"
+
 namespace caduceus {
 namespace {
 
@@ -14,6 +16,8 @@ Bytes statement(const Member& member) {
 
 }  // namespace
 
+Trust trust_in(const sup::Authority& authority) { return {authority.certificate.value, encode(authority.parameters.signing)}; }
+
 void Member::sign(const SigningKey& key, Rng& rng) {
   signature = caduceus::sign(authority.parameters.signing, key, purpose, statement(*this), rng);
 }
@@ -26,6 +30,10 @@ Checked<void> Member::check() const {
   TRY_VOID(authority.check());
   TRY(const Subject subject, subject_of(certificate.value));
   if (subject != Subject(identity)) return reject(Reject::member_keys);
+  if (const auto read = door::read_certificate(certificate.value); read && read->is_own) {
+    TRY(const VerificationKey maker, door::maker_of(*read, encode(authority.parameters.signing)));
+    if (maker.public_point != public_point) return reject(Reject::member_keys);
+  }
   TRY_VOID(verify(authority.parameters.signing, {identity, public_point}, purpose, statement(*this), signature));
   if (sealing) {
     if (sealing->identity != identity) return reject(Reject::member_keys);

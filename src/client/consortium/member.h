@@ -12,6 +12,9 @@
 
 namespace caduceus {
 
+// Returns by what the certificates of this authority's members are judged.
+[[nodiscard]] Trust trust_in(const sup::Authority& authority);
+
 // What everybody may know of a member. The member signs it: nobody can put another key beside an enrolled name.
 struct Member {
   Identity identity;
@@ -43,7 +46,7 @@ struct MemberSecrets {
   static auto fields(auto& self) { return std::tie(self.known, self.keys, self.tls, self.sealing, self.consensus); }
   // Returns the key under which the member's tables are sealed (host/runtime/sealed_tables.h).
   [[nodiscard]] SecretKey table_key() const;
-  [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, known.authority.certificate.value}; }
+  [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, trust_in(known.authority)}; }
 };
 
 class MemberFolder {

@@ -19,7 +19,7 @@ NodeClient::NodeClient(TlsCredentials self, std::vector<PeerAddress> nodes, std:
 Result<void> NodeClient::connect_to_first() {
   if (client_) return {};
   const PeerAddress& node = nodes_.front();
-  TlsCredentials self{SecretBytes(self_.key.expose()), self_.certificate, self_.authority};
+  TlsCredentials self = self_.copy();
   TRY(client_, Client::connect({node.address, std::move(self), Subject(node.identity), answer_limit_}, connecting));
   return {};
 }

@@ -17,10 +17,7 @@ Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, 
   auto client = hospitals_.find(hospital);
   if (client == hospitals_.end()) {
     TRY(const std::string address, address_of_(hospital));
-    client = hospitals_
-                 .emplace(hospital, NodeClient({SecretBytes(self_.key.expose()), self_.certificate, self_.authority}, {{hospital, address}},
-                                               roles::most_record_response))
-                 .first;
+    client = hospitals_.emplace(hospital, NodeClient(self_.copy(), {{hospital, address}}, roles::most_record_response)).first;
   }
   roles::NumberedRequest numbered{0, std::move(request)};
   if (const auto protocol = client->second.protocol(); protocol && *protocol == 1) {

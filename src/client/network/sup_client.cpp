@@ -38,7 +38,7 @@ Result<std::vector<PeerAddress>> node_addresses(const sup::Genesis& genesis, con
 
 Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials self, const std::vector<std::string>& nodes,
                                   const std::filesystem::path& folder) {
-  if (self.authority != genesis.authority.certificate.value) return failure("another authority enrolled you than the one in genesis");
+  if (self.trust.authority != genesis.authority.certificate.value) return failure("another authority enrolled you than the one in genesis");
   TRY(std::vector<PeerAddress> parsed, node_addresses(genesis, nodes));
   TRY(CommitteeChain committees, load_epochs(folder, genesis.committees()));
   return SupClient(std::move(committees), folder, NodeClient(std::move(self), std::move(parsed), sup_answer_limit));

@@ -6,9 +6,9 @@
 
 namespace caduceus {
 
-// Sends one request. `authority` is the PKG's certificate, by which a hospital is known; without it, anybody may answer.
+// Sends one request. A hospital is known by `trust`; without it, anybody may answer.
 // Failure: as Client::connect() and call(); it answered something else.
-[[nodiscard]] Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const ExpectedServer& server, const Bytes& authority,
+[[nodiscard]] Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const ExpectedServer& server, const Trust& trust,
                                                            const roles::BackupRequest& request);
 
 }  // namespace caduceus

@@ -53,7 +53,7 @@ Result<SealedBackup> make_backup(Wallet& wallet, const BackupKeys& keys, std::ui
 
 Result<roles::BackupAnswer> ask(Wallet& wallet, const Identity& hospital, const roles::BackupRequest& request) {
   TRY(const std::string address, wallet.chains().network().records_of(hospital));
-  return ask_about_backup(address, Subject(hospital), wallet.genesis().authority.certificate.value, request);
+  return ask_about_backup(address, Subject(hospital), trust_in(wallet.genesis().authority), request);
 }
 
 // Hands a backup to a hospital. Returns its refusal, if it refuses. Errors: it does not answer.

@@ -5,6 +5,7 @@
 #include "core/base/check.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
+#include "core/door/own_certificate.h"
 
 namespace caduceus::door {
 namespace {
@@ -75,12 +76,12 @@ Checked<SecretBytes> Session::open(const Sealed& frame) {
   return opened;
 }
 
-Checked<std::optional<std::string>> Session::open_proof(const Sealed& frame, ByteView authority, Time now) {
+Checked<std::optional<std::string>> Session::open_proof(const Sealed& frame, const Trust& trust, Time now) {
   TRY(const SecretBytes opened, open(frame));
   TRY(const auto proof, decode<std::optional<Proof>>(opened.expose()));
   if (!proof) return std::nullopt;
   TRY(const Certificate client, prover(of_client, transcript_, *proof));
-  TRY_VOID(check_issued(client, authority, now));
+  TRY_VOID(check_trusted(client, trust, now));
   return client.name;
 }
 
@@ -95,7 +96,7 @@ Checked<std::pair<Session, Sealed>> ClientHandshake::finish(const Welcome& welco
   if (meant_.fingerprint && sha256(certificate) != *meant_.fingerprint) return reject(Reject::session_server);
   if (!meant_.name.empty()) {
     if (server.name != meant_.name) return reject(Reject::session_server);
-    TRY_VOID(check_issued(server, meant_.authority, now));
+    TRY_VOID(check_trusted(server, meant_.trust, now));
   }
   TRY(const SecretKey agreed, x25519(secret_, welcome.share));
   Session session(transcript, agreed, false);

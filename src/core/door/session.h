@@ -9,6 +9,7 @@
 
 #include "core/base/refusal.h"
 #include "core/base/rng.h"
+#include "core/door/trust.h"
 #include "core/door/x509.h"
 
 namespace caduceus::door {
@@ -71,8 +72,8 @@ class Session {
   // session_replayed, session_reordered; as open_stream().
   [[nodiscard]] Checked<SecretBytes> open(const Sealed& frame);
   // Opens the client's first frame. Returns the name in its certificate, or nothing if it shows none. The session is of
-  // no use after an error. Errors: as open() and check_issued(); Reject::session_signature.
-  [[nodiscard]] Checked<std::optional<std::string>> open_proof(const Sealed& frame, ByteView authority, Time now);
+  // no use after an error. Errors: as open() and check_trusted(); Reject::session_signature.
+  [[nodiscard]] Checked<std::optional<std::string>> open_proof(const Sealed& frame, const Trust& trust, Time now);
 
  private:
   Bytes32 transcript_;
@@ -81,10 +82,10 @@ class Session {
   std::uint32_t sent_ = 0, received_ = 0;
 };
 
-// Meant says whom a client wants: a name under an authority, or a certificate by its hash. With neither, anybody will do.
+// Meant says whom a client wants: a name in a certificate that it trusts, or a certificate by its hash. With neither, anybody will do.
 struct Meant {
   std::string name;
-  Bytes authority;
+  Trust trust;
   std::optional<Bytes32> fingerprint;
 };
 
@@ -94,7 +95,7 @@ class ClientHandshake {
 
   [[nodiscard]] const Hello& hello() const { return hello_; }
   // Checks the server. Returns the session and its first frame, which says who the client is, if that is anybody. Errors:
-  // Reject::session_server, session_signature, point_is_identity; as read_certificate() and check_issued().
+  // Reject::session_server, session_signature, point_is_identity; as read_certificate() and check_trusted().
   [[nodiscard]] Checked<std::pair<Session, Sealed>> finish(const Welcome& welcome, const std::optional<Credentials>& self, Time now) const;
 
  private:

@@ -32,14 +32,14 @@ class door_session : public testing::Test {
     Sealed proof;
   };
   Ends greet(const std::optional<Credentials>& self, const Holder& at) {
-    const ClientHandshake handshake({at.name, authority.certificate, {}}, rng);
+    const ClientHandshake handshake({at.name, trust, {}}, rng);
     auto welcomed = welcome(handshake.hello(), at.shown(), rng).value();
     auto finished = handshake.finish(welcomed.second, self, now).value();
     return {std::move(finished.first), std::move(welcomed.first), finished.second};
   }
   Ends connect() {
     Ends ends = greet(she.shown(), h1);
-    EXPECT_EQ(ends.server.open_proof(ends.proof, authority.certificate, now).value(), she.name);
+    EXPECT_EQ(ends.server.open_proof(ends.proof, trust, now).value(), she.name);
     return ends;
   }
   // What a client who means this makes of that server's answer.
@@ -51,7 +51,8 @@ class door_session : public testing::Test {
 
   SeededRng rng{1};
   const Holder authority{"authority"}, h1{"server"}, h2{"other"}, she{"client"}, forger{"forged"};
-  const Meant means_h1{h1.name, authority.certificate, {}};
+  const Trust trust{authority.certificate, {}};
+  const Meant means_h1{h1.name, trust, {}};
   Time now{vector().at("from").get<std::uint64_t>()};
 };
 
@@ -94,7 +95,7 @@ TEST_F(door_session, a_frame_does_not_go_back_or_into_another_session) {
 
 TEST_F(door_session, a_whole_session_cannot_be_played_again) {
   auto again = welcome(value_at<Hello>(vector(), "hello"), h1.shown(), rng).value();
-  EXPECT_EQ(verdict(again.first.open_proof(value_at<Sealed>(vector(), "proof"), authority.certificate, now)), "session_mixed");
+  EXPECT_EQ(verdict(again.first.open_proof(value_at<Sealed>(vector(), "proof"), trust, now)), "session_mixed");
   EXPECT_EQ(verdict(ClientHandshake(means_h1, rng).finish(again.second, she.shown(), now)), "session_signature");
 }
 
@@ -120,13 +121,13 @@ TEST_F(door_session, a_hospital_cannot_send_her_proof_on_to_another) {
   const Bytes32 transcript{1};
   const SecretKey agreed(Bytes32{2});
   const Sealed sent_on = Session(transcript, agreed, false).seal(her_proof.expose());
-  EXPECT_EQ(verdict(Session(transcript, agreed, true).open_proof(sent_on, authority.certificate, now)), "session_signature");
+  EXPECT_EQ(verdict(Session(transcript, agreed, true).open_proof(sent_on, trust, now)), "session_signature");
 }
 
 TEST_F(door_session, a_client_is_who_the_authority_says_or_nobody) {
   const auto taken = [&](const std::optional<Credentials>& self) {
     Ends ends = greet(self, h1);
-    return ends.server.open_proof(ends.proof, authority.certificate, now);
+    return ends.server.open_proof(ends.proof, trust, now);
   };
   EXPECT_EQ(taken(std::nullopt).value(), std::nullopt);
   EXPECT_EQ(verdict(taken(forger.shown())), "session_certificate");

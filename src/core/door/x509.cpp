@@ -3,20 +3,12 @@
 #include <chrono>
 
 #include "core/base/check.h"
+#include "core/door/der.h"
 
 namespace caduceus::door {
 namespace {
 
-using namespace std::string_view_literals;
-
-// Tags of DER.
-constexpr Byte integer = 0x02, octets = 0x04, utc_time = 0x17, generalized_time = 0x18, sequence_of = 0x30, uri = 0x86, extensions = 0xa3;
-// What stands before a key or a signature (RFC 8410), and other parts that are always the same.
 constexpr auto before_seed = "\x30\x2e\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20"sv;
-constexpr auto before_key = "\x30\x2a\x30\x05\x06\x03\x2b\x65\x70\x03\x21\x00"sv;
-constexpr auto before_signature = "\x30\x05\x06\x03\x2b\x65\x70\x03\x41\x00"sv;
-constexpr auto version_3 = "\xa0\x03\x02\x01\x02"sv;
-constexpr auto critical_name = "\x06\x03\x55\x1d\x11\x01\x01\xff"sv;  // subjectAltName
 
 // Der is a cursor over elements. After a fault all cursors of one certificate give nothing, and `is_good` is false.
 struct Der {
@@ -70,28 +62,24 @@ Time read_time(Der& from) {
   return Time(1000 * seconds);
 }
 
-std::string read_name(Der all) {
+void read_extensions(Der all, Certificate& into) {
   while (all.is_good && !all.rest.empty()) {
     Der one = all.enter(sequence_of);
-    if (!as_text(one.rest).starts_with(critical_name)) continue;
-    one.expect(critical_name);
-    Der names = one.enter(octets).enter(sequence_of);
-    const Der only = names.enter(uri);
-    names.expect_end();
-    return std::string(as_text(only.rest));
+    if (as_text(one.rest).starts_with(members_word)) {
+      one.expect(members_word);
+      into.word = joined({one.enter(octets).rest});
+    } else if (into.name.empty() && as_text(one.rest).starts_with(critical_name)) {
+      one.expect(critical_name);
+      Der names = one.enter(octets).enter(sequence_of);
+      into.name = as_text(names.enter(uri).rest);
+      names.expect_end();
+    }
   }
-  return {};
 }
 
 Ed25519Key key_in(const SecretBytes& key) {
   CHECK(key.size() > before_seed.size());
   return Ed25519Key(key.expose().subspan(before_seed.size()));
-}
-
-Bytes joined(std::initializer_list<ByteView> parts) {
-  Writer all;
-  for (const ByteView part : parts) all.append(part);
-  return all.take();
 }
 
 }  // namespace
@@ -110,14 +98,15 @@ Checked<Certificate> read_certificate(ByteView der) {
   whole.expect_end();
 
   fields.expect(version_3);
-  for (const Byte passed : {integer, sequence_of, sequence_of}) fields.enter(passed);  // serial number, algorithm, issuer
+  for (const Byte passed : {integer, sequence_of}) fields.enter(passed);  // serial number, algorithm
+  read.is_own = as_text(fields.enter(sequence_of).rest) == any_member;
   Der validity = fields.enter(sequence_of);
   read.from = read_time(validity);
   read.until = read_time(validity);
-  fields.enter(sequence_of);  // the subject, which is empty
+  fields.enter(sequence_of);  // the subject
   fields.expect(before_key);
   std::ranges::copy(fields.take(read.key.size()), read.key.begin());
-  read.name = read_name(fields.enter(extensions).enter(sequence_of));
+  read_extensions(fields.enter(extensions).enter(sequence_of), read);
   if (!is_good) return reject(Reject::certificate_encoding);
   return read;
 }

@@ -1,5 +1,5 @@
-// Reads the authority's certificates (docs/formats.md, "Certificates") and uses their Ed25519 keys without OpenSSL, which a
-// browser does not have. It reads that one profile, and is no general reader of X.509.
+// Reads our certificates (docs/formats.md, "Certificates") and uses their Ed25519 keys without OpenSSL, which a
+// browser does not have. It reads these profiles, and is no general reader of X.509.
 #pragma once
 
 #include "core/crypto/ed25519.h"
@@ -12,6 +12,8 @@ struct Certificate {
   Time from, until;  // in whole seconds, both included
   Bytes signed_part;
   Ed25519Signature signature{};
+  bool is_own = false;  // its issuer is a member, and not the authority (own_certificate.h)
+  Bytes word;  // the member's signature in an own certificate
 
   // Says whether the owner of this certificate signed the message.
   [[nodiscard]] bool verifies(ByteView message, const Ed25519Signature& given) const { return is_signed(key, message, given); }

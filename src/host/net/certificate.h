@@ -1,5 +1,5 @@
 // Makes and reads the PKG's X.509 certificates, whose name is an identity. docs/formats.md, "Certificates", has their
-// bytes.
+// bytes. core/door/own_certificate.h makes those that need no PKG.
 //
 //   newcomer                        PKG
 //   key = make_tls_key()
@@ -15,6 +15,7 @@
 
 #include "core/base/identity.h"
 #include "core/base/secret.h"
+#include "core/door/trust.h"
 
 namespace caduceus {
 
@@ -30,12 +31,6 @@ using Subject = std::variant<Pkg, Identity>;
 std::string certificate_name(const Subject& subject);
 // Reads such a name. Errors: Reject::certificate_name for every text that certificate_name() does not make.
 Checked<Subject> parse_certificate_name(std::string_view text);
-
-// Validity is from the first to the last moment, both included, in whole seconds. The rest is cut off.
-struct Validity {
-  Time from;
-  Time until;
-};
 
 // TlsAuthority has the PKG's key and its own certificate, which everybody trusts. The same key signs the certificate of
 // the PKG's server.
@@ -69,10 +64,13 @@ Bytes32 fingerprint(ByteView certificate);
 struct TlsCredentials {
   SecretBytes key;
   Bytes certificate;  // for `key`
-  Bytes authority;  // the PKG's own certificate
+  Trust trust;
+
+  [[nodiscard]] TlsCredentials copy() const { return {SecretBytes(key.expose()), certificate, trust}; }
 };
 
-// Checks that the certificate is for this key, and that the authority issued it. Failure: which of them does not fit.
+// Checks that the certificate is for this key, and that the authority issued it or its member made it. Failure: which of
+// them does not fit.
 [[nodiscard]] Result<void> check(const TlsCredentials& credentials);
 
 }  // namespace caduceus

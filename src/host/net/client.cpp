@@ -177,10 +177,10 @@ Client& Client::operator=(Client&&) noexcept = default;
 Client::~Client() = default;
 
 Result<Client> Client::connect(const ClientOptions& options, std::chrono::milliseconds timeout) {
-  const bool is_nameless = !options.self && !options.authority.empty();
+  const bool is_nameless = !options.self && !options.trust.authority.empty();
   CHECK(options.self || is_nameless || !std::holds_alternative<Subject>(options.server));
   TRY(TlsContext context,
-      is_nameless ? TlsContext::make_nameless(options.authority) : TlsContext::make(options.self ? &*options.self : nullptr));
+      is_nameless ? TlsContext::make_nameless(options.trust) : TlsContext::make(options.self ? &*options.self : nullptr));
   auto state = std::make_unique<State>(options.address, std::move(context), options.answer_limit);
   TRY_VOID(state->connect(options.is_door, timeout));
   TRY_VOID(state->check_server(options.server));

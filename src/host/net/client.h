@@ -11,16 +11,16 @@ namespace caduceus {
 // Anybody is whoever answers, for a client that sends no secret and can judge the answer by itself.
 struct Anybody {};
 
-// ExpectedServer is whom we mean to speak to: a subject under the PKG's authority; or, before we have that authority,
+// ExpectedServer is whom we mean to speak to: a subject whose certificate we trust; or, before we know whom to trust,
 // the server whose certificate has this fingerprint.
 using ExpectedServer = std::variant<Subject, Bytes32, Anybody>;
 
 struct ClientOptions {
   std::string address;  // "host:port"
   std::optional<TlsCredentials> self;  // none for a newcomer, who expects a fingerprint
-  ExpectedServer server;  // a Subject needs credentials, or an authority (CHECK)
+  ExpectedServer server;  // a Subject needs credentials, or trust (CHECK)
   std::size_t answer_limit = 5 << 20;  // bytes
-  Bytes authority{};  // the PKG's certificate, for a client that does not say who it is
+  Trust trust{};  // for a client that does not say who it is
   bool is_door = false;  // a hospital that passes browsers' frames on, and asks nothing itself
 };
 

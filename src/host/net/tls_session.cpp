@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "core/base/check.h"
+#include "core/door/own_certificate.h"
 
 namespace caduceus {
 namespace {
@@ -66,7 +67,22 @@ int select_protocol(SSL* /*session*/, const unsigned char** out, unsigned char* 
   return SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
-void trust(SSL_CTX* context, X509* authority) {
+int on_certificate(X509_STORE_CTX* shown, void* /*unused*/) {
+  const auto* const session = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(shown, SSL_get_ex_data_X509_STORE_CTX_idx()));
+  return session_of(SSL_get_rbio(session))->judge(shown) ? 1 : 0;
+}
+
+Bytes bytes_of(const X509* certificate) {
+  unsigned char* made = nullptr;
+  const int size = i2d_X509(certificate, &made);
+  CHECK(size > 0);
+  Bytes bytes(made, made + size);
+  OPENSSL_free(made);
+  return bytes;
+}
+
+void judge_by(SSL_CTX* context, X509* authority) {
+  SSL_CTX_set_cert_verify_callback(context, on_certificate, nullptr);
   CHECK(X509_STORE_add_cert(SSL_CTX_get_cert_store(context), authority) == 1);
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
   SSL_CTX_set_verify_depth(context, 0);  // the PKG itself issued it, and nobody is between
@@ -88,13 +104,15 @@ Result<TlsContext> TlsContext::make(const TlsCredentials* credentials) {
   SSL_CTX_set_read_ahead(c, 1);
   SSL_CTX_set_default_read_buffer_len(c, read_at_once);
   SSL_CTX_set_alpn_select_cb(c, select_protocol, nullptr);
-  if (credentials == nullptr) return TlsContext(std::move(context));
+  if (credentials == nullptr) return TlsContext(std::move(context), {});
 
   const openssl::Key key = openssl::parse_key(credentials->key.expose());
   const openssl::Certificate own = openssl::parse_certificate(credentials->certificate);
-  const openssl::Certificate authority = openssl::parse_certificate(credentials->authority);
+  const openssl::Certificate authority = openssl::parse_certificate(credentials->trust.authority);
   if (!key || !own || !authority) return failure("the TLS key, certificate or the PKG's certificate is damaged: enrol again");
-  if (X509_verify(own.get(), X509_get0_pubkey(authority.get())) != 1) {
+  if (const auto read = door::read_certificate(credentials->certificate); read && read->is_own) {
+    if (const auto maker = door::maker_of(*read, credentials->trust.ppub); !maker) return tl::unexpected(Failure::of(maker.error()));
+  } else if (X509_verify(own.get(), X509_get0_pubkey(authority.get())) != 1) {
     openssl::take_error();
     return failure("the TLS certificate was not issued by the PKG whose certificate is beside it: enrol again");
   }
@@ -102,15 +120,16 @@ Result<TlsContext> TlsContext::make(const TlsCredentials* credentials) {
     openssl::take_error();
     return failure("the TLS certificate is for another key than the one beside it: enrol again");
   }
-  trust(c, authority.get());
-  return TlsContext(std::move(context));
+  judge_by(c, authority.get());
+  return TlsContext(std::move(context), credentials->trust.ppub);
 }
 
-Result<TlsContext> TlsContext::make_nameless(ByteView authority) {
+Result<TlsContext> TlsContext::make_nameless(const Trust& trust) {
   TRY(TlsContext made, make(nullptr));
-  const openssl::Certificate trusted = openssl::parse_certificate(authority);
+  const openssl::Certificate trusted = openssl::parse_certificate(trust.authority);
   if (!trusted) return failure("the PKG's certificate is damaged: enrol again");
-  trust(made.get(), trusted.get());
+  judge_by(made.get(), trusted.get());
+  made.ppub_ = trust.ppub;
   return made;
 }
 
@@ -120,7 +139,7 @@ Result<void> check(const TlsCredentials& credentials) {
 }
 
 TlsSession::TlsSession(const TlsContext& context, int descriptor, Side side, Purpose purpose)
-    : session_(SSL_new(context.get())), descriptor_(descriptor) {
+    : session_(SSL_new(context.get())), descriptor_(descriptor), ppub_(context.ppub()) {
   CHECK(session_);
   BIO* const bio = BIO_new(bio_method());
   CHECK(bio != nullptr);
@@ -152,6 +171,23 @@ int TlsSession::receive(char* into, std::size_t size) {
   return 0;
 }
 
+bool TlsSession::judge(X509_STORE_CTX* shown) {
+  const X509* const theirs = X509_STORE_CTX_get0_cert(shown);
+  const auto read = door::read_certificate(bytes_of(theirs));
+  if (!read || !read->is_own) return X509_verify_cert(shown) > 0;
+  int error = X509_V_OK;
+  if (X509_cmp_current_time(X509_get0_notBefore(theirs)) >= 0) {
+    error = X509_V_ERR_CERT_NOT_YET_VALID;
+  } else if (X509_cmp_current_time(X509_get0_notAfter(theirs)) <= 0) {
+    error = X509_V_ERR_CERT_HAS_EXPIRED;
+  } else if (const auto maker = door::maker_of(*read, ppub_); !maker) {
+    error = X509_V_ERR_CERT_REJECTED;
+    refused_ = maker.error();
+  }
+  X509_STORE_CTX_set_error(shown, error);
+  return error == X509_V_OK;
+}
+
 TlsSession::Outcome TlsSession::outcome(int result) {
   if (result > 0) return Outcome::done;
   const int error = SSL_get_error(session_.get(), result);
@@ -179,6 +215,7 @@ TlsSession::Outcome TlsSession::outcome(int result) {
   const long verified = SSL_get_verify_result(session_.get());
   why_ = openssl::take_error();
   if (verified != X509_V_OK) why_ = std::string("its certificate: ") + X509_verify_cert_error_string(verified);
+  if (refused_) why_ = "its certificate: " + std::string(explain(*refused_));
   return Outcome::broken;
 }
 
@@ -227,13 +264,7 @@ void TlsSession::close() {
 
 Bytes TlsSession::certificate() const {
   const X509* const theirs = SSL_get0_peer_certificate(session_.get());
-  if (theirs == nullptr) return {};
-  unsigned char* made = nullptr;
-  const int size = i2d_X509(theirs, &made);
-  CHECK(size > 0);
-  Bytes bytes(made, made + size);
-  OPENSSL_free(made);
-  return bytes;
+  return theirs == nullptr ? Bytes() : bytes_of(theirs);
 }
 
 std::optional<Purpose> TlsSession::purpose() const {

@@ -26,13 +26,15 @@ class TlsContext {
   // none. Without credentials the context is for a newcomer, who trusts nobody yet and checks the fingerprint himself.
   // Failure: key, certificate and authority do not fit each other.
   static Result<TlsContext> make(const TlsCredentials* credentials);
-  // Makes the context of a client that shows no certificate, and trusts this authority. Failure: it is damaged.
-  static Result<TlsContext> make_nameless(ByteView authority);
+  // Makes the context of a client that shows no certificate, and checks the server's. Failure: the authority's is damaged.
+  static Result<TlsContext> make_nameless(const Trust& trust);
   [[nodiscard]] SSL_CTX* get() const { return context_.get(); }
+  [[nodiscard]] const Bytes& ppub() const { return ppub_; }
 
  private:
-  explicit TlsContext(openssl::Context context) : context_(std::move(context)) {}
+  TlsContext(openssl::Context context, Bytes ppub) : context_(std::move(context)), ppub_(std::move(ppub)) {}
   openssl::Context context_;
+  Bytes ppub_;
 };
 
 class TlsSession {
@@ -81,9 +83,10 @@ class TlsSession {
   [[nodiscard]] bool is_purpose_refused() const { return purpose_refused_; }
   [[nodiscard]] bool is_established() const { return SSL_is_init_finished(session_.get()) == 1; }
 
-  // OpenSSL calls these: for the socket, and for each message of the handshake that came.
+  // OpenSSL calls these: for the socket, for each message of the handshake that came, and for the other side's certificate.
   int receive(char* into, std::size_t size);
   void count_message() { ++messages_; }
+  [[nodiscard]] bool judge(X509_STORE_CTX* shown);
   void append(ByteView bytes) { out_.insert(out_.end(), bytes.begin(), bytes.end()); }
 
  private:
@@ -95,6 +98,8 @@ class TlsSession {
 
   openssl::Session session_;
   int descriptor_;
+  Bytes ppub_;
+  std::optional<Reject> refused_;  // why the other side's own certificate is not good
   Bytes out_;  // encrypted bytes; those from sent_ on are not sent yet
   std::size_t sent_ = 0;
   std::uint64_t bytes_sent_ = 0;

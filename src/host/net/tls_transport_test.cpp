@@ -60,7 +60,8 @@ TEST_F(tls, refuses_a_certificate_that_has_expired_or_is_not_valid_yet) {
 
 TEST_F(tls, refuses_the_authoritys_own_certificate) {
   // The PKG's key makes certificates, not connections: its server has a certificate of its own.
-  const TlsCredentials credentials{SecretBytes(world.authority.key.expose()), world.authority.certificate, world.authority.certificate};
+  const TlsCredentials credentials{
+      SecretBytes(world.authority.key.expose()), world.authority.certificate, {world.authority.certificate, {}}};
   expect_refused(&credentials, Purpose::client, "its certificate: ");
 }
 
@@ -215,7 +216,7 @@ TEST_F(tls, says_what_is_wrong_with_its_options) {
   options.credentials.key = make_tls_key();
   EXPECT_EQ(why(std::move(options)), "the TLS certificate is for another key than the one beside it: enrol again");
   options = world.options(hospital(1), {});
-  options.credentials.authority = make_tls_authority(test::always).certificate;
+  options.credentials.trust.authority = make_tls_authority(test::always).certificate;
   EXPECT_EQ(why(std::move(options)), "the TLS certificate was not issued by the PKG whose certificate is beside it: enrol again");
   options = world.options(hospital(1), {});
   options.credentials.certificate.pop_back();

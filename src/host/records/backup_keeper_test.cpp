@@ -26,8 +26,8 @@ class backup_keeper : public RecordsWorld {
  protected:
   // Asks on a connection of its own, without a certificate.
   [[nodiscard]] Result<roles::BackupAnswer> ask_nameless(const Bytes& request, const ExpectedServer& server = Anybody{}) {
-    const Bytes authority = std::holds_alternative<Subject>(server) ? genesis().authority.certificate.value : Bytes{};
-    TRY(Client client, Client::connect({records_port(), std::nullopt, server, roles::most_backup_answer, authority}, patience));
+    const Trust trust = std::holds_alternative<Subject>(server) ? trust_in(genesis().authority) : Trust{};
+    TRY(Client client, Client::connect({records_port(), std::nullopt, server, roles::most_backup_answer, trust}, patience));
     TRY(const Bytes answer, client.call(request, patience));
     auto decoded = decode<roles::BackupAnswer>(answer);
     if (!decoded) return failure(std::string(explain(decoded.error())));

@@ -14,7 +14,7 @@ constexpr std::uint32_t most_frames = 1U << 24U;  // of one session
 }  // namespace
 
 DoorSessions::DoorSessions(const TlsTransportOptions& options, TransportEvents& server, Surroundings surroundings)
-    : self_{SecretBytes(options.credentials.key.expose()), options.credentials.certificate, options.credentials.authority},
+    : self_(options.credentials.copy()),
       admits_(options.admits),
       limits_(options.limits),
       server_(server),
@@ -83,7 +83,7 @@ Checked<void> DoorSessions::greet(PeerId door, const door::Relayed& relayed, con
 // Only patients come this way: a door lets the whole world reach ports that a consortium may keep to itself.
 Checked<void> DoorSessions::admit(PeerId peer, const door::Sealed& proof) {
   Browser& browser = browsers_.at(peer);
-  TRY(const auto shown, browser.session.open_proof(proof, self_.authority, surroundings_.now()));
+  TRY(const auto shown, browser.session.open_proof(proof, self_.trust, surroundings_.now()));
   if (shown) {
     TRY(browser.who, parse_certificate_name(*shown));
     const auto* const member = std::get_if<Identity>(&*browser.who);

@@ -40,7 +40,7 @@ class door_sessions : public testing::Test, public TransportEvents {
     SecretBytes key = make_tls_key();
     EXPECT_EQ(door::request_certificate(key), certificate_request(key).value());
     Bytes certificate = issue_certificate(authority, door::request_certificate(key), who, validity).value();
-    return {std::move(key), std::move(certificate), authority.certificate};
+    return {std::move(key), std::move(certificate), {authority.certificate, {}}};
   }
   void turn() {
     for (const auto& task : std::exchange(later, {})) task();
@@ -59,7 +59,7 @@ class door_sessions : public testing::Test, public TransportEvents {
   std::string ask(door::Session& session, std::string_view frame = "who") { return exchange(session, session.seal(as_bytes(frame))); }
   door::Session connect(const Identity& who, std::string_view refused = "") {
     const TlsCredentials self = enrolled(who);
-    const door::ClientHandshake handshake({certificate_name(h1), authority.certificate, {}}, rng);
+    const door::ClientHandshake handshake({certificate_name(h1), self.trust, {}}, rng);
     auto made = handshake.finish(std::get<door::Welcome>(post(handshake.hello())), {{self.key, self.certificate}}, now).value();
     EXPECT_EQ(exchange(made.first, made.second), refused);
     return std::move(made.first);
