@@ -198,7 +198,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
   SystemRandom random;
   auto keys = issue_keys(secrets_.master, secrets_.known.parameters, request.registration, random);
   if (!keys) return reject(keys.error());
-  const TlsAuthority tls{secrets_.tls.bytes(), trust_in(secrets_.known)};
+  const TlsAuthority tls{secrets_.tls.bytes(), secrets_.known.certificate.value};
   auto certificate = issue_certificate(tls, request.certificate_request.value, identity, valid_for(now, member_life));
   if (!certificate) return reject(certificate.error());
   const G1 public_point = keys->public_point;
