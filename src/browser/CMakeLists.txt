@@ -53,7 +53,8 @@ wallet_sources(core core/roles/patient logged_access patient patient_access_list
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
-target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf)
+target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf
+  LINKER:--wrap=strtoull,--wrap=strtoll,--wrap=strtoul)
 wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhir/visits)
 wallet_sources(linked host net/address net/certificate_name runtime/epoch_files runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
 wallet_sources(linked client words/columns words/refusals operation/command

@@ -1,7 +1,9 @@
-// Has the two functions of libc by which nlohmann/json reads and writes numbers. Those of wasi-libc would be a thirtieth
-// of all that a phone loads, so the linker puts these in their place.
+// Has the functions of libc by which nlohmann/json and std::stoul read and write numbers. Those of wasi-libc would be a
+// thirtieth of all that a phone loads, so the linker puts these in their place.
+#include <cerrno>
 #include <cstdarg>
 #include <cstring>
+#include <limits>
 
 #include "browser/worker.h"
 #include "core/base/check.h"
@@ -12,6 +14,33 @@ extern "C" double __wrap_strtod(const char* text, char** end) {
   if (end != nullptr) *end = const_cast<char*>(text + size);
   return caduceus::worker::number_of(text, size);
 }
+
+namespace {
+
+// Reads decimal digits, and a minus before them if the type has a sign. REQUIRES: the base is 10 (CHECK).
+template <class Integer>
+Integer read_integer(const char* text, char** end, int base) {
+  CHECK(base == 10);
+  using Limits = std::numeric_limits<Integer>;
+  const bool is_negative = Limits::is_signed && *text == '-';
+  Integer value = 0;
+  for (text += is_negative ? 1 : 0; *text >= '0' && *text <= '9'; ++text) {
+    if (__builtin_mul_overflow(value, 10, &value) || __builtin_add_overflow(value, is_negative ? '0' - *text : *text - '0', &value)) {
+      errno = ERANGE;
+      value = is_negative ? Limits::min() : Limits::max();
+    }
+  }
+  if (end != nullptr) *end = const_cast<char*>(text);
+  return value;
+}
+
+}  // namespace
+
+extern "C" unsigned long long __wrap_strtoull(const char* text, char** end, int base) {
+  return read_integer<unsigned long long>(text, end, base);
+}
+extern "C" long long __wrap_strtoll(const char* text, char** end, int base) { return read_integer<long long>(text, end, base); }
+extern "C" unsigned long __wrap_strtoul(const char* text, char** end, int base) { return read_integer<unsigned long>(text, end, base); }
 
 // Knows only the four hexadecimal digits by which a character is escaped, "%04x" and "%.4X" (CHECK).
 extern "C" int __wrap_snprintf(char* out, std::size_t size, const char* format, ...) {

@@ -32,3 +32,11 @@ Checked<fhir::ImportedBundle> fhir::import_bundle(ByteView, const Progress&) { r
 // libc++ would print these words, which takes all of stdio.
 extern "C" void abort_message(const char* format, ...) { caduceus::halt(format); }
 void std::__libcpp_verbose_abort(const char* format, ...) { caduceus::halt(format); }
+
+// libc++ describes its classes for dynamic_cast and catch, and the module has neither. These empty tables of the describing
+// classes keep their code out. The linker refuses the module if anything wants that code after all.
+extern "C" {
+extern const char no_class_info[16] asm("_ZTVN10__cxxabiv117__class_type_infoE") = {};
+extern const char no_single_base_info[16] asm("_ZTVN10__cxxabiv120__si_class_type_infoE") = {};
+extern const char no_many_bases_info[16] asm("_ZTVN10__cxxabiv121__vmi_class_type_infoE") = {};
+}

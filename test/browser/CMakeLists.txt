@@ -1,7 +1,7 @@
 # Core's vectors and unit tests, linked to the objects that the module is made of. src/browser/CMakeLists.txt adds this
 # folder. Left out are RapidCheck's tests, which catch exceptions, and those of what the module does not have.
 set(googletest /usr/src/googletest)
-add_executable(tests system.cpp ${root}/test/vectors.cpp ${root}/test/attacks/bad_points.cpp ${root}/src/core/base/check.cpp
+add_executable(tests heap_test.cpp system.cpp ${root}/test/vectors.cpp ${root}/test/attacks/bad_points.cpp ${root}/src/core/base/check.cpp
   ${root}/src/core/base/reject.cpp
   ${googletest}/googletest/src/gtest-all.cc ${googletest}/googlemock/src/gmock-all.cc ${googletest}/googletest/src/gtest_main.cc)
 target_include_directories(tests SYSTEM PRIVATE ${googletest}/googletest ${googletest}/googletest/include ${googletest}/googlemock
@@ -17,7 +17,7 @@ target_link_options(tests PRIVATE LINKER:-mllvm=-wholeprogramdevirt-skip=*,-mllv
 
 wallet_sources(tests core/crypto group_test keccak_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
   vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_index_key_test vectors_registration_test vectors_sealing_test)
-wallet_sources(tests core base/identity_test base/rng_test crypto/record_body_test door/session_test chain/bls_committee_test
+wallet_sources(tests core base/identity_test base/rng_test crypto/record_body_test door/session_test door/own_certificate_test chain/bls_committee_test
   chain/list_committee_test)
 wallet_sources(tests core/trie merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test)
 wallet_sources(tests core/roles access_log_test letter_test recovery_code_test sealed_backup_test patient/patient_access_list_test
