@@ -69,12 +69,19 @@ function withoutTexts(texts) {
   return { name: "without texts", setup: (bundler) => bundler.onLoad({ filter: /src.words.\w+\.ts$/ }, load) };
 }
 
-// Returns the texts that the wallet's script uses, as a file for each language.
+// Returns the texts that the wallet's scripts use, in two parts for each language. The later part has what only the later
+// pages have: whole tables, and keys that no other script names.
 async function textsOfWallet() {
   const texts = {};
-  await build({ ...bundled, entryPoints: ["./src/wallet/main.tsx"], outdir: "wallet", format: "esm", plugins: [withoutTexts(texts)] });
-  const inOne = (place) => Object.keys(texts).sort().map((name) => [name, Object.fromEntries(Object.entries(texts[name]).map(([key, both]) => [key, both[place]]))]);
-  return [0, 1].map((place) => JSON.stringify(Object.fromEntries(inOne(place))));
+  const options = { entryPoints: ["./src/wallet/main.tsx"], outdir: "wallet", format: "esm", splitting: true, metafile: true };
+  const { outputFiles, metafile: { outputs } } = await build({ ...bundled, ...options, plugins: [withoutTexts(texts)] });
+  const first = scriptsAtOnce(outputs, "wallet/main.js");
+  const names = (key, isFirst) => outputFiles.some((file) => first.includes(`wallet/${path.basename(file.path)}`) === isFirst && file.text.includes(`"${key}"`));
+  const sources = first.flatMap((script) => Object.keys(outputs[script].inputs));
+  const isLater = (name, key) => !sources.some((source) => source.endsWith(`/words/${name}.ts`)) || (names(key, false) && !names(key, true));
+  const tableIn = (name, place, later) => Object.entries(texts[name]).filter(([key]) => isLater(name, key) === later).map(([key, both]) => [key, both[place]]);
+  const partOf = (place, later) => JSON.stringify(Object.fromEntries(Object.keys(texts).sort().map((name) => [name, Object.fromEntries(tableIn(name, place, later))])));
+  return Object.fromEntries(["en", "zh"].map((language, place) => [language, [partOf(place, false), partOf(place, true)]]));
 }
 
 async function buildFace(face, values, plugins = []) {
@@ -104,7 +111,7 @@ async function buildFace(face, values, plugins = []) {
 
 const workerOf = async (name, values) => (await build({ ...bundled, entryPoints: [`./src/wallet/${name}.ts`], define: defined(values) })).outputFiles[0].contents;
 
-// Adds to its face what makes the wallet an application of a phone. What it loads at once is kept for times without a network.
+// Adds to its face what makes the wallet an application of a phone. All its pages are kept for times without a network.
 async function buildWallet(module, values) {
   const WALLET_MODULE = `wallet-${values.WALLET_HASH.slice(0, 16)}.wasm`;
   const beside = (name) => readFile(path.join(path.dirname(module), name));
@@ -112,15 +119,17 @@ async function buildWallet(module, values) {
   const WALLET_WORDS = { en: `en-${sha256(en).slice(0, 16)}.txt`, zh: `zh-${sha256(zh).slice(0, 16)}.txt` };
   const worker = await workerOf("worker", { WALLET_MODULE, WALLET_WORDS });
   const WALLET_WORKER = `worker-${sha256(worker).slice(0, 16)}.js`;
-  const [english, chinese] = await textsOfWallet();
-  const WALLET_TEXTS = { en: `en-${sha256(english).slice(0, 16)}.json`, zh: `zh-${sha256(chinese).slice(0, 16)}.json` };
+  const texts = await textsOfWallet();
+  const namesIn = (language) => texts[language].map((part, i) => `${i > 0 ? "later_" : ""}${language}-${sha256(part).slice(0, 16)}.json`);
+  const WALLET_TEXTS = { en: namesIn("en"), zh: namesIn("zh") };
   const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
-  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce];
+  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce, ...[...files.keys()].filter((name) => name.startsWith("later_pages-"))];
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
   files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
   files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, WALLET_TEXTS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
-  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh).set(WALLET_TEXTS.en, english).set(WALLET_TEXTS.zh, chinese);
+  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh);
+  for (const language of ["en", "zh"]) WALLET_TEXTS[language].forEach((name, i) => files.set(name, texts[language][i]));
   return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
 }
 

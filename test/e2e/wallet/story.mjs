@@ -29,18 +29,46 @@ async function invitation(net, { phone, wrong }) {
   return { photo, link: decodeQr({ ...size, data: Uint8Array.from(data.split(','), Number) }) };
 }
 
+const isLater = ({ url }) => url.includes('/later_');
+
+// Adds up what her phone has loaded. A Chinese one loads the same, but for the files of words and texts.
+async function weigh(net, figures) {
+  const english = net.seen.filter(({ url }) => !url.includes('relay'));
+  const names = (await (await fetch(`${net.origin}/wallet/offline.js`)).text()).match(/\w*zh-\w+\.\w+/g);
+  const sizeOf = async (url) => ({ url, size: (await net.pass({ method: 'GET', url, headers: { host: new URL(net.origin).host, 'accept-encoding': 'br' }, body: '' })).body.length });
+  const chinese = [...english.filter(({ url }) => !/[/_]en-/.test(url)), ...(await Promise.all([...new Set(names)].map((name) => sizeOf(`/wallet/${name}`))))];
+  const sum = (files) => files.reduce((bytes, { size }) => bytes + size, 0);
+  expect(new Set(names).size === 3, `these are not the Chinese words and texts: ${names}`);
+  for (const [language, files] of Object.entries({ English: english, Chinese: chinese })) {
+    const first = (figures[`first load in ${language}, bytes`] = sum(files.filter((file) => !isLater(file))));
+    figures[`later pages in ${language}, bytes`] = sum([...new Map(files.filter((file) => isLater(file) && file.size > 0).map((file) => [file.url, file])).values()]);
+    expect(first <= 300_000, `the first load in ${language} has ${first} bytes`);
+  }
+}
+
 export async function begin(net, her) {
   const { photo, link } = await invitation(net, her);
-  const she = (her.tab = await Tab.open(net, her.phone, her.wrong, link));
-  await she.look();
-  await she.choosePassphrase('Begin here');
-  await she.sees('One thing first');
-  await she.look();
-  Object.assign(her, { photo, code: await she.writeCodeDown(), card: await she.showCard() });
+  // What only later pages need is held back, so the first screens cannot lean on it.
+  let release;
+  const released = new Promise((done) => { release = done; });
+  await net.whileMeddling((request, pass) => (isLater(request) ? released.then(() => pass(request)) : pass(request)), async () => {
+    her.tab = await Tab.open(net, her.phone, her.wrong, link);
+    await her.tab.look();
+    await her.tab.choosePassphrase('Begin here');
+    await her.tab.sees('One thing first');
+    await her.tab.look();
+    Object.assign(her, { photo, code: await her.tab.writeCodeDown(), card: await her.tab.showCard() });
+    await her.tab.sees('Who read your records');
+    await her.tab.to('Records');
+    await her.tab.page.locator('main .loading').waitFor();
+  });
+  release();
+  const she = her.tab;
+  await she.sees('You have no records here yet');
+  await she.to('Who read');
   expect(!she.page.url().includes('#'), 'the invitation stays in the history');
   await she.page.evaluate(() => navigator.serviceWorker.ready);
-  her.figures['first load, bytes'] = net.seen.filter(({ url }) => !url.includes('relay')).reduce((sum, { size }) => sum + size, 0);
-  expect(her.figures['first load, bytes'] <= 300_000, `the first load has ${her.figures['first load, bytes']} bytes`);
+  await weigh(net, her.figures);
   const { installabilityErrors } = await she.tools.send('Page.getInstallabilityErrors');
   expect(installabilityErrors.length === 0, JSON.stringify(installabilityErrors));
 

@@ -5,11 +5,11 @@ import { runInBrowser } from "../api.ts";
 import { Frame } from "../parts/frame.tsx";
 import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { draw } from "../parts/shell.tsx";
-import { PatientPages } from "../patient/pages.tsx";
 import { onLanguage } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import { Entrance, FirstCode, Forget, type Standing } from "./entrance.tsx";
 import type { FaultKind } from "./messages.ts";
+import { OpenWallet } from "./open_wallet.tsx";
 import { ask, makeRounds, takeWallet, wallet } from "./program.ts";
 import { loadTexts } from "./texts.ts";
 
@@ -80,7 +80,7 @@ function Wallet() {
     setOpen(true);
   };
 
-  if (!fault && isOpen && !standing?.is_code_due) return <PatientPages news={<News newer={newer} />} safety={<ThisBrowser />} />;
+  if (!fault && isOpen && !standing?.is_code_due) return <OpenWallet news={<News newer={newer} />} safety={<ThisBrowser />} />;
   return (
     <Frame>
       {fault ? (

@@ -42,6 +42,7 @@ export const { say, table } = wordsOf({
   open_here: ["Open it here", "在此打开"],
   elsewhere: ["It is open in another tab.", "钱包已在另一个标签页中打开。"],
   no_storage: ["This window cannot keep it. Use a window that is not private, in a newer browser.", "此窗口无法保存钱包。请使用较新浏览器的非无痕窗口。"],
+  not_loaded: ["This page is not here yet", "此页面尚未载入"],
   no_module: ["It could not be loaded. Are you online?", "无法加载。请检查是否联网。"],
   evicted: ["The browser has removed it. Your recovery code brings everything back.", "浏览器已将其清除。凭恢复码可找回全部内容。"],
   damaged: ["What this browser has kept is damaged.", "此浏览器保存的数据已损坏。"],
