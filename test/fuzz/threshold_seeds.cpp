@@ -1,10 +1,28 @@
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/custody_run.h"
+#include "test/fuzz/issuing_run.h"
 #include "test/fuzz/threshold_run.h"
 
 namespace caduceus::fuzz {
 
+namespace {
+
+void add_issuing(const Corpus& corpus) {
+  const IssuingRun run;
+  const auto add = [&](std::string_view name, const IssuingMessage& message) { corpus.add_value("issuing_message", message, name); };
+  add("valid_ask_issuers", roles::NewcomerRequest(roles::AskIssuers{}));
+  add("valid_ask_keys", roles::NewcomerRequest(roles::AskKeys{SecretKey(Bytes32{1}), run.lee.pending.request, 1, {{2}}}));
+  add("valid_parts", roles::NewcomerAnswer(run.issued()));
+  add("valid_token", roles::IssuerRequest(roles::KeepToken{{1}, threshold::the_doctor}));
+  add("valid_ask_nonces", roles::IssuerRequest(roles::AskNonces{1, run.lee.admission, run.lee.pending.request}));
+  add("valid_ask_part", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, run.lee.quorum}));
+  add("no_quorum", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, {}}));
+}
+
+}  // namespace
+
 void add_threshold(const Corpus& corpus) {
+  add_issuing(corpus);
   threshold::HonestRun run;
   const auto add = [&](std::string_view name, const threshold::AnyMessage& message) {
     corpus.add_value("threshold_message", message, name);

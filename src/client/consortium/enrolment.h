@@ -3,12 +3,14 @@
 #pragma once
 
 #include "core/chain/sup_transaction.h"
+#include "core/roles/token_name.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 
 namespace caduceus {
 
-// Lets a newcomer enrol, once: who he is to be, where the authority listens, how to know it, and a secret.
+// Lets a newcomer enrol, once: who he is to be, where the authority listens, how to know it, and a secret. After
+// the hand-over the records port of the hospital that invites stands in the authority's place.
 struct EnrolmentToken {
   Text<1, 255> address;  // "host:port"
   Bytes32 server{};  // SHA-256 of the authority's server certificate
@@ -27,7 +29,6 @@ struct IssuedToken {
 
   static auto fields(auto& self) { return std::tie(self.identity, self.hospital, self.expires); }
 };
-inline Bytes32 token_name(const SecretKey& secret) { return hash({as_bytes("token"), secret.expose()}); }
 
 // Asks for the parameters that a newcomer needs for its request. Anybody may.
 struct AskAuthority {

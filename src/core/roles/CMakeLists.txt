@@ -1,7 +1,7 @@
 caduceus_library(roles
-  HEADERS access_log.h card.h emergency_reasons.h handover_request.h index_entry_id.h letter.h mailbox.h newcomer_request.h
-          record_request.h recovery_code.h sealed_backup.h tables.h
-  SOURCES access_log.cpp card.cpp index_entry_id.cpp letter.cpp mailbox.cpp record_request.cpp
+  HEADERS access_log.h card.h emergency_reasons.h handover_request.h index_entry_id.h issuing_request.h letter.h mailbox.h newcomer.h
+          newcomer_request.h record_request.h recovery_code.h sealed_backup.h tables.h token_name.h
+  SOURCES access_log.cpp card.cpp index_entry_id.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp
           recovery_code.cpp sealed_backup.cpp tables.cpp
   USES med sup)
 

@@ -52,6 +52,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       admin_(*context_, letters_, streams_, options.checkpoint),
       handovers_(*context_),
       publisher_(*context_, options.publish_every),
+      front_(*context_, hospitals_),
       backups_(*context_, options.elsewhere, [this] { return has_room(); }),
       shares_(*context_, options.shares) {}
 
@@ -63,6 +64,7 @@ TransportLimits RecordServer::limits() {
   limits.client_frame = roles::most_record_request;
   limits.client_queue = 2 * roles::most_record_response;
   limits.clients = 1024;
+  limits.client_connections = 8;  // a hospital's newcomers may share an address
   return limits;
 }
 
@@ -128,6 +130,8 @@ bool RecordServer::has_room() {
 
 void RecordServer::on_frame(PeerId from, Bytes frame) {
   const auto caller = callers_.find(from);
+  // Newcomers have their places among those who ask for backups.
+  if (caller == callers_.end() && EnrolmentFront::takes(frame)) return front_.on_frame(from, std::move(frame));
   if (caller == callers_.end()) return backups_.on_frame(from, std::move(frame));
   if (frame.empty()) return;
   const auto channel = static_cast<Channel>(frame.front());
@@ -211,7 +215,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
                  [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
-                 [&](const roles::AskIssuer& /*one*/) { context_->refuse(call, Reject::custody_none); },
+                 [&](roles::AskIssuer& one) { front_.on(std::move(call), std::move(one)); },
 
                  [&](const roles::AskVaultHolder& /*one*/) { context_->refuse(call, Reject::custody_none); },
 
@@ -224,6 +228,7 @@ void RecordServer::hear(PeerId from, const Bytes& frame) {
   const auto response = decode<roles::NumberedResponse>(ByteView(frame).subspan(1));
   if (!response) return ban(from, std::string(explain(response.error())));
   letters_.on_response(from, *response);
+  front_.on_response(from, *response);
 }
 
 }  // namespace caduceus

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "host/records/backup_keeper.h"
+#include "host/records/enrolment_front.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
@@ -38,7 +39,7 @@ class RecordServer final : public TransportEvents {
   RecordServer& operator=(const RecordServer&) = delete;
 
   [[nodiscard]] static TransportLimits limits();
-  // Says whom the transport admits: whoever is enrolled, and for sealed backups some who show no certificate.
+  // Says whom the transport admits: whoever is enrolled, and for sealed backups and enrolment some who show no certificate.
   [[nodiscard]] bool admits(const Caller& caller) const;
   void start(Transport& transport);
   // Adds hospitals that are new to its peers. REQUIRES: start() was called.
@@ -78,6 +79,7 @@ class RecordServer final : public TransportEvents {
   RecordAdmin admin_;
   RecordHandovers handovers_;
   RecordPublisher publisher_;
+  EnrolmentFront front_;
   BackupKeeper backups_;
   ShareKeeper shares_;
 };
