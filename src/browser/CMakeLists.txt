@@ -47,7 +47,8 @@ wallet_sources(core core/chain bls_committee commit committee committee_chain co
   quorum_certificate record_prover revocation seat sup_block sup_body sup_signing sup_transaction work)
 wallet_sources(core core/med anchored_client emr_index receipt signing state)
 wallet_sources(core core/sup anchoring commit_search genesis query state_entries)
-wallet_sources(core core/roles access_log card index_entry_id letter mailbox record_request recovery_code sealed_backup tables)
+wallet_sources(core core/threshold issuing products proof shared_secret)
+wallet_sources(core core/roles access_log card index_entry_id letter mailbox newcomer record_request recovery_code sealed_backup tables)
 wallet_sources(core core/roles/patient logged_access patient patient_access_list patient_accesses patient_disputes patient_grants
   patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_visits)
 
@@ -59,7 +60,7 @@ wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhi
 wallet_sources(linked host net/address net/certificate_name runtime/epoch_files runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
 wallet_sources(linked client words/columns words/refusals operation/command
   operation/json_input operation/report)
-wallet_sources(linked client/consortium authority_client enrolling enrolment invitation member member_backup)
+wallet_sources(linked client/consortium authority_client enrolling enrolment front_client invitation member member_backup)
 wallet_sources(linked client/network chain_reader joining med_reader network_file node_client node_folder receipt_file records_client
   registering sup_client sup_reader)
 wallet_sources(linked client/patient access_words asked_for backup_client chosen_records emergency_index grant_words patient_access_report

@@ -18,6 +18,7 @@ struct Client::State {
   door::Meant meant;
   std::optional<TlsCredentials> self;
   std::optional<door::Session> session;
+  Bytes server;  // the certificate that it showed
   std::vector<Bytes> answers;  // of send(), until they are received
 
   ~State() {
@@ -56,6 +57,7 @@ struct Client::State {
     const auto shown = self ? std::optional(door::Credentials{self->key, self->certificate}) : std::nullopt;
     TRY(auto finished, checked(handshake.finish(welcome, shown, wall_clock())));
     session = std::move(finished.first);
+    server = welcome.server.certificate.value;
     TRY_VOID(exchange(finished.second, patience));
     return {};
   }
@@ -85,7 +87,7 @@ Result<Client> Client::connect(const ClientOptions& options, std::chrono::millis
     if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
   } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
     state->meant.fingerprint = *pinned;
-    state->to = "pkg";
+    state->to = "pkg@" + options.address;
   }
   if (const auto done = state->shake_hands(timeout); !done) return failure("{0}: {1}", {options.address, done.error()});
   return Client(std::move(state));
@@ -109,6 +111,8 @@ Result<std::optional<Bytes>> Client::receive(std::chrono::milliseconds /*timeout
   state_->answers.erase(state_->answers.begin());
   return first;
 }
+
+ByteView Client::server_certificate() const { return state_->server; }
 
 // Release 0.1.0 knows no sessions.
 unsigned Client::protocol() const { return 2; }

@@ -9,7 +9,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::string_view wallet_root = "/wallet", relay_path = "/wallet/relay";
+constexpr std::string_view wallet_root = "/wallet", relay_path = "/wallet/relay", enrolling_at = "pkg@";
 // A waiting room may be behind one address, and a wallet that is recovered asks for all its records.
 constexpr RateLimits::Rate wallets_rate{3000, 150};
 constexpr double costs_frame = 1, costs_hello = 5, costs_file = 10;
@@ -52,8 +52,12 @@ void WalletDoor::serve(HttpRequest request, std::function<void(HttpResponse)> an
 }
 
 void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
-  const std::string to = request.argument("to").value_or("");
+  std::string to = request.argument("to").value_or("");
+  // A wallet does not know who enrols at its invitation's address: the hospital of that port, or else the authority.
+  const bool enrols = to.starts_with(enrolling_at);
+  if (enrols) to.erase(0, enrolling_at.size());
   if (!setting_.servers.contains(to) && setting_.add_newcomers) setting_.add_newcomers(setting_.servers);
+  if (enrols && !setting_.servers.contains(to)) to = "pkg";
   const auto server = setting_.servers.find(to);
   if (server == setting_.servers.end()) return answer(turned_away(request, 404, Phrase::page_unknown_request, {request.path}));
   const auto frame = decode<door::Request>(as_bytes(request.body));

@@ -84,6 +84,9 @@ set_tests_properties(e2e.start PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS lon
 # A patient's computer lost, and her wallet recovered by its code.
 add_test(NAME e2e.recovery COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/recovery_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.recovery PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
+# The hospitals enrol everybody, and the authority is gone.
+add_test(NAME e2e.enrolment COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/enrolment_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.enrolment PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # Hospitals join, rotate their keys, close and are expelled; a patient replaces her keys.
 add_test(NAME e2e.members COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/members_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.members PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE LABELS long)

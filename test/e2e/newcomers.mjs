@@ -41,10 +41,14 @@ export class DevnetWithNewcomers extends Devnet {
 
   // Enrols a hospital, lets it apply and starts its node. Returns the fingerprint of its application.
   async apply(name) {
-    this.newcomers.push(name);
-    const token = this.path(`${name}.token`), file = this.path(`${name}.json`);
+    const token = this.path(`${name}.token`);
     await this.call('pkg', 'token', '--dir', this.path('authority'), '--role', 'hospital', '--name', name, '--address', this.network.pkg, '--out', token);
     await this.of(name, 'enrol', '--token', token);
+    return this.applyEnrolled(name);
+  }
+  async applyEnrolled(name) {
+    this.newcomers.push(name);
+    const file = this.path(`${name}.json`);
     writeFileSync(file, JSON.stringify({ ...this.network, hospitals: { ...this.network.hospitals, [name]: this.portsOf(name) } }));
     await this.of(name, 'hospital', 'init', '--genesis', this.path('genesis'), '--network', file, '--publish-seconds', '1', '--confirm-emergencies', 'no');
     const { fingerprint } = await this.of(name, 'hospital', 'apply', '--out', this.path(`${name}.application`));

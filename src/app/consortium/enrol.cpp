@@ -1,4 +1,4 @@
-// Runs `caduceus enrol`: a newcomer makes its keys, and has the authority's part of them issued
+// Runs `caduceus enrol`: a newcomer makes its keys, and has the authority's or the hospitals' part of them issued
 // (client/consortium/enrolling.h).
 #include "app/commands.h"
 #include "app/language_option.h"
@@ -52,7 +52,7 @@ Result<void> enrol_member(const EnrolOptions& options) {
 }  // namespace
 
 void add_enrol(const Command& app) {
-  add_command<EnrolOptions>(app, "enrol", "get an identity's keys from the authority",
+  add_command<EnrolOptions>(app, "enrol", "get an identity's keys from the authority, or from the hospitals",
                             "enrol --token h1.token --dir h1 --passphrase-file passphrase", enrol_member);
 }
 

@@ -14,7 +14,7 @@ struct RegisterOptions : QueryOptions, LanguageOption {
   void declare(const Command& command) {
     QueryOptions::declare(command);
     declare_language(command);
-    command.add_option("--pkg", authority, "HOST:PORT of caduceus pkg serve").required();
+    command.add_option("--pkg", authority, "HOST:PORT of caduceus pkg serve, if the authority has issued your keys");
   }
 };
 

@@ -98,8 +98,9 @@ Result<std::string> begin_doctor(const fs::path& hospital, const fs::path& docto
   const auto is_ours = verify_licence(self.authority.parameters.signing, {self.identity, self.public_point},
                                       invitation.licence_by(self.public_point), wall_clock());
   if (!is_ours) return speaker.refuse(Phrase::the_invitation, is_ours.error());
-  invitation.authority.value = network.pkg;
+  const bool is_by_hospitals = invitation.server == fingerprint(self.certificate.value);
   TRY(invitation.records.value, network.records_of(self.identity));
+  invitation.authority.value = is_by_hospitals ? invitation.records.value : network.pkg;
   const std::string& name = invitation.newcomer.name.value;
   if (fs::exists(doctors / name / "licence")) return speaker.fail(Phrase::house_begun_before, {name});
   TRY_VOID(start_doctor(invitation, doctors / name, SecretBytes(passphrase.expose()), speaker));

@@ -41,7 +41,8 @@ std::optional<std::string> wallet_link_at(std::string url) {
 
 // Wallets call a hospital's port by its address in the network file, and the authority "pkg".
 WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital) {
-  WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {{"pkg", {network.pkg, Pkg{}}}}};
+  WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {}};
+  if (!network.pkg.empty()) setting.servers["pkg"] = {network.pkg, Pkg{}};
   setting.add_newcomers = [network, folder = source.folder, known = source.genesis.committees()](auto& servers) mutable {
     known = load_epochs(folder, known).value_or(known);
     const Network now = network.of(known, {});

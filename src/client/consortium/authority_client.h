@@ -8,6 +8,7 @@ namespace caduceus {
 
 class AuthorityClient {
  public:
+  explicit AuthorityClient(Client client) : client_(std::move(client)) {}
   // Connects. A newcomer knows the server by its fingerprint, a member by the authority's certificate. Failure: as Client::connect().
   [[nodiscard]] static Result<AuthorityClient> connect(const std::string& address, const Bytes32& server);
   [[nodiscard]] static Result<AuthorityClient> connect(const std::string& address, TlsCredentials self);
@@ -20,8 +21,6 @@ class AuthorityClient {
   [[nodiscard]] Result<Invitation> ask(const InvitationRequest& request) { return answer<Invitation>(request); }
 
  private:
-  explicit AuthorityClient(Client client) : client_(std::move(client)) {}
-
   template <class T>
   Result<T> answer(AuthorityRequest request) {
     TRY(AuthorityAnswer said, call(request));

@@ -1,6 +1,9 @@
 #include "client/consortium/enrolling.h"
 
 #include "client/consortium/authority_client.h"
+#include "client/consortium/front_client.h"
+#include "core/door/own_certificate.h"
+#include "host/runtime/wall_clock.h"
 
 namespace caduceus {
 namespace {
@@ -30,6 +33,7 @@ Pending make_keys(const Identity& identity, const sup::Authority& authority) {
 // Returns the keys that this enrolment began with, or new ones.
 Result<Pending> keys_for(const EnrolmentToken& token, const MemberFolder& folder, const sup::Authority& authority,
                          const SecretBytes& passphrase, const Speaker& speaker) {
+  if (const auto is_right = authority.check(); !is_right) return speaker.refuse(Phrase::authoritys_parameters, is_right.error());
   if (std::filesystem::exists(folder.pending())) {
     TRY(Pending pending, open_file<Pending>(folder.pending(), passphrase));
     const Identity& begun = pending.registration.request.identity;
@@ -44,19 +48,15 @@ Result<Pending> keys_for(const EnrolmentToken& token, const MemberFolder& folder
   return pending;
 }
 
-Result<MemberSecrets> ask_for_keys(const EnrolmentToken& token, Pending pending, AuthorityClient& client, const Speaker& speaker) {
-  TRY(Bytes certificate_request, certificate_request(pending.tls.bytes()));
-  TRY(Enrolled enrolled, client.ask(EnrolmentRequest{token.secret.copy(), pending.registration.request, {std::move(certificate_request)}}));
-
-  auto keys = accept_keys(pending.authority.parameters, pending.registration, enrolled.keys);
-  if (!keys) return speaker.refuse(Phrase::wrong_keys_issued, keys.error());
+Result<MemberSecrets> secrets_of(const EnrolmentToken& token, Pending pending, IdentityKeys keys, Bytes certificate,
+                                 const Speaker& speaker) {
   SystemRandom random;
-  MemberSecrets secrets{{}, *std::move(keys), std::move(pending.tls), std::move(pending.sealing), std::move(pending.consensus)};
+  MemberSecrets secrets{{}, std::move(keys), std::move(pending.tls), std::move(pending.sealing), std::move(pending.consensus)};
   Member& known = secrets.known;
   known.identity = token.identity;
   known.hospital = token.hospital;
   known.authority = pending.authority;
-  known.certificate = enrolled.certificate;
+  known.certificate.value = std::move(certificate);
   known.public_point = secrets.keys.signing.public_point;
   if (secrets.sealing) known.sealing = publish(*secrets.sealing, random);
   if (secrets.consensus) known.consensus = ConsensusKey::of(*secrets.consensus);
@@ -66,13 +66,52 @@ Result<MemberSecrets> ask_for_keys(const EnrolmentToken& token, Pending pending,
   return secrets;
 }
 
+Result<MemberSecrets> ask_authority(AuthorityClient client, const EnrolmentToken& token, const MemberFolder& folder,
+                                    const SecretBytes& passphrase, const Speaker& speaker) {
+  TRY(const sup::Authority authority, client.ask(AskAuthority{}));
+  TRY(Pending pending, keys_for(token, folder, authority, passphrase, speaker));
+  TRY(Bytes certificate_request, certificate_request(pending.tls.bytes()));
+  TRY(Enrolled enrolled, client.ask(EnrolmentRequest{token.secret.copy(), pending.registration.request, {std::move(certificate_request)}}));
+  auto keys = accept_keys(authority.parameters, pending.registration, enrolled.keys);
+  if (!keys) return speaker.refuse(Phrase::wrong_keys_issued, keys.error());
+  return secrets_of(token, std::move(pending), *std::move(keys), std::move(enrolled.certificate.value), speaker);
+}
+
+// Keeps what opens the account of these keys, in the place of what an earlier issuance has left.
+Result<void> keep_account(const MemberFolder& folder, const NetworkId& net, threshold::MemberKeys& issued, const SecretBytes& passphrase) {
+  const SigningKey& own = issued.keys.signing;
+  const EncodedG1 signature = EncodedG1::of(issued.account_signature);
+  if (own.identity.role == Role::miner) return {};
+  if (!issued.account_key) return write_durably(folder.account_signature(), encode(signature), IfExists::replace);
+  const PatientRegistrationTerms terms{issued.account_key->identity, patient_key_hash(own.identity, own.public_point), signature};
+  std::error_code ignored;  // a file that stays makes seal_file() fail
+  std::filesystem::remove(folder.account(), ignored);
+  return seal_file(folder.account(), PatientAccount{net, terms, *std::move(issued.account_key)}, passphrase);
+}
+
+Result<MemberSecrets> ask_hospitals(FrontClient front, const EnrolmentToken& token, const MemberFolder& folder,
+                                    const SecretBytes& passphrase, const Speaker& speaker) {
+  // There is no renewal under the same identity. The certificate is valid for clocks that are behind, too.
+  constexpr std::uint64_t backdated = 600'000, life = std::uint64_t{3660} * 86'400'000;
+  TRY(const roles::IssuingNetwork network, front.network());
+  TRY(Pending pending, keys_for(token, folder, network.authority, passphrase, speaker));
+  TRY(threshold::MemberKeys issued, front.keys(token.secret, network, pending.registration));
+  TRY_VOID(keep_account(folder, network.net, issued, passphrase));
+  SystemRandom random;
+  const Time now = wall_clock();
+  Bytes certificate = own_certificate(pending.tls.bytes(), network.authority.parameters.signing, issued.keys.signing,
+                                      {Time(now.value() - std::min(now.value(), backdated)), now + life}, random);
+  return secrets_of(token, std::move(pending), std::move(issued.keys), std::move(certificate), speaker);
+}
+
 Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& folder, const SecretBytes& passphrase,
                                const Speaker& speaker) {
-  TRY(AuthorityClient client, AuthorityClient::connect(token.address.value, token.server));
-  TRY(const sup::Authority authority, client.ask(AskAuthority{}));
-  if (const auto is_right = authority.check(); !is_right) return speaker.refuse(Phrase::authoritys_parameters, is_right.error());
-  TRY(Pending pending, keys_for(token, folder, authority, passphrase, speaker));
-  TRY(MemberSecrets secrets, ask_for_keys(token, std::move(pending), client, speaker));
+  auto client = Client::connect({.address = token.address.value, .self = std::nullopt, .server = token.server}, std::chrono::seconds(15));
+  if (!client) return failure("{0}\nIf it stays so, ask a hospital for a new invitation", {client.error()});
+  const auto server = subject_of(client->server_certificate());
+  const auto* const front = server ? std::get_if<Identity>(&*server) : nullptr;
+  TRY(MemberSecrets secrets, front == nullptr ? ask_authority(AuthorityClient(*std::move(client)), token, folder, passphrase, speaker)
+                                              : ask_hospitals(FrontClient(*std::move(client), *front), token, folder, passphrase, speaker));
   TRY_VOID(seal_file(folder.keystore(), secrets, passphrase));
   return secrets;
 }

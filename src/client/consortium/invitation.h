@@ -26,8 +26,8 @@ struct InvitedLicence {
 struct StartInvitation {
   Identity newcomer;
   Identity hospital;         // that invites, and knows the rest
-  Text<1, 255> authority;    // "host:port", as in EnrolmentToken
-  Bytes32 server{};          // SHA-256 of the authority's server certificate
+  Text<1, 255> authority;    // "host:port", as in EnrolmentToken; the same as `records` after the hand-over
+  Bytes32 server{};          // SHA-256 of the certificate that is shown there
   SecretKey secret;          // of the enrolment token
   Text<1, 255> records;      // "host:port" of the hospital's records port
   NetworkId net{};           // hash of the genesis that the hospital gives

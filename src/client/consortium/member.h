@@ -1,8 +1,9 @@
 // A member that has enrolled (docs/protocol.md §2), and its folder:
 //
-//   DIR/pending.keystore  what the newcomer made, until the authority has answered
+//   DIR/pending.keystore  what the newcomer made, until it has its keys
 //   DIR/member.keystore   all its secrets, under a passphrase
 //   DIR/account.keystore  a patient's account (PatientAccount), under the same passphrase
+//   DIR/account.signed    the holders' signature of a doctor's or hospital's account, where they have issued its keys
 //   DIR/member            public, for whoever has to do with it: a consortium that it founds, the hospital that hires it
 #pragma once
 
@@ -57,6 +58,7 @@ class MemberFolder {
   [[nodiscard]] std::filesystem::path pending() const { return folder_ / "pending.keystore"; }
   [[nodiscard]] std::filesystem::path keystore() const { return folder_ / "member.keystore"; }
   [[nodiscard]] std::filesystem::path account() const { return folder_ / "account.keystore"; }
+  [[nodiscard]] std::filesystem::path account_signature() const { return folder_ / "account.signed"; }
   [[nodiscard]] std::filesystem::path known() const { return folder_ / "member"; }
 
   // Errors: nobody has enrolled here; another passphrase.

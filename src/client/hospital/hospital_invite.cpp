@@ -5,6 +5,7 @@
 #include "client/hospital/kept_licences.h"
 #include "core/base/shown_text.h"
 #include "core/roles/hospital/hospital_patient_names.h"
+#include "core/roles/issuing_request.h"
 #include "host/net/address.h"
 #include "host/runtime/wall_clock.h"
 #include "host/store/rocks_store.h"
@@ -26,6 +27,62 @@ Result<std::optional<InNetwork>> find_network(const HospitalFolder& folder, cons
   TRY(Network network, folder.network(genesis));
   TRY(std::string records, network.records_of(hospital));
   return InNetwork{std::move(genesis), std::move(network), std::move(records)};
+}
+
+Role invited_role(const InviteInput& input) {
+  for (const Role role : {Role::hospital, Role::doctor, Role::miner}) {
+    if (input.role == name(role)) return role;
+  }
+  return Role::patient;
+}
+
+// GivenToken is a token with the address at which the newcomer shows it.
+struct GivenToken {
+  Invitation token;
+  std::string address;
+};
+
+Result<GivenToken> token_of_authority(const std::optional<InNetwork>& known, const MemberSecrets& hospital, const InviteInput& input,
+                                      const Speaker& speaker) {
+  const Role role = invited_role(input);
+  if (role != Role::doctor && role != Role::patient) {
+    return failure("until the authority has handed over, it alone invites hospitals and miners: ask its operator for caduceus pkg token");
+  }
+  const std::string address = input.authority.empty() && known ? known->network.pkg : input.authority;
+  if (address.empty()) return speaker.fail(Phrase::desk_no_authority);
+  if (!parse_address(address) || address.size() > 255) return speaker.fail(Phrase::no_address, {address});
+  TRY(AuthorityClient client, AuthorityClient::connect(address, hospital.credentials()));
+  TRY(Invitation given, client.ask(InvitationRequest{role, {input.name}, input.version}));
+  return GivenToken{std::move(given), address};
+}
+
+// Has the hospital's node keep a new token. The node says if that is still the authority's business.
+Result<GivenToken> get_token(const std::optional<InNetwork>& known, const MemberSecrets& hospital, const InviteInput& input,
+                             const Speaker& speaker) {
+  const Identity& self = hospital.known.identity;
+  SystemRandom random;
+  const Role role = invited_role(input);
+  // A patient's name does not say who she is: it has 80 random bits (docs/protocol.md §1).
+  const Identity newcomer{role, {role == Role::patient ? to_hex(random.bytes<10>()) : input.name}, input.version};
+  if (!known) return token_of_authority(known, hospital, input, speaker);
+  if (const auto is_name = decode<Identity>(encode(newcomer)); !is_name)
+    return failure("{0}: {1}", {input.name, Failure::of(is_name.error())});
+  Invitation made{{}, fingerprint(hospital.known.certificate.value), newcomer, {}};
+  random.fill(made.secret.expose());
+  const roles::AskIssuer order{{encode(roles::IssuerRequest(roles::KeepToken{token_name(made.secret), newcomer}))}};
+  const auto response = RecordsClient(known->network, hospital.credentials()).exchange(self, order);
+  if (!response) {
+    auto given = token_of_authority(known, hospital, input, speaker);
+    if (given) return given;
+    return failure("{0}\nIf the authority has handed over, this hospital's node has to run: {1}", {given.error(), response.error()});
+  }
+  const auto* const refusal = std::get_if<Refusal>(&*response);
+  if (refusal != nullptr && refusal->reason.value == name(Reject::custody_none)) return token_of_authority(known, hospital, input, speaker);
+  const auto* const kept = std::get_if<roles::HolderAnswer>(&*response);
+  const auto expires = kept != nullptr ? decode<Time>(kept->message.value) : reject(Reject::reply_kind);
+  if (!expires) return RecordsClient::unexpected(self, *response);
+  made.expires = *expires;
+  return GivenToken{std::move(made), known->records};
 }
 
 // Tells the node as whom the desk knows the patient. A node that does not run leaves its tables to others.
@@ -70,8 +127,10 @@ Report report_of(const InviteInput& input, const Identity& newcomer, Time expire
 
 void InviteInput::declare(const Command& command) {
   command.add_option("--authority", authority, "HOST:PORT of the enrolment authority; by default as the network file has it");
-  command.add_option("--role", role, "doctor or patient").required().one_of({"doctor", "patient"});
-  command.add_option("--name", name, "a doctor's, of a-z 0-9 . - ; a patient's is drawn at random");
+  command.add_option("--role", role, "doctor or patient; after the hand-over also miner or hospital")
+      .required()
+      .one_of({"doctor", "patient", "miner", "hospital"});
+  command.add_option("--name", name, "the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random");
   command.add_option("--version", version, "the version of his keys: one more than before, when he enrols again").positive();
   command.add_option("--days", days, "for how long a doctor's licence is valid; 365 by default")
       .range(std::uint64_t{1}, std::uint64_t{3660});
@@ -83,8 +142,11 @@ void InviteInput::declare(const Command& command) {
 
 Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& speaker) const {
   const bool is_doctor = role == "doctor", is_named = person != roles::PatientName{};
-  if (is_doctor == name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
-  if (is_doctor && is_named) return speaker.fail(Phrase::invited_alone);
+  const bool is_patient = role == "patient";
+  if (!is_patient && !is_doctor && (name.empty() || out.empty()))
+    return failure("a miner or a hospital has a --name, and gets its token in the file --out");
+  if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
+  if (!is_patient && is_named) return speaker.fail(Phrase::invited_alone);
   if (!folder.is_made() && (out.empty() || is_named)) return speaker.fail(Phrase::invited_to_file);
   if (!out.empty() && std::filesystem::exists(out)) return speaker.fail(Phrase::file_is_there, {out.string()});
   if (!is_named) return {};
@@ -96,15 +158,11 @@ Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospita
   const Identity& self = hospital.known.identity;
   TRY_VOID(input.check(folder, speaker));
   TRY(const auto known, find_network(folder, self));
-  const std::string address = input.authority.empty() && known ? known->network.pkg : input.authority;
-  if (address.empty()) return speaker.fail(Phrase::desk_no_authority);
-  if (!parse_address(address) || address.size() > 255) return speaker.fail(Phrase::no_address, {address});
-
+  TRY(GivenToken found, get_token(known, hospital, input, speaker));
+  Invitation& given = found.token;
   const bool is_doctor = input.role == "doctor";
-  TRY(AuthorityClient client, AuthorityClient::connect(address, hospital.credentials()));
-  TRY(Invitation given, client.ask(InvitationRequest{is_doctor ? Role::doctor : Role::patient, {input.name}, input.version}));
-  StartInvitation invitation{given.identity, self, {address}, given.server, std::move(given.secret), {}, {}, {}};
-  if (!known) {
+  StartInvitation invitation{given.identity, self, {found.address}, given.server, std::move(given.secret), {}, {}, {}};
+  if (!known || (!is_doctor && input.role != "patient")) {
     TRY_VOID(write_durably(input.out, encode_secret(invitation.token()).expose(), IfExists::fail));
     return report_of(input, given.identity, given.expires, "", speaker);
   }

@@ -21,9 +21,10 @@ struct InviteInput {
   [[nodiscard]] Result<void> check(const HospitalFolder& folder, const Speaker& speaker) const;
 };
 
-// Gets an enrolment token from the authority. A doctor gets his licence with it, whose copy is kept among the others; a
+// Gets an enrolment token from the authority, or after the hand-over from the hospital's own node, which gives miners and
+// new hospitals theirs, too. A doctor gets his licence with it, whose copy is kept among the others; a
 // patient's name is kept in the node's tables, whether the node runs or not. A hospital that is in no network yet gives
-// the token alone, for caduceus enrol. Errors: as the authority refuses it; --out is there already; a name that cannot be
+// the token alone, for caduceus enrol. Errors: as the authority or the node refuses it; --out is there already; a name that cannot be
 // kept.
 [[nodiscard]] Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
                                     const Speaker& speaker);

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/desk_operations.h"
+#include "client/hospital/new_hospitals.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/network/consensus_keys.h"
@@ -29,7 +30,7 @@ struct AdmitInput {
   void declare(const Command& command) {
     const Option file = command.add_option("--application", application, "what the newcomer made by hospital apply");
     command.add_option("--hospital", hospital, "the newcomer's name, if another member has approved of it already").excludes(file);
-    command.add_option("--fingerprint", fingerprint, "of the application, as the newcomer's operator reads it out to you");
+    command.add_option("--fingerprint", fingerprint, "of the enrolment or the application, as the newcomer's operator reads it out to you");
     command.add_flag("--withdraw", withdraws, "take this hospital's approval back");
   }
 };
@@ -55,9 +56,9 @@ struct RotateInput {
 // Returns what operators compare over the phone: 128 bits of an application's hash, in groups of four digits.
 std::string fingerprint_of(const SeatChange& join) { return in_groups(to_hex(sha256(encode(join))).substr(0, 32)); }
 
-bool is_fingerprint(const SeatChange& join, std::string typed) {
+std::string typed_fingerprint(std::string typed) {
   std::erase_if(typed, [](char one) { return one == ' ' || one == '-'; });
-  return in_groups(trimmed_id(typed)) == fingerprint_of(join);
+  return in_groups(trimmed_id(typed));
 }
 
 std::vector<std::string> names_of(std::span<const Identity> hospitals) {
@@ -176,7 +177,8 @@ Result<SeatChange> join_meant(Desk& desk, const Roster& roster, const AdmitInput
   std::erase_if(motions, [](const sup::Motion& one) { return one.change.action != SeatAction::join; });
   if (motions.empty()) return desk.fail(Phrase::seat_no_application, {input.hospital + input.application.string()});
   for (const sup::Motion& one : motions) {
-    if (input.withdraws ? std::ranges::count(one.approvers, desk.self()) > 0 : is_fingerprint(one.change, input.fingerprint))
+    if (input.withdraws ? std::ranges::count(one.approvers, desk.self()) > 0
+                        : fingerprint_of(one.change) == typed_fingerprint(input.fingerprint))
       return one.change;
   }
   return desk.fail(input.withdraws ? Phrase::seat_not_ours : Phrase::seat_other_fingerprint);
@@ -203,6 +205,11 @@ Result<Report> approve(Desk& desk, const CommitteeChain& before, const SeatChang
 
 Result<Report> admit(Desk& desk, const AdmitInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
+  // After the hand-over a hospital is admitted twice: to its keys, and to its seat.
+  if (!input.hospital.empty() && !input.fingerprint.empty() && !input.withdraws) {
+    TRY(auto to_keys, admit_to_keys(desk, committees, trimmed_id(input.hospital), typed_fingerprint(input.fingerprint)));
+    if (to_keys) return *std::move(to_keys);
+  }
   TRY(const SeatChange join, join_meant(desk, committees.newest(), input));
   if (const auto good = join.key->verify(); !good) return desk.refused(Phrase::seat_application, good.error());
   for (const auto* address : {&join.addresses->sup, &join.addresses->med, &join.addresses->records}) {

@@ -63,7 +63,9 @@ Result<Network> parse(const Json& json, const sup::Genesis& genesis) {
       TRY(network.miners[name], address_in(json["miners"], "miners", name));
     }
   }
-  TRY(network.pkg, address_in(json, "", "pkg"));
+  if (json.contains("pkg")) {
+    TRY(network.pkg, address_in(json, "", "pkg"));
+  }
   return network;
 }
 
@@ -114,7 +116,8 @@ Result<Network> load_network(const std::filesystem::path& path, const sup::Genes
 }
 
 Result<void> save_network(const std::filesystem::path& path, const Network& network) {
-  Json json{{"hospitals", Json::object()}, {"miners", Json::object()}, {"pkg", network.pkg}};
+  Json json{{"hospitals", Json::object()}, {"miners", Json::object()}};
+  if (!network.pkg.empty()) json["pkg"] = network.pkg;
   for (const auto& [name, ports] : network.hospitals) {
     json["hospitals"][name] = {{"sup", ports.sup}, {"med", ports.med}, {"records", ports.records}};
   }

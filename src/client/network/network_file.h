@@ -24,7 +24,7 @@ struct HospitalPorts {
 struct Network {
   std::map<std::string, HospitalPorts> hospitals;  // by name
   std::map<std::string, std::string> miners;
-  std::string pkg;
+  std::string pkg;  // may be left out once the authority has handed over
 
   // Returns the network as the committees have it: with the hospitals that have joined, where the file does not name them,
   // and without those that have gone, but for `self`.

@@ -26,11 +26,31 @@ RegistrationTerms terms_of(const Member& member) {
           {}};
 }
 
+// Says whether SUP is known to have something under the key.
+bool is_on_sup(SupClient& sup, const Bytes& key) {
+  const auto proven = sup.prove({sup::SnapshotTrie::state, {key}}, Height());
+  return proven && proven->value;
+}
+
+// Asks the authority. Where that fails, SUP says whether there still is one.
+template <class Answer>
+Result<Answer> ask_for_account(const Registrant& registrant, const auto& request) {
+  auto client = registrant.authority.empty() ? failure("where is the enrolment authority? Give its address by --pkg")
+                                             : AuthorityClient::connect(registrant.authority, registrant.member.credentials());
+  auto answer = client ? client->ask(request) : tl::unexpected(client.error());
+  if (answer || !is_on_sup(registrant.sup, sup::StateKey::custody())) return answer;
+  return failure(
+      "the authority that enrolled {0} has handed over to the hospitals, and opens no account any more: ask a hospital for a new invitation, and use it in another folder",
+      {to_string(registrant.member.known.identity)});
+}
+
 Result<void> get_signature(const Registrant& registrant, RegistrationTerms& terms, const Speaker& speaker) {
   const sup::Genesis& genesis = registrant.genesis;
   const NetworkId net = genesis.network();
-  TRY(AuthorityClient client, AuthorityClient::connect(registrant.authority, registrant.member.credentials()));
-  TRY(const AccountSignature answer, client.ask(AccountRequest{net, terms}));
+  const std::filesystem::path kept = MemberFolder(registrant.folder).account_signature();
+  TRY(const AccountSignature answer, std::filesystem::exists(kept)
+                                         ? load<AccountSignature>(kept, "the signature of an account")
+                                         : ask_for_account<AccountSignature>(registrant, AccountRequest{net, terms}));
   const auto signature = answer.signature.value();
   if (!signature || !verify_part(AffineG2(genesis.authority.accounts), account_statement(net, terms), *signature)) {
     return speaker.fail(Phrase::authority_signed_wrong);
@@ -61,11 +81,16 @@ Result<Height> submit(SupClient& sup, const SupTransaction& registration, const 
 Result<OwnAccount> register_open(const Registrant& registrant, const Speaker& speaker) {
   const sup::Genesis& genesis = registrant.genesis;
   RegistrationTerms terms = terms_of(registrant.member.known);
-  TRY_VOID(get_signature(registrant, terms, speaker));
-  SystemRandom random;
-  const auto registration =
-      sign_registration(genesis.network(), genesis.authority.parameters.signing, terms, registrant.member.keys.signing, random);
-  TRY(const Height height, submit(registrant.sup, registration, speaker));
+  Height height;
+  if (const auto is_signed = get_signature(registrant, terms, speaker)) {
+    SystemRandom random;
+    const auto registration =
+        sign_registration(genesis.network(), genesis.authority.parameters.signing, terms, registrant.member.keys.signing, random);
+    TRY(height, submit(registrant.sup, registration, speaker));
+  } else if (!is_on_sup(registrant.sup, sup::StateKey::custody()) || !is_on_sup(registrant.sup, sup::StateKey::account(terms.identity))) {
+    // After the hand-over nobody signs again, and an account that is open needs no signature.
+    return tl::unexpected(is_signed.error());
+  }
   // Whoever wrote the account, it is this member's, or there is none.
   TRY(const auto account,
       account_on_sup<sup::Account>(registrant.sup, terms.identity, sup::StateKey::account(terms.identity), height, speaker));
@@ -81,8 +106,7 @@ Result<PatientAccount> patient_account(const Registrant& registrant, const Speak
   const MemberFolder folder(registrant.folder);
   const NetworkId net = registrant.genesis.network();
   if (std::filesystem::exists(folder.account())) return folder.open_account(net, registrant.passphrase);
-  TRY(AuthorityClient client, AuthorityClient::connect(registrant.authority, registrant.member.credentials()));
-  TRY(PatientAccount account, client.ask(PatientAccountRequest{net}));
+  TRY(PatientAccount account, ask_for_account<PatientAccount>(registrant, PatientAccountRequest{net}));
   const Member& known = registrant.member.known;
   if (const auto is_right = account.verify(net, known.authority, {known.identity, known.public_point}); !is_right) {
     return speaker.refuse(Phrase::wrong_account_issued, is_right.error());

@@ -12,7 +12,7 @@ struct Registrant {
   const std::filesystem::path& folder;  // in which a patient keeps her account
   const MemberSecrets& member;
   const SecretBytes& passphrase;
-  const std::string& authority;  // "host:port" of the enrolment authority
+  const std::string& authority;  // "host:port" of the enrolment authority; it is not asked where the hospitals have issued the keys
   const sup::Genesis& genesis;
   SupClient& sup;
 };
@@ -23,7 +23,7 @@ struct OwnAccount {
 };
 
 // Opens the account, or finds the one that was opened before. Errors: a miner; an authority or node that does not answer
-// or refuses; ALARM, where the account, or the hospital in genesis, has other keys than the member.
+// or refuses; keys of an authority that has handed over; ALARM, where the account, or the hospital in genesis, has other keys than the member.
 [[nodiscard]] Result<OwnAccount> register_member(const Registrant& registrant, const Speaker& speaker);
 
 }  // namespace caduceus

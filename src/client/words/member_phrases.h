@@ -20,6 +20,8 @@
     "拟将 {0} 除名。目前同意的有 {1}；共需 {2} 个成员同意。")                                                                                                                     \
   X(seat_waits_for_node, "{0} is approved, and joins as soon as its node runs and has caught up with both chains.",                                                               \
     "{0} 已获同意，其节点运行并追上两条链后即加入。")                                                                                                                             \
+  X(seat_gets_keys, "{0} is admitted to its keys: its operator goes on by caduceus enrol.",                                                                                       \
+    "{0} 已获准领取密钥：请其管理员再次运行 caduceus enrol。")                                                                                                                    \
   X(seat_withdrawn, "This hospital's approval concerning {0} is taken back.", "本院已撤回关于 {0} 的同意。")                                                                      \
   X(seat_none, "this hospital has no seat in the consortium yet: see caduceus hospital apply",                                                                                    \
     "本院尚不是联盟成员：见 caduceus hospital apply")                                                                                                                             \

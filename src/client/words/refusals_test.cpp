@@ -40,9 +40,9 @@ const std::set<Reject> between_programs{
     Reject::mblock_time_future, Reject::mblock_full, Reject::mblock_tip, Reject::mblock_transactions, Reject::mblock_parts,
     Reject::mblock_state, Reject::mblock_size,
     // Shared secrets, and the vault by matching.
-    Reject::holder_unknown, Reject::holders_too_few, Reject::deal_terms, Reject::deal_proof, Reject::deal_secret, Reject::deal_share,
-    Reject::complaint_proof, Reject::complaint_false, Reject::key_part_invalid, Reject::nonce_unknown, Reject::scan_positions,
-    Reject::scan_proof, Reject::blinding_proof, Reject::opening_share, Reject::custody_round,
+    Reject::holder_unknown, Reject::deal_terms, Reject::deal_proof, Reject::deal_secret, Reject::deal_share, Reject::complaint_proof,
+    Reject::complaint_false, Reject::key_part_invalid, Reject::nonce_unknown, Reject::scan_positions, Reject::scan_proof,
+    Reject::blinding_proof, Reject::opening_share, Reject::custody_round,
     // Merkle trees and tries.
     Reject::merkle_index, Reject::merkle_path_length, Reject::merkle_root, Reject::rlp_list, Reject::rlp_string, Reject::trie_node_items,
     Reject::trie_node_path, Reject::trie_node_child, Reject::trie_node_spare, Reject::trie_value, Reject::trie_proof_hash,
