@@ -16,6 +16,7 @@ void add_issuing(const Corpus& corpus) {
   add("valid_token", roles::IssuerRequest(roles::KeepToken{{1}, threshold::the_doctor}));
   add("valid_ask_nonces", roles::IssuerRequest(roles::AskNonces{1, run.lee.admission, run.lee.pending.request}));
   add("valid_ask_part", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, run.lee.quorum}));
+  add("valid_admit", roles::IssuerRequest(roles::AdmitHospital{threshold::hospital_at(5), {1}}));
   add("no_quorum", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, {}}));
 }
 

@@ -2,8 +2,7 @@
 
 #include "client/consortium/front_client.h"
 #include "client/hospital/seat_changes.h"
-#include "client/network/consensus_keys.h"
-#include "core/sup/custody_words.h"
+#include "core/sup/custody.h"
 
 namespace caduceus {
 namespace {
@@ -17,14 +16,13 @@ Result<std::optional<sup::AdmissionRecord>> admission_on_sup(Desk& desk, const I
 }
 
 // Returns the height of the block that has the word.
-Result<Height> say_admitted(Desk& desk, const CommitteeChain& committees, const sup::Admit& word) {
-  const std::vector<HeldKey> keys = ConsensusKeys(desk.folder().path(), desk.member()).all();
-  const HeldKey* const seated = seated_key(keys, committees.newest(), desk.self());
-  if (seated == nullptr) return failure(seat_warning(desk, committees).value_or(""));
-  TRY(const auto outcome,
-      desk.sup().client().submit(sign_custody_word(committees.at(0).name, encode(sup::CustodyWord(word)), desk.self(), seated->key)));
-  if (const auto* const committed = std::get_if<sup::Committed>(&outcome)) return committed->height;
-  return desk.fail(Phrase::refused_in_words, {desk.say(Phrase::sup_refused_it), in_words(desk.language(), std::get<Refusal>(outcome))});
+Result<Height> say_admitted(Desk& desk, const CommitteeChain& committees, const roles::AdmitHospital& word) {
+  if (const auto warning = seat_warning(desk, committees)) return failure(*warning);
+  TRY(const auto response, desk.records().exchange(desk.self(), roles::AskIssuer{{encode(roles::IssuerRequest(word))}}));
+  const auto* const said = std::get_if<roles::HolderAnswer>(&response);
+  const auto committed = said != nullptr ? decode<sup::Committed>(said->message.value) : reject(Reject::reply_kind);
+  if (!committed) return RecordsClient::unexpected(desk.self(), response);
+  return committed->height;
 }
 
 }  // namespace

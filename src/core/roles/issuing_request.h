@@ -74,7 +74,16 @@ struct AskKeyPart {
   static auto fields(auto& self) { return std::tie(self.subject, self.quorum); }
 };
 
+// AdmitHospital is the hospital's own: its node gives its word for a new hospital, since SUP takes no such word from a
+// client. The HolderAnswer has the sup::Committed.
+struct AdmitHospital {
+  Identity hospital;
+  Bytes32 seal{};
+
+  static auto fields(auto& self) { return std::tie(self.hospital, self.seal); }
+};
+
 // IssuerRequest is the message of an AskIssuer.
-using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart>;
+using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart, AdmitHospital>;
 
 }  // namespace caduceus::roles

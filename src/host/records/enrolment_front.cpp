@@ -43,12 +43,13 @@ void EnrolmentFront::on(RecordCall call, roles::AskIssuer request) {
         };
         if (auto* const first = std::get_if<roles::AskNonces>(&*asked)) return issuer_.on(call.caller, std::move(*first), then);
         if (auto* const second = std::get_if<roles::AskKeyPart>(&*asked)) return issuer_.on(call.caller, std::move(*second), then);
+        if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+        if (const auto* const word = std::get_if<roles::AdmitHospital>(&*asked)) return on(call, *word);
         on(call, std::get<roles::KeepToken>(*asked));
       });
 }
 
 void EnrolmentFront::on(const RecordCall& call, const roles::KeepToken& order) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   const auto may = roles::check_invitable(context_.chains().sup(), context_.self(), order.newcomer);
   if (!may) return context_.refuse(call, may.error());
   if (!issuer_.is_seated(context_.self())) return context_.refuse(call, Reject::seat_unknown);
@@ -61,6 +62,14 @@ void EnrolmentFront::on(const RecordCall& call, const roles::KeepToken& order) {
         const Time expires = roles::keep_token(step, order, account, context_.now());
         context_.write(step, [this, call, expires] { context_.answer(call, roles::HolderAnswer{{encode(expires)}}); });
       });
+}
+
+void EnrolmentFront::on(const RecordCall& call, const roles::AdmitHospital& order) {
+  if (order.hospital.role != Role::hospital) return context_.refuse(call, Reject::transaction_parties);
+  context_.chains().speak(encode(sup::CustodyWord(sup::Admit{order.hospital, order.seal})), [this, call](const sup::Reply& reply) {
+    if (const auto* const refusal = std::get_if<Refusal>(&reply)) return context_.answer(call, *refusal);
+    context_.answer(call, roles::HolderAnswer{{encode(std::get<sup::Committed>(reply))}});
+  });
 }
 
 void EnrolmentFront::on_frame(PeerId peer, Bytes frame) {

@@ -33,6 +33,7 @@ class EnrolmentFront {
   using Shared = std::shared_ptr<Enrolling>;
 
   void on(const RecordCall& call, const roles::KeepToken& order);
+  void on(const RecordCall& call, const roles::AdmitHospital& order);
   void on(PeerId peer, const roles::AskKeys& ask);
   // Has the admission committed, unless it is, and then asks the holders.
   void admit(const Shared& enrolling);

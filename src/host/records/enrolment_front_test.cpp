@@ -107,7 +107,10 @@ TEST_F(enrolment_front, a_hospital_waits_for_a_quorum_of_the_members) {
   EXPECT_EQ(refusal(1, hospital(0), roles::AskNonces{1, fifth.admission(), fifth.pending.request}), "admission_waits");
   admit(1, fifth.admission());
   EXPECT_EQ(enrol(fifth), "admission_waits");
-  admit(2, fifth.admission());
+  const roles::AdmitHospital word{new_hospital, fifth.admission().seal()};
+  EXPECT_EQ(refusal(2, hospital(0), word), "caller_other");
+  EXPECT_EQ(refusal(2, hospital(2), roles::AdmitHospital{the_doctor, {}}), "transaction_parties");
+  EXPECT_EQ(refusal(2, hospital(2), word), "");
   EXPECT_EQ(enrol(fifth), "");
 }
 
