@@ -59,6 +59,7 @@ export async function begin(net, her) {
     await her.tab.look();
     Object.assign(her, { photo, code: await her.tab.writeCodeDown(), card: await her.tab.showCard() });
     await her.tab.sees('Who read your records');
+    expect(!her.tab.page.url().includes('#'), 'the invitation stays in the history');
     await her.tab.to('Records');
     await her.tab.page.locator('main .loading').waitFor();
   });
@@ -66,7 +67,6 @@ export async function begin(net, her) {
   const she = her.tab;
   await she.sees('You have no records here yet');
   await she.to('Who read');
-  expect(!she.page.url().includes('#'), 'the invitation stays in the history');
   await she.page.evaluate(() => navigator.serviceWorker.ready);
   await weigh(net, her.figures);
   const { installabilityErrors } = await she.tools.send('Page.getInstallabilityErrors');
