@@ -173,7 +173,7 @@ TlsCredentials EnrolmentAuthority::credentials() const {
 }
 
 TlsCredentials EnrolmentAuthority::credentials_of(const AuthoritySecrets& secrets, SecretBytes key, Bytes certificate) {
-  return {std::move(key), std::move(certificate), secrets.known.certificate.value};
+  return {std::move(key), std::move(certificate), trust_in(secrets.known)};
 }
 
 Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& request, Time now) {
