@@ -47,7 +47,7 @@ function layer(path) {
 // Libraries that only these files see.
 const confined = [
   { library: /^blst(_aux)?\.h$/, to: /^(src\/core\/crypto\/blst_access\.h$|bench\/)/, reason: 'blst is seen only by core/crypto/blst_access.h and bench/' },
-  { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table} and bench/' },
+  { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|point_list\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table,point_list} and bench/' },
   { library: /^rocksdb\//, to: /^src\/host\/store\//, reason: 'RocksDB is seen only by host/store' },
   { library: /^boost\/beast\b/, to: /^src\/http\/http_(server\.cpp|stream\.h)$/, reason: 'Boost.Beast is seen only by http/http_server.cpp and http_stream.h' },
   { library: /^valijson\//, to: /^src\/host\/fhir\/validate\.cpp$/, reason: 'valijson is seen only by host/fhir/validate.cpp' },

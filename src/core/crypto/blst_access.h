@@ -1,4 +1,4 @@
-// How group.cpp, scalar.cpp and generator_table.cpp, and nobody else, get at blst.
+// How group.cpp, scalar.cpp, generator_table.cpp and point_list.cpp, and nobody else, get at blst.
 #pragma once
 
 #include <blst.h>

@@ -45,7 +45,8 @@ TEST(threshold_costs, opening_of_a_whole_iris_with_a_fifth_wrong) {
 
   const auto slot =
       timed("patient: make the slot", [&] { return make_slot(ppub, ann, held.secret.public_key(), vault, iris, rng).value(); });
-  const auto loaded = timed("each: load the slot", [&] { return load_slot(ppub, ann.verification_key(), slot).value(); });
+  const auto loaded = timed("doctor: load the slot", [&] { return load_slot(ppub, ann.verification_key(), slot).value(); });
+  EXPECT_EQ(timed("holder: load it again", [&] { return reload_slot(ann.identity, slot); }).w, loaded.w);
   const auto pending = timed("doctor: guess", [&] { return make_guess(loaded, the_doctor, scan, rng).value(); });
   const OpeningRequest request{pending.guess, timed("doctor: prove", [&] { return prove_scan(loaded, pending, rng); })};
   const Comparison comparison = Comparison::of(held.secret, loaded, pending.guess).value();

@@ -69,7 +69,7 @@ Checked<PendingGuess> make_guess(const LoadedSlot& slot, const Identity& doctor,
   return pending;
 }
 
-ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& rng) {
+ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& rng, const Spread& spread) {
   const Checked<Ciphertexts> chosen = ciphertexts_at(slot, pending.guess.compared);
   CHECK(chosen && pending.guess.slot == slot.hash);
   const Bytes32 id = pending.guess.id();
@@ -89,9 +89,11 @@ ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& r
     constant.expose() += weights[i] * masks[i] * masks[i];
     cross.expose() += weights[i] * masks[i] * (pending.signs[i] + pending.signs[i]);
   }
-  const std::array commitments{published(secret_combination(masks, chosen->u) + randomness_mask * G1::generator()),
-                               published(secret_combination(masks, chosen->w) + randomness_mask * slot.holders_key),
-                               published(reply_mask * G1::generator()), published(pedersen(constant.expose(), constant_blinding))};
+  std::array<G1, 2> sums;
+  spread(sums.size(), [&](std::size_t i) { sums[i] = secret_combination(masks, i == 0 ? chosen->u : chosen->w); });
+  const std::array commitments{published(sums[0] + randomness_mask * G1::generator()),
+                               published(sums[1] + randomness_mask * slot.holders_key), published(reply_mask * G1::generator()),
+                               published(pedersen(constant.expose(), constant_blinding))};
   ScanProof proof;
   proof.cross_term = published(pedersen(cross.expose(), cross_blinding));
   proof.challenge = scan_challenge(id, proof.cross_term, commitments);

@@ -51,7 +51,7 @@ struct ScanProof {
 // Errors: Reject::scan_positions.
 [[nodiscard]] Checked<PendingGuess> make_guess(const LoadedSlot& slot, const Identity& doctor, std::span<const Template> scans, Rng& rng);
 // REQUIRES: the guess was made for this slot.
-ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& rng);
+ScanProof prove_scan(const LoadedSlot& slot, const PendingGuess& pending, Rng& rng, const Spread& spread = in_turn);
 // Errors: Reject::keyslot_other, scan_positions, scan_proof.
 [[nodiscard]] Checked<void> verify_scan(const LoadedSlot& slot, const Guess& guess, const ScanProof& proof);
 

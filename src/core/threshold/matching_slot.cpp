@@ -1,6 +1,7 @@
 #include "core/threshold/matching_slot.h"
 
 #include "core/crypto/aead.h"
+#include "core/crypto/point_list.h"
 
 namespace caduceus::threshold {
 namespace {
@@ -15,7 +16,15 @@ SecretKey capsule_key(const G1& capsule, const G1& agreed) {
   return derive_key(KeyHash::h6, slot_purpose, {encode_secret(agreed).expose(), capsule.encode()});
 }
 
+LoadedSlot with_points(const Identity& patient, const MatchingSlot& slot, std::vector<G1> u, std::vector<G1> w) {
+  return {hash({encode(slot)}), patient, slot.holders_key, slot.usable, std::move(u), std::move(w), slot.capsule, slot.sealed};
+}
+
 }  // namespace
+
+void in_turn(std::size_t parts, const std::function<void(std::size_t)>& work) {
+  for (std::size_t part = 0; part < parts; ++part) work(part);
+}
 
 std::vector<std::size_t> positions_of(std::span<const TemplateBits> masks) {
   std::vector<std::size_t> positions;
@@ -74,17 +83,22 @@ Checked<VaultKey> LoadedSlot::unseal(const G1& point) const {
   return decode<VaultKey>(bytes.expose());
 }
 
-Checked<LoadedSlot> load_slot(const G1& ppub, const VerificationKey& patient, const MatchingSlot& slot) {
+Checked<LoadedSlot> load_slot(const G1& ppub, const VerificationKey& patient, const MatchingSlot& slot, const Spread& spread) {
   TRY_VOID(slot.check());
   const Bytes32 id = slot.id(patient.identity);
   TRY_VOID(verify(ppub, patient, slot_purpose, encode(std::pair(id, slot.proof)), slot.signature));
-  TRY(std::vector<G1> u, decode_points(slot.u.items));
+  std::array<Checked<std::vector<G1>>, 2> lists;
+  spread(lists.size(), [&](std::size_t i) { lists[i] = decode_points((i == 0 ? slot.u : slot.w).items); });
+  TRY(std::vector<G1> u, std::move(lists[0]));
   u.push_back(slot.capsule);
   TRY_VOID(verify_logarithms(id, u, slot.proof, Reject::possession_invalid));
   u.pop_back();
-  TRY(std::vector<G1> w, decode_points(slot.w.items));
-  return LoadedSlot{hash({encode(slot)}), patient.identity, slot.holders_key, slot.usable,
-                    std::move(u),         std::move(w),     slot.capsule,     slot.sealed};
+  TRY(std::vector<G1> w, std::move(lists[1]));
+  return with_points(patient.identity, slot, std::move(u), std::move(w));
+}
+
+LoadedSlot reload_slot(const Identity& patient, const MatchingSlot& slot) {
+  return with_points(patient, slot, decode_accepted_points(slot.u.items), decode_accepted_points(slot.w.items));
 }
 
 }  // namespace caduceus::threshold

@@ -2,6 +2,8 @@
 // "The slot"). Nothing in a slot confirms a guess of a template.
 #pragma once
 
+#include <functional>
+
 #include "core/crypto/vault.h"
 #include "core/threshold/proof.h"
 
@@ -9,6 +11,11 @@ namespace caduceus::threshold {
 
 constexpr std::size_t most_templates = 4;
 constexpr std::size_t most_positions = most_templates * Template::bits;
+
+// Spread calls work(0) to work(parts − 1), and returns when all are done. The parts may run side by side.
+using Spread = std::function<void(std::size_t parts, const std::function<void(std::size_t)>& work)>;
+// Runs the parts of a Spread one after the other.
+void in_turn(std::size_t parts, const std::function<void(std::size_t)>& work);
 
 using TemplateBits = ByteArray<Template::bits / 8>;
 // Masks choose positions, one mask for each finger or eye.
@@ -60,6 +67,9 @@ struct LoadedSlot {
 };
 
 // Errors: as MatchingSlot::check(), a signature's verify() and G1::decode(); Reject::possession_invalid.
-[[nodiscard]] Checked<LoadedSlot> load_slot(const G1& ppub, const VerificationKey& patient, const MatchingSlot& slot);
+[[nodiscard]] Checked<LoadedSlot> load_slot(const G1& ppub, const VerificationKey& patient, const MatchingSlot& slot,
+                                            const Spread& spread = in_turn);
+// Loads a slot without verifying it again. REQUIRES: load_slot() has accepted it as this patient's.
+[[nodiscard]] LoadedSlot reload_slot(const Identity& patient, const MatchingSlot& slot);
 
 }  // namespace caduceus::threshold

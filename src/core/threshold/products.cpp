@@ -2,6 +2,8 @@
 
 #include <bit>
 
+#include "core/crypto/point_list.h"
+
 namespace caduceus::threshold {
 namespace {
 
@@ -107,12 +109,6 @@ std::vector<EncodedG1> encode_points(std::span<const G1> points) {
   return encoded;
 }
 
-Checked<std::vector<G1>> decode_points(std::span<const EncodedG1> encoded) {
-  std::vector<G1> points(encoded.size());
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    TRY(points[i], encoded[i].value());
-  }
-  return points;
-}
+Checked<std::vector<G1>> decode_points(std::span<const EncodedG1> encoded) { return decode_point_list(encoded); }
 
 }  // namespace caduceus::threshold
