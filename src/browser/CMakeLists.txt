@@ -49,7 +49,7 @@ wallet_sources(core core/med anchored_client emr_index receipt signing state)
 wallet_sources(core core/sup anchoring commit_search genesis query state_entries)
 wallet_sources(core core/roles access_log card index_entry_id letter mailbox record_request recovery_code sealed_backup tables)
 wallet_sources(core core/roles/patient logged_access patient patient_access_list patient_accesses patient_disputes patient_grants
-  patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_visits)
+  patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_slot_upkeep patient_visits)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
@@ -65,7 +65,7 @@ wallet_sources(linked client/patient access_words asked_for backup_client chosen
   patient_dispute patient_disputed_records patient_grants patient_receipt patient_record_list patient_requests patient_start)
 wallet_sources(linked client/patient patient_status patient_summary patient_sync patient_visit record_content record_download
   record_file_name record_words)
-wallet_sources(linked client/patient patient_grant departed_hospitals recovered_wallet recovery wallet wallet_backup wallet_on_med)
+wallet_sources(linked client/patient patient_grant departed_hospitals recovered_wallet recovery slot_keepers wallet wallet_backup wallet_on_med)
 wallet_sources(linked browser connection folder module numbers system words)
 
 add_custom_command(OUTPUT wallet.wasm

@@ -57,6 +57,9 @@ add_test(NAME e2e.index COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/index_test.
 # What people rely on: what can be had is given, lists tell the truth, nothing is lost.
 add_test(NAME e2e.user COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/user_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.user e2e.devnet e2e.bad_input e2e.large_record e2e.faults e2e.kills e2e.demo e2e.restore e2e.index PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
+# Two of four hospitals open a vault together.
+add_test(NAME e2e.vault COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/vault_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.vault PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # A doctor reads while a hospital is down and a record is gone.
 add_test(NAME e2e.reading COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/reading_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.reading PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)

@@ -1,5 +1,7 @@
+#include "core/roles/comparison_request.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/custody_run.h"
+#include "test/fuzz/sharing_world.h"
 #include "test/fuzz/threshold_run.h"
 
 namespace caduceus::fuzz {
@@ -22,6 +24,17 @@ void add_threshold(const Corpus& corpus) {
   add("valid_request", run.opened.request);
   add("valid_blindings", run.opened.blindings);
   add("valid_opening_part", run.opened.parts[0]);
+  const auto ask = [&](std::string_view name, const roles::VaultRequest& request) { corpus.add_value("vault_request", request, name); };
+  const EmergencyRequest& request = sharing_world().opening.requester.request();
+  const threshold::MemberKeys& ann = run.ann.patient;
+  const roles::Card card = roles::make_card(run.ann.world.issuers.parameters.signing, ann.keys.signing,
+                                            SealingKey::random(threshold::the_patient, run.rng), threshold::hospital_at(1), run.rng);
+  ask("valid_keep", roles::KeepSlot{card, {}, roles::EncodedSlot{{3}}});
+  ask("valid_fetch", roles::AskSlot{threshold::the_patient, {}, request.licence});
+  ask("valid_openings", roles::AskOpenings{1});
+  ask("valid_bring", roles::BringSlot{request, {{3}}});
+  ask("valid_begin", roles::BeginComparison{request, 1, run.opened.request});
+  ask("valid_finish", roles::FinishComparison{{}, {run.opened.blindings.items}});
   run.anew.terms.threshold = 4;
   add("threshold_above_holders", run.anew.terms);
 

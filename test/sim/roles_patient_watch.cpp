@@ -122,7 +122,7 @@ void PatientNode::store_keyslot(std::vector<Identity> holders, Next next) {
   }
   const Identity holder = holders.back();
   holders.pop_back();
-  ask(holder, StoreKeyslot{pat::vault_of(step())->slot}, [this, holders, next = std::move(next)](const RecordResponse* response) {
+  ask(holder, StoreKeyslot{*pat::vault_of(step())->slot.keyslot}, [this, holders, next = std::move(next)](const RecordResponse* response) {
     if (response == nullptr || !std::holds_alternative<Done>(*response)) return next();
     store_keyslot(holders, next);
   });
@@ -173,7 +173,7 @@ void PatientNode::retire_tokens(Next next) {
   const auto hospitals = pat::hospitals_to_tell(step());
   if (hospitals.empty()) return next();
   const Identity& hospital = hospitals.front();
-  const Bytes32 slot = keyslot_hash(pat::vault_of(step())->slot);
+  const Bytes32 slot = pat::vault_of(step())->slot.hash();
   ask(hospital, sign_retirement(world_.ppub(), person_.member.keys.signing, hospital, slot, now(), cluster_.kernel().rng()),
       [this, hospital, next = std::move(next)](const RecordResponse* response) {
         if (response == nullptr || !std::holds_alternative<Done>(*response)) return next();

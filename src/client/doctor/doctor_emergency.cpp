@@ -94,6 +94,12 @@ void say_entries(const roles::EmergencyCase& opened, Report& report) {
   }
 }
 
+json comparison_of(const MatchingReport& matching) {
+  json holders = json::array();
+  for (const Identity& holder : matching.quorum) holders.push_back(holder.name.value);
+  return {{"holders", std::move(holders)}, {"sent", matching.sent}, {"received", matching.received}, {"ms", matching.took.count()}};
+}
+
 Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
   const auto reason = roles::emergency_reason(trimmed_id(input.reason));
   if (!reason) return session.fail(Phrase::no_such_reason, {one_line(input.reason), all_reasons()});
@@ -104,9 +110,12 @@ Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
     scans.push_back(std::move(scan));
   }
   TRY(const PinOptions pin, input.pin.confirming(session));
-  TRY(const roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin));
+  MatchingReport matching;
+  TRY(const roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin, matching));
   const std::string id = to_hex(opened.htxu());
   Report report{{"case", "", id}, {"htxu", "", id}, {"entries", "", entries_of(opened)}};
+  if (!matching.quorum.empty()) report.add({"comparison", "", comparison_of(matching)});
+  report.troubles = matching.lies;
   report.say(session.say(Phrase::case_line, {id}));
   say_entries(opened, report);
   report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));

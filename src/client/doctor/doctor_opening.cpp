@@ -1,5 +1,5 @@
 // Opens a patient's index of records with her biometrics (docs/protocol.md §7).
-#include "client/doctor/doctor_reading.h"
+#include "client/doctor/doctor_matching.h"
 #include "client/network/light_session.h"
 #include "core/crypto/index_key.h"
 #include "core/med/emr_index.h"
@@ -36,19 +36,19 @@ Result<SecretBytes> keyslot_from(DoctorSession& session, const roles::EmergencyC
   return *std::move(slot);
 }
 
-Result<VaultKey> vault_of(DoctorSession& session, const roles::EmergencyCase& opened, const med::SetSlot& slot,
-                          const std::vector<Template>& scans) {
-  TRY(const auto account, session.chains().sup().patient_account(opened.account));
-  if (!account.value) return session.refused(session.say(Phrase::the_patient, {to_string(opened.patient)}), Reject::patient_unknown);
+// Opens a keyslot of version 1 or 2, which a holder gives out for a committed request.
+Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& wanted) {
+  TRY(roles::EmergencyCase opened, commit_opening(session, wanted, session.random().bytes<32>()));
+  TRY(const Bytes32 key_hash, key_hash_of(session, wanted));
   std::string troubles;
-  for (const Identity& holder : slot.holders.items) {
+  for (const Identity& holder : wanted.slot.holders.items) {
     const auto keyslot = keyslot_from(session, opened, holder);
     if (!keyslot) {
       troubles += (troubles.empty() ? "" : "; ") + session.say(keyslot.error());
       continue;
     }
-    auto vault = roles::open_vault(session.self(), opened.patient, account.value->key_hash, slot.slot, keyslot->expose(), scans);
-    if (vault) return *std::move(vault);
+    auto vault = roles::open_vault(session.self(), opened.patient, key_hash, wanted.slot.slot, keyslot->expose(), wanted.scans);
+    if (vault) return OpenedVault{std::move(opened), *std::move(vault)};
     troubles += (troubles.empty() ? "" : "; ") +
                 session.refused(session.say(Phrase::keyslot_at, {holder.name.value}), vault.error()).value().message;
     if (vault.error() == Reject::biometrics_differ || vault.error() == Reject::template_unusable)
@@ -92,20 +92,19 @@ Result<std::vector<IndexEntry>> entries_of(const DoctorSession& session, LightSe
 }  // namespace
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
-                                       const std::vector<Template>& scans, const PinOptions& pin) {
+                                       const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report) {
   const Identity account = med_account(session.self().net, patient);
   // Nothing is asked of SUP for a patient who has no index that could be opened.
   TRY(LightSession* const med, session.chains().med());
   TRY(const med::IndexRecord record, index_record(session, *med, account));
 
-  roles::WriteSet begun = session.step();
-  roles::EmergencyCase opened = roles::begin_opening(begun, session.self(), patient, account, reason, session.now(), session.random());
-  TRY_VOID(session.write(begun));
-  session.tell(session.say(Phrase::hospital_backs));
-  TRY(opened.committed, back(session, opened.terms, pin));
-  session.tell(session.say(Phrase::index_opens));
-  TRY(const VaultKey vault, vault_of(session, opened, *record.slot, scans));
-  TRY(opened.entries.items, entries_of(session, *med, vault, account, record.entries));
+  const WantedVault wanted{patient, account, *record.slot, scans, reason, pin};
+  TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, report));
+  if (!vault) {
+    TRY(vault, open_by_helpers(session, wanted));
+  }
+  roles::EmergencyCase opened = std::move(vault->opened);
+  TRY(opened.entries.items, entries_of(session, *med, vault->key, account, record.entries));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
   roles::note_access(change, opened.terms.ts3,

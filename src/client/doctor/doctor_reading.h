@@ -2,6 +2,8 @@
 // keeps a session open. Each function returns all that could be had, and what could not.
 #pragma once
 
+#include <chrono>
+
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/fetched_records.h"
 #include "core/crypto/fuzzy_extractor.h"
@@ -33,12 +35,21 @@ struct Reading {
 [[nodiscard]] Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::GrantId& id,
                                                          const std::filesystem::path& out);
 
+// MatchingReport says how a keyslot of version 3 was opened (§13).
+struct MatchingReport {
+  std::vector<Identity> quorum;   // empty for an older slot
+  std::vector<std::string> lies;  // for people: who answered wrongly
+  std::size_t sent = 0;           // bytes of the messages to holders
+  std::size_t received = 0;
+  std::chrono::milliseconds took{};  // from the first question about the custody to VK
+};
+
 // Opens a patient's index by scans of her, in the order in which they were enrolled: his hospital's backing, SUP, the
 // keyslot, her index. The case is kept for a day.
 // Failure: she has no index or no biometrics in it, the hospital or SUP refuses, no holder gives the keyslot, other
 // scans.
 [[nodiscard]] Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
-                                                     const std::vector<Template>& scans, const PinOptions& pin = {});
+                                                     const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report);
 
 using PlacesByHospital = std::map<Identity, std::vector<RecordPlace>>;
 // Reads records of a case. Each hospital's are backed first, one after another; then all hospitals are asked at once.

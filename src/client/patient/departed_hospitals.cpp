@@ -19,7 +19,7 @@ Identity heir_of(const CommitteeChain& committees, Identity hospital) {
 
 Result<void> follow(Wallet& wallet, const Identity& gone, pat::Departure departure, const Identity& heir) {
   const auto vault = pat::vault_of(wallet.step());
-  const bool had_slot = vault && std::ranges::count(vault->holders.items, gone) > 0;
+  const bool had_slot = vault && vault->slot.keyslot && std::ranges::count(vault->holders.items, gone) > 0;
   if (departure.had_mail) {
     TRY_VOID(wallet.make_card(heir));
     // Her hospitals write again what was lost with the mailbox.

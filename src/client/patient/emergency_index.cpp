@@ -2,6 +2,7 @@
 
 #include <thread>
 
+#include "client/patient/slot_keepers.h"
 #include "client/patient/wallet_on_med.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
@@ -116,7 +117,7 @@ Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
 Result<void> retire_tokens(Wallet& wallet) {
   const pat::PatientSelf& self = wallet.self();
   for (const Identity& hospital : pat::hospitals_to_tell(wallet.step())) {
-    const Bytes32 slot = keyslot_hash(pat::vault_of(wallet.step())->slot);
+    const Bytes32 slot = pat::vault_of(wallet.step())->slot.hash();
     const auto told = wallet.hospitals().ask<roles::Done>(
         hospital, roles::sign_retirement(self.ppub, self.keys.signing, hospital, slot, wall_clock(), wallet.rng()));
     if (!told) continue;
@@ -134,7 +135,7 @@ Result<void> check_slot(Wallet& wallet) {
   if (!vault || !vault->is_on_med) return {};
   TRY(const PatientAccount* const account, wallet.account());
   TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
-  if (!index || !index->slot || index->slot->slot == keyslot_hash(vault->slot)) return {};
+  if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
   roles::WriteSet step = wallet.step();
   pat::remember_token_slot(step, index->slot->slot);
   pat::scan_again(step);
@@ -145,8 +146,9 @@ Result<void> check_slot(Wallet& wallet) {
 // Gives the new keyslot to the hospitals that are to hold it.
 Result<void> hand_out_slot(Wallet& wallet) {
   const auto vault = pat::vault_of(wallet.step());
+  if (!vault->slot.keyslot) return leave_slot(wallet);
   for (const Identity& holder : vault->holders.items) {
-    TRY_VOID(wallet.hospitals().ask<roles::Done>(holder, roles::StoreKeyslot{vault->slot}));
+    TRY_VOID(wallet.hospitals().ask<roles::Done>(holder, roles::StoreKeyslot{*vault->slot.keyslot}));
   }
   roles::WriteSet step = wallet.step();
   pat::slot_is_held(step);
@@ -192,8 +194,10 @@ Result<void> make_round(Wallet& wallet) {
   if (pat::is_slot_due(wallet.step())) TRY_VOID(hand_out_slot(wallet));
   TRY_VOID(delete_old_entries(wallet, next));
   TRY_VOID(pass_over_entries(wallet));
+  const auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
   TRY_VOID(write_entries(wallet, next));
-  return retire_tokens(wallet);
+  TRY_VOID(retire_tokens(wallet));
+  return kept;
 }
 
 }  // namespace
@@ -213,7 +217,7 @@ Result<void> publish_slot(Wallet& wallet) {
 Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience) {
   if (!pat::vault_of(wallet.step())) return {};
   const bool is_once = patience == std::chrono::seconds(0);
-  if (is_once && is_up_to_date(wallet.step())) return {};
+  if (is_once && is_up_to_date(wallet.step()) && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
   while (true) {

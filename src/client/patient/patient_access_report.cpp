@@ -6,7 +6,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "core/base/shown_text.h"
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_slot_upkeep.h"
 
 namespace caduceus {
 namespace {
@@ -26,19 +26,27 @@ struct AccessesInput : ListInput {
   }
 };
 
-// Lists whoever may have given something of hers out: hospitals that she visited, and those that hold her keyslot.
-std::set<Identity> keepers(const WriteSet& step) {
+// Lists whoever may have given something of hers out: hospitals that she visited, and those that hold her keyslot. Any
+// member may have helped to open a slot of version 3, since a doctor can bring it.
+std::set<Identity> keepers(Wallet& wallet) {
+  const WriteSet step = wallet.step();
   const auto visited = pat::visited(step);
   std::set<Identity> all(visited.begin(), visited.end());
-  if (const auto vault = pat::vault_of(step)) all.insert(vault->holders.items.begin(), vault->holders.items.end());
+  const auto vault = pat::vault_of(step);
+  if (!vault) return all;
+  if (!vault->slot.keyslot) wallet.chains().look_for_epochs();
+  const std::vector<Identity> holders = vault->slot.keyslot ? vault->holders.items : wallet.chains().hospitals();
+  all.insert(holders.begin(), holders.end());
   return all;
 }
 
 // Reads her chain of a hospital's access log, on from where she has it.
 Result<void> read_log(Wallet& wallet, const Identity& hospital) {
   TRY(const Party party, wallet.party(hospital));
+  const bool is_only_holder = pat::has_matching_slot(wallet.step()) && !pat::visit_at(wallet.step(), hospital);
   for (std::uint64_t after = pat::ask_log_after(wallet.step(), hospital);;) {
-    TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, AskAccesses{after}));
+    RecordRequest request = is_only_holder ? RecordRequest(about_slot(AskOpenings{after})) : AskAccesses{after};
+    TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, std::move(request)));
     WriteSet step = wallet.step();
     for (const SignedLogEntry& entry : page.entries.items) {
       const auto taken = pat::take_entry(step, wallet.self(), party.key, entry);
@@ -96,7 +104,7 @@ json disputes_json(const WriteSet& step) {
 // Asks every hospital that may have given something out, and SUP. Returns what could not be asked.
 std::vector<std::string> ask_everybody(Wallet& wallet) {
   std::vector<std::string> troubles;
-  for (const Identity& hospital : keepers(wallet.step())) {
+  for (const Identity& hospital : keepers(wallet)) {
     if (const auto read = read_log(wallet, hospital); !read) troubles.push_back(short_name(hospital) + ": " + wallet.say(read.error()));
   }
   if (const auto looked = hold_accesses_against_sup(wallet); !looked) troubles.push_back("SUP: " + wallet.say(looked.error()));

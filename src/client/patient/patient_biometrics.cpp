@@ -1,11 +1,13 @@
 // caduceus patient biometrics enrol, publish: the keyslot that opens her emergency index, and what stands in that
 // (docs/protocol.md §5).
+#include "client/network/custody_reader.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "core/med/emr_index.h"
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_matching.h"
+#include "core/threshold/matching_slot.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -39,6 +41,25 @@ Result<void> prepare(Wallet& wallet, const Identity& holder) {
   return {};
 }
 
+// Makes a slot of version 3 once the hospitals hold the vault's key, and one of version 2 before. Returns which it is.
+Result<bool> make_vault(Wallet& wallet, const std::vector<Template>& scans, const std::vector<Identity>& holders) {
+  TRY(const auto custody, read_custody(wallet.chains().sup()));
+  if (custody && scans.size() > threshold::most_templates)
+    return wallet.fail(Phrase::too_many_scans, {std::to_string(threshold::most_templates)});
+  // A hospital keeps a slot of version 3 without a visit.
+  if (custody) wallet.chains().look_for_epochs();
+  for (const Identity& holder : holders) {
+    if (!custody) TRY_VOID(prepare(wallet, holder));
+  }
+  roles::WriteSet made = wallet.step();
+  const auto enrolled =
+      custody ? pat::enrol_by_matching(made, wallet.self(), custody->vault().public_key(), scans, holders, wallet.rng())
+              : pat::enrol_biometrics(made, wallet.self(), scans, holders, wallet.rng()).map([](const roles::StoreKeyslot&) {});
+  if (!enrolled) return wallet.refused(Phrase::not_enrolled, enrolled.error());
+  TRY_VOID(wallet.commit(made));
+  return custody.has_value();
+}
+
 Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
   std::vector<Template> scans;
   for (const auto& path : input.scans) {
@@ -49,19 +70,18 @@ Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
     TRY(holders.emplace_back(), wallet.hospital(name));
   }
   if (holders.size() > med::IndexLimits::holders) return wallet.refused(Phrase::not_enrolled, Reject::index_holders);
-  for (const Identity& holder : holders) TRY_VOID(prepare(wallet, holder));
-
-  roles::WriteSet made = wallet.step();
-  const auto slot = pat::enrol_biometrics(made, wallet.self(), scans, holders, wallet.rng());
-  if (!slot) return wallet.refused(Phrase::not_enrolled, slot.error());
-  TRY_VOID(wallet.commit(made));
+  TRY(const bool is_matching, make_vault(wallet, scans, holders));
   if (pat::is_slot_due(wallet.step())) {
     TRY_VOID(publish_slot(wallet));
   } else {
     TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(usual_patience)));
   }
-  Report report{{"slot", wallet.say(Phrase::slot), to_hex(keyslot_hash(slot->keyslot))},
-                {"holders", wallet.say(Phrase::holders), input.holders}};
+  const auto vault = pat::vault_of(wallet.step());
+  std::vector<std::string> keepers;
+  for (const Identity& holder : vault->holders.items) keepers.push_back(short_name(holder));
+  Report report{{"slot", wallet.say(Phrase::slot), to_hex(vault->slot.hash())},
+                {"version", "", is_matching ? 3 : 2},
+                {"holders", wallet.say(Phrase::holders), is_matching ? keepers : input.holders}};
   keep_recoverable(wallet, report.troubles);
   return report;
 }

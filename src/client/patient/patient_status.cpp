@@ -6,7 +6,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_slot_upkeep.h"
 
 namespace caduceus {
 namespace {
@@ -67,6 +67,7 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
   } else if (missing > 0) {
     all.push_back(wallet.say(Phrase::warns_not_in_index, {std::to_string(missing)}));
   }
+  if (pat::should_enrol_again(wallet.step())) all.push_back(wallet.say(Phrase::enrol_again));
   return all;
 }
 
@@ -119,7 +120,7 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
                 {"questions", wallet.say(Phrase::open_questions), counts.questions},
                 {"grants", wallet.say(Phrase::grants_in_force), counts.grants},
                 {"unsent", wallet.say(Phrase::letters_waiting), counts.unsent},
-                {"slot", "", vault && vault->is_on_med ? to_hex(keyslot_hash(vault->slot)) : ""},
+                {"slot", "", vault && vault->is_on_med ? to_hex(vault->slot.hash()) : ""},
                 {"has_biometrics", "", vault.has_value()},
                 {"not_in_index", "", missing},
                 {"", wallet.say(Phrase::emergency_index), index_in_words(wallet, vault.has_value(), missing)},
@@ -133,6 +134,7 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
                 {"card_code", "", to_hex(encode(card))},
                 {"last_sync", "", freshness.as_of},
                 {"warnings", "", warnings(wallet, backup, recovery.has_all, vault.has_value(), missing)}};
+  add_enrol_again(wallet, report);
   add_freshness(wallet, freshness, report);
   return report;
 }

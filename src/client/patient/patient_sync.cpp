@@ -8,11 +8,12 @@
 #include "client/patient/patient_disputed_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/recovery.h"
+#include "client/patient/slot_keepers.h"
 #include "client/patient/wallet_backup.h"
 #include "client/patient/wallet_on_med.h"
 #include "client/words/refusals.h"
 #include "core/chain/sup_body.h"
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_slot_upkeep.h"
 
 namespace caduceus {
 namespace {
@@ -50,6 +51,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
         if (*outcome == pat::LetterOutcome::record) ++synced.records;
         if (*outcome == pat::LetterOutcome::agreement) ++synced.agreements;
         if (*outcome == pat::LetterOutcome::access) ++synced.accesses;
+        if (*outcome == pat::LetterOutcome::same_opening) ++synced.same_openings;
         if (*outcome == pat::LetterOutcome::dispute_reply) ++synced.replies;
         continue;
       }
@@ -160,10 +162,11 @@ Result<Synced> sync(Wallet& wallet) {
   Synced synced;
   TRY_VOID(follow_departures(wallet, synced.troubles));
   TRY_VOID(read_mail(wallet, synced));
-  if (synced.accesses > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
+  if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
   send_letters(wallet, synced.troubles);
   send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, synced.troubles);
+  look_for_custody(wallet);
   if (synced.agreements > 0) {
     const BackupNews news = keep_backup_current(wallet);
     if (news.state == BackupNews::State::failed) synced.troubles.push_back(in_words(wallet, news));
@@ -191,6 +194,12 @@ void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& rep
   report.add({"as_of", "", freshness.as_of});
   report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
   report.troubles.insert(report.troubles.end(), freshness.troubles.begin(), freshness.troubles.end());
+}
+
+void add_enrol_again(const Wallet& wallet, Report& report) {
+  const bool is_asked = pat::should_enrol_again(wallet.step());
+  report.add({"enrol_again", "", is_asked});
+  if (is_asked) report.say(wallet.say(Phrase::enrol_again)).say(wallet.say(Phrase::enrol_again_how, {wallet.folder().string()}));
 }
 
 namespace {
@@ -225,6 +234,7 @@ Result<Report> sync_round(Wallet& wallet) {
       {"records", wallet.say(Phrase::new_records), synced.records}, {"accesses", wallet.say(Phrase::new_accesses), synced.accesses},
       {"replies", wallet.say(Phrase::new_replies), synced.replies}, {"questions", wallet.say(Phrase::open_questions), synced.questions}};
   add_standing(wallet.step(), report);
+  add_enrol_again(wallet, report);
   report.troubles = std::move(synced.troubles);
   return report;
 }

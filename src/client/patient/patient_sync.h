@@ -33,6 +33,7 @@ struct Synced {
   std::size_t records = 0;  // new ones
   std::size_t agreements = 0;  // letters that agreed on keys with a doctor
   std::size_t accesses = 0;  // entries on who read her records
+  std::size_t same_openings = 0;  // further entries on these, by the other holders of a quorum
   std::size_t replies = 0;  // hospitals' answers to her disputes
   std::size_t questions = 0;  // open ones, in all
   std::vector<std::string> troubles;  // what is to be tried again
@@ -43,6 +44,9 @@ struct Synced {
 // the chain lets it without waiting. "letters" of the report counts what was read: with 0 and no troubles, there is no
 // news. Errors: as sync().
 [[nodiscard]] Result<Report> sync_round(Wallet& wallet);
+
+// Asks her to enrol her biometrics again, if her keyslot is older than the hospitals' shares.
+void add_enrol_again(const Wallet& wallet, Report& report);
 
 // How current a list is.
 struct Freshness {

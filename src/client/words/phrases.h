@@ -18,6 +18,7 @@
 #include "client/words/patient_phrases.h"
 #include "client/words/recovery_phrases.h"
 #include "client/words/try_phrases.h"
+#include "client/words/vault_phrases.h"
 #include "client/words/writing_phrases.h"
 
 namespace caduceus {
@@ -72,6 +73,7 @@ enum class Language { english, chinese };
   CADUCEUS_PATIENT_PHRASES(X)    \
   CADUCEUS_RECOVERY_PHRASES(X)   \
   CADUCEUS_TRY_PHRASES(X)        \
+  CADUCEUS_VAULT_PHRASES(X)      \
   CADUCEUS_WRITING_PHRASES(X)
 
 enum class Phrase {

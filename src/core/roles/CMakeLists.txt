@@ -1,7 +1,7 @@
 caduceus_library(roles
-  HEADERS access_log.h card.h emergency_reasons.h handover_request.h index_entry_id.h letter.h mailbox.h newcomer_request.h
-          record_request.h recovery_code.h sealed_backup.h tables.h
-  SOURCES access_log.cpp card.cpp index_entry_id.cpp letter.cpp mailbox.cpp record_request.cpp
+  HEADERS access_log.h card.h comparison_request.h emergency_reasons.h handover_request.h index_entry_id.h letter.h mailbox.h newcomer_request.h
+          record_request.h recovery_code.h sealed_backup.h tables.h vault_request.h
+  SOURCES access_log.cpp card.cpp comparison_request.cpp index_entry_id.cpp letter.cpp mailbox.cpp record_request.cpp
           recovery_code.cpp sealed_backup.cpp tables.cpp
   USES med sup)
 
@@ -19,6 +19,7 @@ caduceus_test(roles
            hospital/hospital_patient_names_test.cpp hospital/hospital_pins_test.cpp
            hospital/hospital_restoring_test.cpp hospital/hospital_sealed_backups_test.cpp
            patient/patient_access_list_test.cpp patient/patient_index_keywords_test.cpp
-           patient/patient_letters_test.cpp patient/patient_recovery_test.cpp patient/patient_test.cpp
+           patient/patient_letters_test.cpp patient/patient_matching_test.cpp
+           patient/patient_recovery_test.cpp patient/patient_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")

@@ -81,23 +81,27 @@ void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
 void RecordAdmin::on(RecordCall call, const roles::AskAccesses& ask) {
   const auto visit = context_.visit_of(call.caller);
   if (!visit) return context_.refuse(call, visit.error());
-  roles::WriteSet step = context_.step();
   // A wallet that hears this drops what it agreed on here, and visits anew: the desk re-admitted her.
-  if (roles::awaits_new_visit(step, call.caller, context_.now())) return context_.refuse(call, Reject::visit_unknown);
+  if (roles::awaits_new_visit(context_.step(), call.caller, context_.now())) return context_.refuse(call, Reject::visit_unknown);
+  answer_accesses(context_, call, ask.after);
+}
+
+void answer_accesses(RecordContext& context, const RecordCall& call, std::uint64_t after) {
+  roles::WriteSet step = context.step();
   const roles::AccessLog log(step);
-  auto entries = log.entries_of(call.caller, ask.after, most_accesses);
-  const bool is_all = ask.after + entries.size() >= log.head_of(call.caller).number;
-  context_.work(
-      [this, entries = std::move(entries), is_all](RecordContext::Worker& own) {
+  auto entries = log.entries_of(call.caller, after, most_accesses);
+  const bool is_all = after + entries.size() >= log.head_of(call.caller).number;
+  context.work(
+      [&context, entries = std::move(entries), is_all](RecordContext::Worker& own) {
         roles::Accesses accesses{{}, is_all};
         for (const roles::LogEntry& entry : entries) {
-          accesses.entries.items.push_back(roles::sign_entry(context_.ppub(), context_.keys().keys.signing, entry, own.random));
+          accesses.entries.items.push_back(roles::sign_entry(context.ppub(), context.keys().keys.signing, entry, own.random));
         }
         return accesses;
       },
-      [this, call](roles::Accesses accesses) {
+      [&context, call](roles::Accesses accesses) {
         // She sees an entry only once it is on disk, which an empty step tells: after a crash another one would stand in its place.
-        context_.write(context_.step(), [this, call, accesses = std::move(accesses)] { context_.answer(call, accesses); });
+        context.write(context.step(), [&context, call, accesses = std::move(accesses)] { context.answer(call, accesses); });
       });
 }
 

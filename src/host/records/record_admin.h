@@ -33,4 +33,7 @@ class RecordAdmin {
   std::filesystem::path checkpoint_;
 };
 
+// Answers a patient with her entries of the access log after the first so many.
+void answer_accesses(RecordContext& context, const RecordCall& call, std::uint64_t after);
+
 }  // namespace caduceus

@@ -1,5 +1,6 @@
 #include "host/records/record_answers.h"
 
+#include "host/records/doctor_standing.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 
@@ -7,8 +8,6 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::minutes forget_every{1};
-
-Bytes about_emergency(const TransactionHash& htxu) { return encode(std::pair(Byte{5}, htxu)); }
 
 }  // namespace
 
@@ -51,16 +50,8 @@ void RecordAnswers::on(RecordCall call, const roles::RetireTokens& retirement) {
                 });
 }
 
-Checked<RecordAnswers::Doctor> RecordAnswers::doctor_of(const Identity& doctor, const Licence& licence) {
-  TRY(roles::Party known, context_.party_of(doctor));
-  TRY(VerificationKey issuer, context_.key_of(licence.hospital));
-  // A doctor is revoked by his own hospital, so another's licence is none.
-  if (known.relay != licence.hospital) return reject(Reject::request_licence);
-  return Doctor{std::move(known.key), std::move(issuer), context_.chains().sup().is_revoked(licence.hospital, doctor)};
-}
-
 void RecordAnswers::consent(const RecordCall& call, GrantRequest request) {
-  auto doctor = doctor_of(call.caller, request.licence.licence);
+  auto doctor = standing_of(context_, call.caller, request.licence.licence);
   if (!doctor) return context_.refuse(call, doctor.error());
   HospitalView view{context_.now(), context_.chains().heights().sup_time, std::move(doctor->key), std::move(doctor->issuer),
                     doctor->is_revoked};
@@ -88,14 +79,9 @@ void RecordAnswers::consent(const RecordCall& call, GrantRequest request) {
 }
 
 void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) {
-  auto doctor = doctor_of(call.caller, request.licence.licence);
-  if (!doctor) return context_.refuse(call, doctor.error());
-  EmergencyView view{context_.now(),
-                     context_.chains().heights().sup_time,
-                     context_.chains().sup().emergency_request(request.htxu),
-                     std::move(doctor->key),
-                     std::move(doctor->issuer),
-                     doctor->is_revoked};
+  auto seen = emergency_view(context_, call.caller, request);
+  if (!seen) return context_.refuse(call, seen.error());
+  EmergencyView view = *std::move(seen);
   auto prepared = roles::prepare_emergency(context_.step(), context_.self(), request, view);
   if (!prepared) return context_.refuse(call, prepared.error());
   auto still = still_in_time(request, view.committed->committed);
@@ -220,23 +206,12 @@ RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& requ
     if (context_.now() >= expires) return reject(Reject::grant_expired);
     const auto memory = context_.step().get(roles::grant_memories, key);
     if (memory && memory->revoked) return reject(Reject::grant_revoked);
-    return still_licensed(licence);
+    return check_still_licensed(context_, licence);
   };
 }
 
 RecordStreams::AccessCheck RecordAnswers::still_in_time(const EmergencyRequest& request, Time committed) const {
-  return [this, committed, licence = request.licence.licence]() -> Checked<void> {
-    if (distance(context_.now(), committed) > emergency_life) return reject(Reject::emergency_expired);
-    return still_licensed(licence);
-  };
-}
-
-Checked<void> RecordAnswers::still_licensed(const Licence& licence) const {
-  const Time now = context_.now();
-  if (distance(now, context_.chains().heights().sup_time) > request_window) return reject(Reject::sup_behind);
-  if (now >= licence.expires) return reject(Reject::licence_expired);
-  if (context_.chains().sup().is_revoked(licence.hospital, licence.doctor)) return reject(Reject::doctor_revoked);
-  return {};
+  return [this, committed, licence = request.licence.licence] { return check_still_in_time(context_, licence, committed); };
 }
 
 }  // namespace caduceus

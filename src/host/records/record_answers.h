@@ -43,17 +43,6 @@ class RecordAnswers {
   // Return whether the right is in force still: after slow reading, and when a part of a long answer is asked for.
   [[nodiscard]] RecordStreams::AccessCheck still_granted(const GrantRequest& request) const;
   [[nodiscard]] RecordStreams::AccessCheck still_in_time(const EmergencyRequest& request, Time committed) const;
-  // Errors: sup_behind (a revocation may not be known here), licence_expired, doctor_revoked.
-  [[nodiscard]] Checked<void> still_licensed(const Licence& licence) const;
-
-  // Holds what SUP says of a doctor and of who licensed him.
-  struct Doctor {
-    VerificationKey key;
-    VerificationKey issuer;
-    bool is_revoked = false;
-  };
-  // Errors: account_unknown, request_licence.
-  [[nodiscard]] Checked<Doctor> doctor_of(const Identity& doctor, const Licence& licence);
 
   // Read the records' bytes, on a worker. Errors: hospital_busy; record_erased when none is here any more.
   [[nodiscard]] Checked<void> read(Asked& asked) const;

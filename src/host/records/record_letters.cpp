@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_counts.h"
 #include "core/roles/hospital/hospital_disputes.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_slots.h"
 #include "host/net/logged_name.h"
 #include "host/runtime/stored_value.h"
 
@@ -163,8 +164,10 @@ Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
     CHECK(dispute.has_value());
     return dispute->said.reply_to;
   }
-  TRY(const auto visit, context_.visit_of(notice.patient));
-  return visit->card.party();
+  if (const auto visit = context_.visit_of(notice.patient)) return (*visit)->card.party();
+  const auto card = context_.step().get(roles::slot_cards, notice.patient);
+  if (!card) return reject(Reject::visit_unknown);
+  return card->party();
 }
 
 std::optional<RecordLetters::Draft> RecordLetters::draft(std::uint64_t number) {
@@ -172,7 +175,7 @@ std::optional<RecordLetters::Draft> RecordLetters::draft(std::uint64_t number) {
   const auto notice = step.get(roles::notices, number);
   if (!notice) return std::nullopt;
   auto to = party_of(*notice);
-  CHECK(to.has_value());  // Only patients who were here have notices.
+  CHECK(to.has_value());  // Only patients who were here, or left a keyslot, have notices.
   if (const auto* record = std::get_if<roles::NewRecord>(&notice->what)) {
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());

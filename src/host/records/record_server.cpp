@@ -47,6 +47,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       visits_(*context_),
       deliveries_(*context_, letters_),
       answers_(*context_, streams_, letters_),
+      vault_(*context_, letters_, [this] { return has_room(); }),
       backings_(*context_),
       disputes_(*context_, letters_),
       admin_(*context_, letters_, streams_, options.checkpoint),
@@ -72,6 +73,7 @@ void RecordServer::start(Transport& transport) {
   letters_.start();
   deliveries_.start();
   answers_.start();
+  vault_.start();
   publisher_.start();
   backups_.start();
   shares_.start();
@@ -213,7 +215,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](const roles::AskIssuer& /*one*/) { context_->refuse(call, Reject::custody_none); },
 
-                 [&](const roles::AskVaultHolder& /*one*/) { context_->refuse(call, Reject::custody_none); },
+                 [&](roles::AskVaultHolder& one) { vault_.on(std::move(call), std::move(one)); },
 
                  [&](const roles::AskRecords& /*one*/) { CHECK(false); },  // was opened before it came here
              },

@@ -10,6 +10,7 @@
 #include "host/records/record_disputes.h"
 #include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
+#include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
 #include "host/records/share_keeper.h"
 #include "host/runtime/fair_queue.h"
@@ -73,6 +74,7 @@ class RecordServer final : public TransportEvents {
   RecordVisits visits_;
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
+  RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;
   RecordAdmin admin_;

@@ -1,7 +1,7 @@
 // An open emergency: what can kill her first, then her records.
 import { useState } from "preact/hooks";
 import { formatDay, formatTime } from "../format.ts";
-import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick } from "../parts/index.ts";
+import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { patientName, RecordTitle } from "./names.tsx";
 import { call, type Case, type IndexEntry, type Summary, type SummaryLine, useReport } from "./operations.ts";
@@ -10,6 +10,7 @@ import { Missing, SideBySide } from "./side_by_side.tsx";
 import { found, keywordsOf, mostUrgent } from "./urgency.ts";
 
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
+export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
 async function fetchRecords(id: string, records: readonly string[]): Promise<Reading> {
   const input = { case: id, out: `emergency-${id.slice(0, 16)}`, pin: pins.get(id) };
@@ -62,6 +63,7 @@ function Opened({ of }: { of: Case }) {
         <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
       )}
       {reading && <SideBySide of={reading.records} />}
+      <Troubles of={{ troubles: openingTroubles.get(of.case) }} />
       <Records of={of} have={reading?.records.map(nameOf) ?? []} isBusy={isBusy} />
     </Page>
   );

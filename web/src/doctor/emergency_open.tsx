@@ -7,7 +7,7 @@ import { ScanButton } from "../parts/scan_button.tsx";
 import { go } from "../route.ts";
 import { say } from "../words/doctor.ts";
 import { hasCard, takeCard, takeCode, whoIs } from "./card.ts";
-import { readMostUrgent } from "./emergency_case.tsx";
+import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
 import { OpenCases } from "./emergency_cases.tsx";
 import { call, useReport, type Who } from "./operations.ts";
 import { usePatient } from "./patient.tsx";
@@ -37,7 +37,8 @@ export function EmergencyOpen({ patient }: { patient?: string }) {
     const named = owner ?? (cardInText(text) && takeCode(text)); // what a code says may have been pasted
     const her: Who = named ? await whoIs(named) : { known: text.trim() };
     const scan = await Promise.all(scans.map((file) => upload(file)));
-    const { report } = await call("emergency-open", { ...her, scan, reason, pin: pin || undefined });
+    const { report, troubles } = await call("emergency-open", { ...her, scan, reason, pin: pin || undefined });
+    openingTroubles.set(report.case, troubles);
     readMostUrgent(report.case, pin);
     go("emergency", report.case);
   };

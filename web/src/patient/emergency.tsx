@@ -51,7 +51,13 @@ function Standing({ of: status, onChange }: { of: Status; onChange: () => Promis
           <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>
         </Notice>
       )}
-      {status.has_biometrics && (
+      {status.enrol_again && (
+        <Notice tone="warning" title={say("enrol_again")}>
+          <p>{say("enrol_again_why")}</p>
+          {scan}
+        </Notice>
+      )}
+      {status.has_biometrics && !status.enrol_again && (
         <Notice tone="good">
           <p>{say("is_set_up")}</p>
           {scan}

@@ -286,10 +286,15 @@ export const { say, tell, table } = wordsOf({
   scan_file: ["The scanner's file", "扫描文件"],
   scan_holders: ["Which hospitals are to help in an emergency?", "紧急情况下由哪些医院协助？"],
   scan_holders_why: [
-    "Each of them can open the list together with your scan. Two or three are good.",
-    "其中任何一家都能凭您的扫描打开目录，建议选两到三家。",
+    "They keep the lock of your list. Two or three are good; where the hospitals guard scans together, the others help too.",
+    "它们保管您目录的锁，建议选两到三家；若各医院共同保护扫描数据，其他医院也会协助。",
   ],
   choose_hospital: ["Choose at least one hospital.", "请至少选择一家医院。"],
+  enrol_again: ["Please scan anew", "请重新扫描"],
+  enrol_again_why: [
+    "The hospitals now guard your scan together, so that none of them can guess or use it alone. Take another finger or your other eye, since the old lock can still give away the one that you used.",
+    "现在由多家医院共同保护您的扫描数据，任何一家都无法单独猜出或使用它。请换一根手指或另一只眼睛，因为旧锁仍可能泄露您之前用过的那一个。",
+  ],
   is_set_up: ["Emergency access is set up.", "急诊访问已设置。"],
   not_found_yet: ["{n} of your {n|records|records} would not be found yet", "尚有 {n} 份病历无法被找到"],
   not_found_yet_why: ["They are added by themselves, usually within some minutes.", "通常几分钟内会自动加入。"],

@@ -45,10 +45,15 @@ std::string_view first_keyword(const IndexEntry& entry) {
 
 EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account, std::uint16_t reason,
                             Time now, Rng& rng) {
+  return begin_opening(step, self, patient, account, reason, now, rng.bytes<32>());
+}
+
+EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account, std::uint16_t reason,
+                            Time now, const Bytes32& nonce) {
   EmergencyCase begun;
   begun.patient = patient;
   begun.account = account;
-  begun.nonce = rng.bytes<32>();
+  begun.nonce = nonce;
   // hUR of an opening is of patient and nonce: which holder is asked shows when it is committed.
   const Bytes32 hur = emergency_hash(EmergencyKind::open, {patient, {}, {}, begun.nonce});
   begun.terms = {EmergencyKind::open, self.identity(), self.hospital(), hur, {}, reason, now};

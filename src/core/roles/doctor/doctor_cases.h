@@ -56,6 +56,9 @@ inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{51};
 // Begins to open a patient's index. It is on disk before it is backed.
 [[nodiscard]] EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account,
                                           std::uint16_t reason, Time now, Rng& rng);
+// Does the same under this nonce, which is a guess's id for a keyslot of version 3 (§13).
+[[nodiscard]] EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account,
+                                          std::uint16_t reason, Time now, const Bytes32& nonce);
 
 // Begins to read records of a case that one hospital keeps. It is on disk before it is backed.
 // Errors: Reject::request_unknown (no such case), record_unknown (not in the case), policy_records (none, or more than

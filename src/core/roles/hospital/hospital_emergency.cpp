@@ -1,6 +1,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 
 #include "core/roles/hospital/hospital_notices.h"
+#include "core/roles/hospital/hospital_slots.h"
 
 namespace caduceus::roles {
 namespace {
@@ -17,19 +18,25 @@ std::array<OpeningsLimit, 2> limits_of(const EmergencyRequest& request, Time now
            {{day, licence.doctor, std::nullopt}, most_openings_of_doctor}}};
 }
 
-Checked<void> check_limits(const WriteSet& step, const EmergencyRequest& request, Time now) {
-  for (const OpeningsLimit& limit : limits_of(request, now)) {
-    if (step.get(openings, limit.key).value_or(0) >= limit.most) return reject(Reject::emergency_limit);
-  }
-  return {};
-}
-
 bool was_answered(const EmergencyMemory& memory, const EmergencyRequest& request) {
   const auto& answered = memory.answered.items;
   return std::ranges::find(answered, request_hash(request), &EmergencyMemory::Answered::request) != answered.end();
 }
 
 }  // namespace
+
+Checked<void> check_openings_left(const WriteSet& step, const EmergencyRequest& request, Time now) {
+  for (const OpeningsLimit& limit : limits_of(request, now)) {
+    if (step.get(openings, limit.key).value_or(0) >= limit.most) return reject(Reject::emergency_limit);
+  }
+  return {};
+}
+
+Checked<void> count_opening(WriteSet& step, const EmergencyRequest& request, Time now) {
+  TRY_VOID(check_openings_left(step, request, now));
+  for (const OpeningsLimit& limit : limits_of(request, now)) step.put(openings, limit.key, step.get(openings, limit.key).value_or(0) + 1);
+  return {};
+}
 
 Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
                                          const EmergencyView& view) {
@@ -39,10 +46,10 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   if (auto memory = step.get(emergency_memories, request.htxu)) read.memory = *std::move(memory);
   if (request.kind == EmergencyKind::open) {
     read.keyslot = step.get(keyslots, patient);
-    if (!read.keyslot) return reject(Reject::keyslot_unknown);
+    if (!read.keyslot) return reject(matching_slots_of(step, patient).empty() ? Reject::keyslot_unknown : Reject::keyslot_version);
     // AcceptedEmergency::check() refuses a tx_ur that is used up, whatever is left today.
     const bool is_used_up = read.memory.answered.items.size() >= EmergencyMemory::most_openings;
-    if (!is_used_up && !was_answered(read.memory, request)) TRY_VOID(check_limits(step, request, view.now));
+    if (!is_used_up && !was_answered(read.memory, request)) TRY_VOID(check_openings_left(step, request, view.now));
     return read;
   }
   read.records = records_at(step, patient, request.scope.records.items, request.time);
@@ -66,12 +73,7 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
                                                   const EmergencyMemory& to_persist, Time now) {
   if (to_persist.answered.items.size() == before.answered.items.size()) return std::nullopt;
   const Identity& patient = request.scope.patient;
-  if (request.kind == EmergencyKind::open) {
-    TRY_VOID(check_limits(step, request, now));
-    for (const OpeningsLimit& limit : limits_of(request, now)) {
-      step.put(openings, limit.key, step.get(openings, limit.key).value_or(0) + 1);
-    }
-  }
+  if (request.kind == EmergencyKind::open) TRY_VOID(count_opening(step, request, now));
   step.put(emergency_memories, request.htxu, to_persist);
   LogEntry entry = AccessLog(step).add(patient, request, now);
   notify(step, {patient, NewAccess{entry.number}});

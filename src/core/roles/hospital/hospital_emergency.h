@@ -34,7 +34,8 @@ struct EmergencyRead {
   TokenForms forms;  // whoever asks MED adds the keyslots
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
-// Errors: those of check_committed(), keyslot_unknown, emergency_limit, and those of check_any_is_here().
+// Errors: those of check_committed(), keyslot_unknown, keyslot_version (her slot is opened by §13), emergency_limit, and those of
+// check_any_is_here().
 [[nodiscard]] Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
                                                        const EmergencyView& view);
 // Returns τ_j of the records of a reading, in their order, none for a record that is not here any more. Errors: emergency_marks.
@@ -42,6 +43,11 @@ struct EmergencyRead {
 // Does what record_sharing() does. Errors: emergency_limit when others opened indexes since prepare_emergency().
 [[nodiscard]] Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const EmergencyRequest& request,
                                                                 const EmergencyMemory& before, const EmergencyMemory& to_persist, Time now);
+
+// Checks that doctor and backing hospital have an opening left today (R21). Errors: emergency_limit.
+[[nodiscard]] Checked<void> check_openings_left(const WriteSet& step, const EmergencyRequest& request, Time now);
+// Takes one of them. Errors: emergency_limit.
+[[nodiscard]] Checked<void> count_opening(WriteSet& step, const EmergencyRequest& request, Time now);
 
 // Takes no tokens of this patient any more that are bound to no keyslot (R20). REQUIRES: her signature was verified.
 void retire_tokens(WriteSet& step, const RetireTokens& retirement);

@@ -31,7 +31,7 @@ Checked<med::PutEntry> entry_of(const WriteSet& step, const MedAccount& account,
                                 const RecordToIndex& record, Rng& rng) {
   const RecordName name = record.record.name();
   TRY(const auto factors, factors_of(step, name.hospital, {&name.place, 1}));
-  SecretKey token = record.has_slot_token ? emergency_token(factors.front(), keyslot_hash(vault.slot)) : emergency_token(factors.front());
+  SecretKey token = record.has_slot_token ? emergency_token(factors.front(), vault.slot.hash()) : emergency_token(factors.front());
   const IndexEntry entry{
       {entry_keywords(record.record.notice, record.keywords)}, record.record.htxm(), name.hospital, name.place, std::move(token)};
   return med::PutEntry{seal_entry(vault.key, account.index_key(), entry_id(vault.key, n), record.version, entry, rng)};
@@ -108,18 +108,24 @@ Checked<StoreKeyslot> enrol_biometrics(WriteSet& step, const PatientSelf& self, 
     TRY(Extracted one, generate(scan, rng));
     extracted.push_back(std::move(one));
   }
+  VaultKey key(rng.bytes<32>());
+  const Keyslot slot = make_keyslot(self.ppub, self.keys.signing, key, rng.bytes<16>(), extracted, rng);
+  begin_vault(step, std::move(key), {slot, {}}, std::move(holders));
+  return StoreKeyslot{slot};
+}
+
+void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identity> holders) {
   Vault vault;
   if (auto before = vault_of(step)) {
     retire_entries(step, before->key);
     vault.retired = std::move(before->retired);
   }
-  vault.key = VaultKey(rng.bytes<32>());
-  vault.slot = make_keyslot(self.ppub, self.keys.signing, vault.key, rng.bytes<16>(), extracted, rng);
+  vault.key = std::move(key);
+  vault.slot = std::move(slot);
   std::ranges::sort(holders);
   holders.erase(std::ranges::unique(holders).begin(), holders.end());
   vault.holders.items = std::move(holders);
   step.put(vaults, only, vault);
-  return StoreKeyslot{vault.slot};
 }
 
 bool is_slot_due(const WriteSet& step) {
@@ -137,7 +143,7 @@ void slot_is_held(WriteSet& step) {
 
 void replace_holder(WriteSet& step, const Identity& gone, const Identity& instead) {
   auto vault = vault_of(step);
-  if (!vault || std::erase(vault->holders.items, gone) == 0) return;
+  if (!vault || !vault->slot.keyslot || std::erase(vault->holders.items, gone) == 0) return;
   auto& holders = vault->holders.items;
   if (const auto place = std::ranges::lower_bound(holders, instead); place == holders.end() || *place != instead)
     holders.insert(place, instead);
@@ -193,7 +199,7 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
   if (!vault) return reject(Reject::keyslot_unknown);
   CallMaker maker = calls_after(step, account, next, rng);
   if (vault->is_held && !vault->call && maker.number < next + most) {
-    vault->call = maker.add(med::SetSlot{keyslot_hash(vault->slot), {vault->holders.items}});
+    vault->call = maker.add(med::SetSlot{vault->slot.hash(), {vault->holders.items}});
     step.put(vaults, only, *vault);
   }
   for (const RecordToIndex& record : records) {
@@ -205,7 +211,7 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
     const EntryForm form{record.has_slot_token, note_of(step, htxm).has_value()};
     step.put(indexed_records, htxm, IndexedRecord{n, maker.add(entry), before && before->is_on_med, {form}});
     if (!before) step.put(next_entry, only, n + 1);
-    if (record.has_slot_token) remember_token_slot(step, keyslot_hash(vault->slot));
+    if (record.has_slot_token) remember_token_slot(step, vault->slot.hash());
   }
   return {};
 }

@@ -11,9 +11,42 @@
 
 namespace caduceus::roles::patient {
 
+// OwnSlot is her keyslot. Of one of version 3, which is too long for a backup, it has only the hash (patient_slot_upkeep.h).
+struct OwnSlot {
+  std::optional<Keyslot> keyslot;  // of version 1 or 2
+  Bytes32 matching{};              // H(slot) otherwise
+
+  // Returns H(slot), which stands on MED.
+  [[nodiscard]] Bytes32 hash() const { return keyslot ? keyslot_hash(*keyslot) : matching; }
+};
+
+}  // namespace caduceus::roles::patient
+
+// An OwnSlot is encoded as its Keyslot, or as the byte 3 and the hash.
+template <>
+struct caduceus::Codec<caduceus::roles::patient::OwnSlot> {
+  static constexpr Byte matching_version = 3;
+
+  static void write(auto& writer, const roles::patient::OwnSlot& slot) {
+    if (slot.keyslot) return caduceus::write(writer, *slot.keyslot);
+    caduceus::write(writer, matching_version);
+    caduceus::write(writer, slot.matching);
+  }
+  static Checked<void> read(Reader& reader, roles::patient::OwnSlot& slot) {
+    slot = {};
+    Reader ahead = reader;
+    TRY(const ByteView version, ahead.take(1));
+    if (version.front() != matching_version) return caduceus::read(reader, slot.keyslot.emplace());
+    reader = ahead;
+    return caduceus::read(reader, slot.matching);
+  }
+};
+
+namespace caduceus::roles::patient {
+
 struct Vault {
   VaultKey key;  // VK
-  Keyslot slot;
+  OwnSlot slot;
   List<Identity, med::IndexLimits::holders, 1> holders;  // ascending
   bool is_held = false;                                  // by all of them
   std::optional<std::uint64_t> call;                     // that names the slot on MED
@@ -60,11 +93,14 @@ struct MedAccount {
 // Errors: Reject::template_unusable.
 [[nodiscard]] Checked<StoreKeyslot> enrol_biometrics(WriteSet& step, const PatientSelf& self, std::span<const Template> scans,
                                                      std::vector<Identity> holders, Rng& rng);
+// Puts a new VK and its slot in the place of those before, as enrol_biometrics() says.
+void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identity> holders);
 // Whether the holders are to get the slot. There it takes the place of the one before, which is good until all entries stand on MED under the new VK.
 [[nodiscard]] bool is_slot_due(const WriteSet& step);
 // Notes that all holders have it.
 void slot_is_held(WriteSet& step);
 // Puts another hospital in place of a holder that has gone. The keyslot is due again, and so is the call that names its holders.
+// A slot of version 3 is left as it is: patient_slot_upkeep.h follows the members.
 void replace_holder(WriteSet& step, const Identity& gone, const Identity& instead);
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 

@@ -224,7 +224,7 @@ TEST_F(UpkeepTest, a_wallet_of_release_0_1_0_moves_by_itself) {
   const IndexEntry entry = must(open_entry(vault, account.index_key(), written));
   EXPECT_EQ(written.id, entry_id(vault, entry.place.index - 1));
   const auto factors = must(factors_of(view(), hospital_id, {&entry.place, 1}));
-  EXPECT_EQ(entry.token.expose(), emergency_token(factors.front(), keyslot_hash(vault_of(view())->slot)).expose());
+  EXPECT_EQ(entry.token.expose(), emergency_token(factors.front(), vault_of(view())->slot.hash()).expose());
 
   are_final(7);
   EXPECT_EQ(hospitals_to_tell(view()), std::vector{hospital_id});
@@ -296,7 +296,7 @@ TEST_F(UpkeepTest, a_correction_counts_once_med_has_it_and_among_one_hospitals_r
 // Readings that were made before she enrolled again, and before the upgrade, stay hers (R20).
 TEST_F(UpkeepTest, readings_by_tokens_of_every_slot_are_found) {
   const RecordPlace place{1, 2};
-  const SecretKey first = emergency_token(must(factors_of(view(), hospital_id, {&place, 1})).front(), keyslot_hash(vault_of(view())->slot));
+  const SecretKey first = emergency_token(must(factors_of(view(), hospital_id, {&place, 1})).front(), vault_of(view())->slot.hash());
   const SecretKey oldest = emergency_token(must(factors_of(view(), hospital_id, {&place, 1})).front());
   enrol();
   ASSERT_TRUE(add(4));

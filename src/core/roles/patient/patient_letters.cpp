@@ -1,6 +1,7 @@
 #include "core/roles/patient/patient_letters.h"
 
-#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/logged_access.h"
+#include "core/roles/patient/patient_slot_upkeep.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -23,6 +24,14 @@ void settle_notes(WriteSet& step, const Identity& hospital) {
     step.erase(early_notes, std::pair(hospital, htxm));
     step.put(record_notes, htxm, note);
   }
+}
+
+// Says whether the entry is of an opening by a quorum, and another holder has told her of that.
+bool is_known_opening(const WriteSet& step, const SignedLogEntry& entry) {
+  const auto* const request = std::get_if<EmergencyRequest>(&entry.entry.request);
+  if (request == nullptr || request->kind != EmergencyKind::open || !has_matching_slot(step)) return false;
+  return std::ranges::any_of(logged_accesses(step),
+                             [&](const LoggedAccess& one) { return one.consented() == nullptr && one.emergency().htxu == request->htxu; });
 }
 
 // Reads one letter: for each kind of content there is a function, which says who may write it.
@@ -95,8 +104,9 @@ struct Receiver {
 
   Checked<LetterOutcome> operator()(const SignedLogEntry& entry) {
     if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
+    const LetterOutcome news = is_known_opening(step, entry) ? LetterOutcome::same_opening : LetterOutcome::access;
     TRY(const bool is_new, take_entry(step, self, from.key, entry));
-    return is_new ? LetterOutcome::access : LetterOutcome::nothing_new;
+    return is_new ? news : LetterOutcome::nothing_new;
   }
 
   Checked<LetterOutcome> operator()(const ErasureReceipt& receipt) {

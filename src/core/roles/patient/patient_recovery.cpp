@@ -48,7 +48,7 @@ Bytes32 essentials_of(const Tables& tables) {
     add(hash({encode(disputes.id), key}));
     return true;
   });
-  if (const auto vault = vault_of(WriteSet(tables))) add(keyslot_hash(vault->slot));
+  if (const auto vault = vault_of(WriteSet(tables))) add(vault->slot.hash());
   return sha256(hashes);
 }
 

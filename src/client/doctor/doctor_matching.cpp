@@ -1,0 +1,179 @@
+#include "client/doctor/doctor_matching.h"
+
+#include <thread>
+
+#include "client/doctor/holder_talks.h"
+#include "client/network/custody_reader.h"
+
+namespace caduceus {
+namespace {
+
+using roles::HolderTrouble;
+using roles::VaultOpening;
+
+class Matching {
+ public:
+  Matching(DoctorSession& session, const WantedVault& wanted, sup::Custody custody)
+      : session_(session), wanted_(wanted), custody_(std::move(custody)), talks_(session) {}
+
+  // Returns whether her slot is of version 3.
+  Result<bool> fetch() {
+    // A keeper that waits for its shares is no holder, and gives the slot all the same.
+    std::vector<Identity> places = order();
+    for (const Identity& keeper : keepers()) {
+      if (custody_.number_of(keeper) == 0) places.push_back(keeper);
+    }
+    for (std::span<const Identity> rest = places; !rest.empty() && lacking_ < keepers().size();) {
+      const std::size_t at_once = std::min(rest.size(), custody_.threshold());
+      if (ask_for_slot(rest.first(at_once))) return true;
+      rest = rest.subspan(at_once);
+    }
+    if (lacking_ > 0) return false;
+    return session_.fail(Phrase::slot_not_had, {in_words(unhelpful_)});
+  }
+
+  Result<OpenedVault> open(MatchingReport& report) {
+    TRY_VOID(guess());
+    auto committed = [&] {
+      const std::jthread prover([this] {
+        SystemRandom random;
+        guess_.proof = threshold::prove_scan(guess_.slot, guess_.pending, random, side_by_side);
+      });
+      return commit_opening(session_, wanted_, guess_.pending.guess.id());
+    }();
+    TRY(roles::EmergencyCase opened, std::move(committed));
+    guess_.htxu = opened.htxu();
+    TRY(VaultKey key, compare(report));
+    report.sent = talks_.sent();
+    report.received = talks_.received();
+    return OpenedVault{std::move(opened), std::move(key)};
+  }
+
+ private:
+  [[nodiscard]] const std::vector<Identity>& keepers() const { return wanted_.slot.holders.items; }
+
+  // Whoever was silent when the slot was fetched is asked last.
+  [[nodiscard]] std::vector<Identity> order() const {
+    std::vector<Identity> holders = roles::holders_in_order(custody_, keepers(), session_.self().hospital());
+    std::ranges::stable_partition(holders, [&](const Identity& holder) {
+      return std::ranges::none_of(
+          unhelpful_, [&](const HolderTrouble& one) { return one.holder == holder && one.kind == HolderTrouble::Kind::silent; });
+    });
+    return holders;
+  }
+
+  // The whole quorum is asked, since a holder decodes the slot when it gives it out.
+  bool ask_for_slot(std::span<const Identity> holders) {
+    const roles::AskVaultHolder request = roles::about_slot(roles::AskSlot{wanted_.patient, wanted_.slot.slot, session_.self().licence});
+    std::vector<HolderTalks::Question> questions;
+    for (const Identity& holder : holders) questions.push_back({holder, {request}});
+    const std::vector<HolderTalks::Heard> answers = talks_.ask(questions);
+    for (std::size_t i = 0; i < answers.size(); ++i) take_slot(holders[i], answers[i]);
+    return !guess_.encoded.value.empty();
+  }
+
+  void take_slot(const Identity& holder, const HolderTalks::Heard& answer) {
+    if (!answer) return unhelpful_.push_back({holder, HolderTrouble::Kind::silent});
+    if (const auto* const refusal = std::get_if<Refusal>(&*answer)) {
+      if (refusal->reason.value == name(Reject::keyslot_unknown) && std::ranges::count(keepers(), holder) > 0) ++lacking_;
+      return unhelpful_.push_back({holder, HolderTrouble::Kind::refused, *refusal});
+    }
+    const auto* const given = std::get_if<roles::HolderAnswer>(&*answer);
+    roles::EncodedSlot slot{given == nullptr ? Bytes() : given->message.value};
+    if (roles::hash_of_slot(slot) != wanted_.slot.slot)
+      return unhelpful_.push_back({holder, HolderTrouble::Kind::lied, Refusal::of(Reject::keyslot_other)});
+    guess_.encoded = std::move(slot);
+  }
+
+  // What fails here costs no request.
+  Result<void> guess() {
+    TRY(const Bytes32 key_hash, key_hash_of(session_, wanted_));
+    auto slot = roles::load_slot_of(session_.self().ppub, wanted_.patient, key_hash, guess_.encoded, side_by_side);
+    if (slot && slot->holders_key != custody_.vault().public_key()) slot = reject(Reject::keyslot_key);
+    if (!slot) return session_.refused(session_.say(Phrase::the_patient, {to_string(wanted_.patient)}), slot.error());
+    guess_.slot = *std::move(slot);
+    const std::size_t enrolled = guess_.slot.usable.items.size();
+    if (wanted_.scans.size() != enrolled)
+      return session_.fail(Phrase::other_scan_count, {std::to_string(enrolled), std::to_string(wanted_.scans.size())});
+    auto pending = threshold::make_guess(guess_.slot, session_.self().identity(), wanted_.scans, session_.random());
+    if (!pending) return session_.refused(Phrase::the_scan, Reject::template_unusable);
+    guess_.pending = *std::move(pending);
+    return {};
+  }
+
+  Result<VaultKey> compare(MatchingReport& report) {
+    constexpr int most_passes = 3;
+    VaultOpening opening(guess_, custody_, order());
+    for (int pass = 1;; ++pass) {
+      for (auto questions = next(opening); !questions.empty(); questions = next(opening)) opening.hear(talks_.ask(questions), side_by_side);
+      if (pass == most_passes || !opening.is_worth_again()) break;
+      std::this_thread::sleep_for(std::chrono::seconds(pass - 1));
+      if (auto newer = read_custody(session_.chains().sup()); newer && *newer) custody_ = **std::move(newer);
+      opening.try_again(custody_, order());
+    }
+    std::vector<HolderTrouble> lies = unhelpful_;
+    lies.insert(lies.end(), opening.troubles().begin(), opening.troubles().end());
+    std::erase_if(lies, [](const HolderTrouble& one) { return one.kind != HolderTrouble::Kind::lied; });
+    for (const HolderTrouble& lie : lies) report.lies.push_back(talks_.in_words(lie));
+    report.quorum = opening.quorum();
+
+    const Checked<VaultKey>& outcome = opening.outcome();
+    if (outcome) return outcome->copy();
+    if (outcome.error() == Reject::holders_too_few)
+      return session_.fail(Phrase::too_few_holders, {std::to_string(custody_.threshold()), in_words(opening.troubles())});
+    std::string why = session_.refused(Phrase::the_scan, outcome.error()).value().message;
+    if (outcome.error() == Reject::biometrics_differ) why = session_.say(Phrase::scan_differs, {why});
+    return failure(why + in_words(lies));
+  }
+
+  std::vector<VaultOpening::Question> next(VaultOpening& opening) {
+    return opening.questions(session_.self(), session_.now(), session_.random());
+  }
+
+  [[nodiscard]] std::string in_words(std::span<const HolderTrouble> troubles) const {
+    std::string all;
+    for (const HolderTrouble& one : troubles) all += "\n  " + talks_.in_words(one);
+    return all;
+  }
+
+  DoctorSession& session_;
+  const WantedVault& wanted_;
+  sup::Custody custody_;
+  HolderTalks talks_;
+  VaultOpening::CommittedGuess guess_;
+  std::vector<HolderTrouble> unhelpful_;  // did not give the slot
+  std::size_t lacking_ = 0;               // keepers that have no such slot of version 3
+};
+
+}  // namespace
+
+Result<Bytes32> key_hash_of(DoctorSession& session, const WantedVault& wanted) {
+  TRY(const auto account, session.chains().sup().patient_account(wanted.account));
+  if (!account.value) return session.refused(session.say(Phrase::the_patient, {to_string(wanted.patient)}), Reject::patient_unknown);
+  return account.value->key_hash;
+}
+
+Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const Bytes32& nonce) {
+  roles::WriteSet begun = session.step();
+  roles::EmergencyCase opened =
+      roles::begin_opening(begun, session.self(), wanted.patient, wanted.account, wanted.reason, session.now(), nonce);
+  TRY_VOID(session.write(begun));
+  session.tell(session.say(Phrase::hospital_backs));
+  TRY(opened.committed, back(session, opened.terms, wanted.pin));
+  session.tell(session.say(Phrase::index_opens));
+  return opened;
+}
+
+Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+  const auto began = std::chrono::steady_clock::now();
+  TRY(auto custody, read_custody(session.chains().sup()));
+  if (!custody) return std::nullopt;
+  Matching matching(session, wanted, *std::move(custody));
+  TRY(const bool is_matching, matching.fetch());
+  if (!is_matching) return std::nullopt;
+  TRY(OpenedVault opened, matching.open(report));
+  report.took = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began);
+  return opened;
+}
+
+}  // namespace caduceus

@@ -1,0 +1,150 @@
+#include "host/records/record_slots.h"
+
+#include "core/roles/hospital/hospital_comparisons.h"
+#include "core/roles/hospital/hospital_shares.h"
+#include "core/roles/hospital/hospital_slots.h"
+#include "host/records/doctor_standing.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::chrono::seconds watch_every{1};
+constexpr std::size_t most_watched = 64;  // patients at a time
+
+}  // namespace
+
+const threshold::LoadedSlot& KeptSlot::loaded() {
+  std::call_once(once_, [this] { loaded_ = threshold::reload_slot(patient_, decode<threshold::MatchingSlot>(encoded_.value).value()); });
+  return loaded_;
+}
+
+std::vector<Bytes32> RecordSlots::named(const Identity& patient) {
+  const auto account = context_.step().get(roles::med_accounts, patient);
+  return account ? context_.chains().keyslots_of(*account) : std::vector<Bytes32>();
+}
+
+Checked<std::shared_ptr<KeptSlot>> RecordSlots::find(const Identity& patient, const Bytes32& slot) {
+  auto encoded = context_.step().get(roles::matching_slots, {patient, slot});
+  if (!encoded) return reject(Reject::keyslot_unknown);
+  const auto found = std::ranges::find_if(decoded_, [&](const auto& one) { return one.first == slot; });
+  if (found != decoded_.end()) return found->second;
+  if (decoded_.size() == most_decoded) decoded_.pop_front();
+  return decoded_.emplace_back(slot, std::make_shared<KeptSlot>(patient, *std::move(encoded))).second;
+}
+
+void RecordSlots::on(const RecordCall& call, roles::KeepSlot keep) {
+  if (call.caller.role != Role::patient || keep.card.patient.identity != call.caller) return context_.refuse(call, Reject::caller_other);
+  if (context_.step().get(roles::matching_slots, {call.caller, keep.hash})) {
+    keep.slot.reset();
+  } else if (!keep.slot || roles::hash_of_slot(*keep.slot) != keep.hash) {
+    return context_.refuse(call, keep.slot ? Reject::keyslot_other : Reject::keyslot_unknown);
+  }
+  const auto verify = [this, card = keep.card] { return roles::verify(context_.ppub(), card); };
+  take(call, std::make_shared<Arrival>(Arrival{call.caller, std::move(keep.card), std::move(keep.slot), verify}));
+}
+
+void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
+  const auto view = emergency_view(context_, call.caller, bring.request);
+  if (!view) return context_.refuse(call, view.error());
+  const auto allowed = roles::check_opening(context_.step(), context_.self(), bring.request, *view);
+  if (!allowed) return context_.refuse(call, allowed.error());
+  const auto verify = [this, request = bring.request, view = *view] { return roles::verify_opening(context_.ppub(), request, view); };
+  take(call, std::make_shared<Arrival>(Arrival{bring.request.scope.patient, std::nullopt, std::move(bring.slot), verify}));
+}
+
+void RecordSlots::take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival) {
+  const auto shares = context_.shares();
+  if (!shares && shares.error() == Reject::custody_none) return context_.refuse(call, Reject::custody_none);
+  const bool is_too_much = arrival->slot && (!has_room_() || !verified_.take(to_string(call.caller), 1, context_.now()));
+  if (is_too_much) return context_.refuse(call, Reject::hospital_busy);
+  context_.work(
+      [this, arrival, known = context_.step().get(roles::med_accounts, arrival->patient)](RecordContext::Worker& /*own*/) -> Checked<void> {
+        TRY_VOID(arrival->verify());
+        arrival->account = known ? *known : context_.chains().account_of(context_.net(), arrival->patient);
+        return {};
+      },
+      [this, call, arrival](const Checked<void>& verified) { verified ? check(call, arrival) : context_.refuse(call, verified.error()); });
+}
+
+void RecordSlots::check(const RecordCall& call, const std::shared_ptr<Arrival>& arrival) {
+  // R3: whoever has her identity, but is not who was enrolled, comes with another L.
+  const auto registered = context_.chains().sup().patient_account(arrival->account);
+  const auto& card = arrival->card;
+  if (!registered || (card && patient_key_hash(arrival->patient, card->patient.public_point) != registered->key_hash))
+    return context_.refuse(call, Reject::patient_unknown);
+  if (!arrival->slot) return store(call, *arrival);
+  if (!card && std::ranges::count(context_.chains().keyslots_of(arrival->account), roles::hash_of_slot(*arrival->slot)) == 0)
+    return context_.refuse(call, Reject::keyslot_other);
+  // A member that waits for its shares keeps slots, too. A comparison checks their key in any case.
+  const auto shares = context_.shares();
+  const auto key = shares ? std::optional((*shares)->custody.vault().public_key()) : std::nullopt;
+  context_.work(
+      [this, arrival, key, key_hash = registered->key_hash](RecordContext::Worker& /*own*/) -> Checked<void> {
+        TRY(const threshold::LoadedSlot loaded, roles::load_slot_of(context_.ppub(), arrival->patient, key_hash, *arrival->slot));
+        if (key && loaded.holders_key != *key) return reject(Reject::keyslot_key);
+        return {};
+      },
+      [this, call, arrival](const Checked<void>& loaded) { loaded ? store(call, *arrival) : context_.refuse(call, loaded.error()); });
+}
+
+void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
+  roles::WriteSet step = context_.step();
+  if (arrival.card) step.put(roles::slot_cards, arrival.patient, *arrival.card);
+  if (arrival.slot) {
+    const auto kept =
+        roles::keep_slot(step, arrival.patient, arrival.account, *arrival.slot, context_.chains().keyslots_of(arrival.account),
+                         arrival.card ? roles::SlotSource::patient : roles::SlotSource::doctor);
+    if (!kept) return context_.refuse(call, kept.error());
+  }
+  context_.write(step, [this, call] {
+    context_.answer(call, roles::Done{});
+    watch();
+  });
+}
+
+Checked<std::optional<VerificationKey>> RecordSlots::check_asker(const Identity& caller, const roles::AskSlot& ask) {
+  if (caller == ask.patient && caller.role == Role::patient) return std::nullopt;
+  if (!ask.licence || ask.licence->licence.doctor != caller) return reject(Reject::caller_other);
+  TRY(DoctorStanding doctor, standing_of(context_, caller, ask.licence->licence));
+  TRY_VOID(check_still_licensed(context_, ask.licence->licence));
+  return std::move(doctor.issuer);
+}
+
+void RecordSlots::on(const RecordCall& call, const roles::AskSlot& ask) {
+  const auto issuer = check_asker(call.caller, ask);
+  if (!issuer) return context_.refuse(call, issuer.error());
+  context_.work(
+      [this, ask, issuer = *issuer](RecordContext::Worker& /*own*/) {
+        return issuer ? verify_licence(context_.ppub(), *issuer, *ask.licence, context_.now()) : Checked<void>();
+      },
+      [this, call, ask, is_doctor = issuer->has_value()](const Checked<void>& licensed) {
+        const auto slot = licensed ? find(ask.patient, ask.hash) : reject(licensed.error());
+        if (!slot) return context_.refuse(call, slot.error());
+        if (!given_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
+        context_.answer(call, roles::HolderAnswer{{(*slot)->encoded().value}});
+        // The holder decodes the slot while the doctor does.
+        if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded().hash; }, [](const Bytes32&) {});
+      });
+}
+
+void RecordSlots::watch() {
+  if (is_watching_) return;
+  roles::WriteSet step = context_.step();
+  std::vector<std::pair<Identity, roles::AwaitedSlot>> some;
+  const Bytes first = std::exchange(watched_, {});
+  step.for_each_from(roles::awaited_slots, {}, first, [&](const Identity& patient, const roles::AwaitedSlot& awaited) {
+    if (some.size() == most_watched) watched_ = encode(patient);
+    if (watched_.empty()) some.emplace_back(patient, awaited);
+    return watched_.empty();
+  });
+  if (some.empty() && first.empty()) return;
+  for (const auto& [patient, awaited] : some) roles::settle_slots(step, patient, awaited, context_.chains().keyslots_of(awaited.account));
+  if (!step.writes().empty()) context_.write(step, [] {});
+  is_watching_ = true;
+  context_.after(watch_every, [this] {
+    is_watching_ = false;
+    watch();
+  });
+}
+
+}  // namespace caduceus
