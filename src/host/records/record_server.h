@@ -11,6 +11,7 @@
 #include "host/records/record_disputes.h"
 #include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
+#include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
 #include "host/records/share_keeper.h"
 #include "host/runtime/fair_queue.h"
@@ -74,6 +75,7 @@ class RecordServer final : public TransportEvents {
   RecordVisits visits_;
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
+  RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;
   RecordAdmin admin_;
