@@ -23,7 +23,7 @@ const arrows = {
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
-  store: ['base'], net: ['base'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
+  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
@@ -47,7 +47,7 @@ function layer(path) {
 // Libraries that only these files see.
 const confined = [
   { library: /^blst(_aux)?\.h$/, to: /^(src\/core\/crypto\/blst_access\.h$|bench\/)/, reason: 'blst is seen only by core/crypto/blst_access.h and bench/' },
-  { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table} and bench/' },
+  { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|point_list\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table,point_list} and bench/' },
   { library: /^rocksdb\//, to: /^src\/host\/store\//, reason: 'RocksDB is seen only by host/store' },
   { library: /^boost\/beast\b/, to: /^src\/http\/http_(server\.cpp|stream\.h)$/, reason: 'Boost.Beast is seen only by http/http_server.cpp and http_stream.h' },
   { library: /^valijson\//, to: /^src\/host\/fhir\/validate\.cpp$/, reason: 'valijson is seen only by host/fhir/validate.cpp' },

@@ -2,6 +2,7 @@
 // posted to the door that served the page.
 #include "browser/worker.h"
 #include "core/crypto/hash.h"
+#include "core/door/own_certificate.h"
 #include "core/door/session.h"
 #include "host/net/client.h"
 #include "host/runtime/system_random.h"
@@ -17,6 +18,7 @@ struct Client::State {
   door::Meant meant;
   std::optional<TlsCredentials> self;
   std::optional<door::Session> session;
+  Bytes server;  // the certificate that it showed
   std::vector<Bytes> answers;  // of send(), until they are received
 
   ~State() {
@@ -55,6 +57,7 @@ struct Client::State {
     const auto shown = self ? std::optional(door::Credentials{self->key, self->certificate}) : std::nullopt;
     TRY(auto finished, checked(handshake.finish(welcome, shown, wall_clock())));
     session = std::move(finished.first);
+    server = welcome.server.certificate.value;
     TRY_VOID(exchange(finished.second, patience));
     return {};
   }
@@ -78,13 +81,13 @@ Client::~Client() = default;
 Result<Client> Client::connect(const ClientOptions& options, std::chrono::milliseconds timeout) {
   auto state = std::make_unique<State>();
   state->address = state->to = options.address;
-  if (options.self) state->self = {SecretBytes(options.self->key.expose()), options.self->certificate, {}};
+  if (options.self) state->self = options.self->copy();
   if (const auto* const subject = std::get_if<Subject>(&options.server)) {
-    state->meant = {certificate_name(*subject), options.self ? options.self->authority : options.authority, {}};
+    state->meant = {certificate_name(*subject), options.self ? options.self->trust : options.trust, {}};
     if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
   } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
     state->meant.fingerprint = *pinned;
-    state->to = "pkg";
+    state->to = "pkg@" + options.address;
   }
   if (const auto done = state->shake_hands(timeout); !done) return failure("{0}: {1}", {options.address, done.error()});
   return Client(std::move(state));
@@ -109,6 +112,8 @@ Result<std::optional<Bytes>> Client::receive(std::chrono::milliseconds /*timeout
   return first;
 }
 
+ByteView Client::server_certificate() const { return state_->server; }
+
 // Release 0.1.0 knows no sessions.
 unsigned Client::protocol() const { return 2; }
 
@@ -127,7 +132,7 @@ Checked<Subject> subject_of(ByteView certificate) {
 
 Result<void> check(const TlsCredentials& credentials) {
   const auto own = door::read_certificate(credentials.certificate);
-  if (own && own->key == door::public_key(credentials.key) && door::check_issued(*own, credentials.authority, wall_clock())) return {};
+  if (own && own->key == door::public_key(credentials.key) && door::check_trusted(*own, credentials.trust, wall_clock())) return {};
   return tl::unexpected(Failure::of(Reject::session_certificate));
 }
 

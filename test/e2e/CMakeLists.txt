@@ -57,6 +57,9 @@ add_test(NAME e2e.index COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/index_test.
 # What people rely on: what can be had is given, lists tell the truth, nothing is lost.
 add_test(NAME e2e.user COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/user_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.user e2e.devnet e2e.bad_input e2e.large_record e2e.faults e2e.kills e2e.demo e2e.restore e2e.index PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
+# Two of four hospitals open a vault together.
+add_test(NAME e2e.vault COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/vault_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.vault PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # A doctor reads while a hospital is down and a record is gone.
 add_test(NAME e2e.reading COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/reading_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.reading PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
@@ -84,6 +87,9 @@ set_tests_properties(e2e.start PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS lon
 # A patient's computer lost, and her wallet recovered by its code.
 add_test(NAME e2e.recovery COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/recovery_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.recovery PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
+# The hospitals enrol everybody, and the authority is gone.
+add_test(NAME e2e.enrolment COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/enrolment_test.mjs ${CMAKE_BINARY_DIR})
+set_tests_properties(e2e.enrolment PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE LABELS long)
 # Hospitals join, rotate their keys, close and are expelled; a patient replaces her keys.
 add_test(NAME e2e.members COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/e2e/members_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(e2e.members PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE LABELS long)

@@ -1,8 +1,9 @@
 // A member that has enrolled (docs/protocol.md §2), and its folder:
 //
-//   DIR/pending.keystore  what the newcomer made, until the authority has answered
+//   DIR/pending.keystore  what the newcomer made, until it has its keys
 //   DIR/member.keystore   all its secrets, under a passphrase
 //   DIR/account.keystore  a patient's account (PatientAccount), under the same passphrase
+//   DIR/account.signed    the holders' signature of a doctor's or hospital's account, where they have issued its keys
 //   DIR/member            public, for whoever has to do with it: a consortium that it founds, the hospital that hires it
 #pragma once
 
@@ -11,6 +12,9 @@
 #include "host/net/certificate.h"
 
 namespace caduceus {
+
+// Returns by what the certificates of this authority's members are judged.
+[[nodiscard]] Trust trust_in(const sup::Authority& authority);
 
 // What everybody may know of a member. The member signs it: nobody can put another key beside an enrolled name.
 struct Member {
@@ -43,7 +47,7 @@ struct MemberSecrets {
   static auto fields(auto& self) { return std::tie(self.known, self.keys, self.tls, self.sealing, self.consensus); }
   // Returns the key under which the member's tables are sealed (host/runtime/sealed_tables.h).
   [[nodiscard]] SecretKey table_key() const;
-  [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, known.authority.certificate.value}; }
+  [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, trust_in(known.authority)}; }
 };
 
 class MemberFolder {
@@ -54,6 +58,7 @@ class MemberFolder {
   [[nodiscard]] std::filesystem::path pending() const { return folder_ / "pending.keystore"; }
   [[nodiscard]] std::filesystem::path keystore() const { return folder_ / "member.keystore"; }
   [[nodiscard]] std::filesystem::path account() const { return folder_ / "account.keystore"; }
+  [[nodiscard]] std::filesystem::path account_signature() const { return folder_ / "account.signed"; }
   [[nodiscard]] std::filesystem::path known() const { return folder_ / "member"; }
 
   // Errors: nobody has enrolled here; another passphrase.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "host/records/backup_keeper.h"
+#include "host/records/enrolment_front.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
@@ -10,6 +11,7 @@
 #include "host/records/record_disputes.h"
 #include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
+#include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
 #include "host/records/share_keeper.h"
 #include "host/runtime/fair_queue.h"
@@ -38,7 +40,7 @@ class RecordServer final : public TransportEvents {
   RecordServer& operator=(const RecordServer&) = delete;
 
   [[nodiscard]] static TransportLimits limits();
-  // Says whom the transport admits: whoever is enrolled, and for sealed backups some who show no certificate.
+  // Says whom the transport admits: whoever is enrolled, and for sealed backups and enrolment some who show no certificate.
   [[nodiscard]] bool admits(const Caller& caller) const;
   void start(Transport& transport);
   // Adds hospitals that are new to its peers. REQUIRES: start() was called.
@@ -73,11 +75,13 @@ class RecordServer final : public TransportEvents {
   RecordVisits visits_;
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
+  RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;
   RecordAdmin admin_;
   RecordHandovers handovers_;
   RecordPublisher publisher_;
+  EnrolmentFront front_;
   BackupKeeper backups_;
   ShareKeeper shares_;
 };
