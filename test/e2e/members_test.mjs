@@ -1,5 +1,6 @@
-// Four hospitals become seven, and then five, while people share records and nodes are killed; keys are rotated. Then a founder closes, a
-// wallet wakes up that has slept through all of it, and a patient takes her records from a thief.
+// Four hospitals become seven, and then five, while people share records and nodes are killed; keys are rotated, and the master
+// secrets move with the members. Then a founder closes, a wallet wakes up that has slept through all of it, and a patient takes her
+// records from a thief.
 //   node members_test.mjs BUILD [SEED]
 import { cpSync, existsSync, mkdtempSync, renameSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -65,6 +66,13 @@ function anchored(patient, hospital, count) {
   });
 }
 
+function holdShares(asked, count, needed) {
+  return until(`any ${needed} of ${count} hospitals hold the master secrets`, async () => {
+    const { holders, threshold, current } = await net.of(asked, 'hospital', 'shares');
+    return current && holders.length === count && threshold === needed;
+  });
+}
+
 async function grow() {
   const fingerprint = await net.apply('h5');
   const application = ['hospital', 'admit', '--application', net.path('h5.application')];
@@ -76,9 +84,12 @@ async function grow() {
     await until('h3 approves', () => net.of('h3', 'hospital', 'admit', '--hospital', 'h5', '--fingerprint', fingerprint));
     await until('h5 votes', async () => (await net.membersAt('h5')).votes);
   });
-  tell('h5 has joined');
+  await until('h5 has an account', () => net.register('h5'));
+  await net.handOver();
+  tell('h5 has joined, and the authority has handed over');
   await withKill('h5', () => net.join('h6', hospitals));
   await withKill('h2', () => net.join('h7', ['h6', 'h5', ...hospitals]));
+  await holdShares('h7', 7, 3);
   tell('seven hospitals');
 }
 
@@ -199,6 +210,7 @@ try {
   await grow();
   await rotate();
   await shrink();
+  await holdShares('h7', 5, 2);
   await load.end();
   const paused = await pauses();
   await useOldKeys();

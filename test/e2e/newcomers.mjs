@@ -39,12 +39,20 @@ export class DevnetWithNewcomers extends Devnet {
   }
   membersAt(name) { return this.of(name, 'hospital', 'members'); }
 
-  // Enrols a hospital, lets it apply and starts its node. Returns the fingerprint of its application.
+  // Has the authority enrol a hospital, lets it apply and starts its node. Returns the fingerprint of its application.
   async apply(name) {
     const token = this.path(`${name}.token`);
     await this.call('pkg', 'token', '--dir', this.path('authority'), '--role', 'hospital', '--name', name, '--address', this.network.pkg, '--out', token);
     await this.of(name, 'enrol', '--token', token);
     return this.applyEnrolled(name);
+  }
+  // After the hand-over the first member invites a hospital, and the others give their word for its keys.
+  async enrolByMembers(name, [inviting, ...others]) {
+    const token = this.path(`${name}.token`), enrol = ['enrol', '--token', token];
+    await until(`${inviting} invites ${name}`, () => this.of(inviting, 'hospital', 'invite', '--role', 'hospital', '--name', name, '--out', token));
+    const [, fingerprint] = await until(`${name} waits`, async () => /--fingerprint "(.*)"/.exec((await this.attemptOf(name, ...enrol)).err));
+    for (const member of others) await until(`${member} admits ${name}`, () => this.of(member, 'hospital', 'admit', '--hospital', name, '--fingerprint', fingerprint));
+    await until(`${name} enrols`, () => this.of(name, ...enrol));
   }
   async applyEnrolled(name) {
     this.newcomers.push(name);
@@ -60,8 +68,9 @@ export class DevnetWithNewcomers extends Devnet {
   }
   // The members approve one after the other, until they are a quorum. Then the newcomer's node takes its seat by itself.
   async join(name, members) {
-    const fingerprint = await this.apply(name);
-    const { quorum } = await this.membersAt(members[0]);
+    const { quorum } = await until(`${members[0]} answers`, () => this.membersAt(members[0]));
+    await this.enrolByMembers(name, members.slice(0, quorum));
+    const fingerprint = await this.applyEnrolled(name);
     for (const member of members.slice(0, quorum)) await until(`${member} approves of ${name}`, () => this.admit(member, name, fingerprint));
     await until(`${name} votes`, async () => (await this.membersAt(name)).votes);
     await until(`${name} has an account`, () => this.register(name));
