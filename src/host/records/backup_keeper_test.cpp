@@ -26,7 +26,7 @@ class backup_keeper : public RecordsWorld {
  protected:
   // Asks on a connection of its own, without a certificate.
   [[nodiscard]] Result<roles::BackupAnswer> ask_nameless(const Bytes& request, const ExpectedServer& server = Anybody{}) {
-    const Trust trust = std::holds_alternative<Subject>(server) ? trust_in(genesis().authority) : Trust{};
+    const Trust trust = std::holds_alternative<Subject>(server) ? Trust{genesis().authority.certificate.value, {}} : Trust{};
     TRY(Client client, Client::connect({records_port(), std::nullopt, server, roles::most_backup_answer, trust}, patience));
     TRY(const Bytes answer, client.call(request, patience));
     auto decoded = decode<roles::BackupAnswer>(answer);
