@@ -35,7 +35,11 @@ const isLater = ({ url }) => url.includes('/later_');
 async function weigh(net, figures) {
   const english = net.seen.filter(({ url }) => !url.includes('relay'));
   const names = (await (await fetch(`${net.origin}/wallet/offline.js`)).text()).match(/\w*zh-\w+\.\w+/g);
-  const sizeOf = async (url) => ({ url, size: (await net.pass({ method: 'GET', url, headers: { host: new URL(net.origin).host, 'accept-encoding': 'br' }, body: '' })).body.length });
+  const sizeOf = async (url) => {
+    const { status, body } = await net.pass({ method: 'GET', url, headers: { host: new URL(net.origin).host, 'accept-encoding': 'gzip, br' }, body: '' });
+    expect(status === 200, `${url}: ${status}`);
+    return { url, size: body.length };
+  };
   const chinese = [...english.filter(({ url }) => !/[/_]en-/.test(url)), ...(await Promise.all([...new Set(names)].map((name) => sizeOf(`/wallet/${name}`))))];
   const sum = (files) => files.reduce((bytes, { size }) => bytes + size, 0);
   expect(new Set(names).size === 3, `these are not the Chinese words and texts: ${names}`);
