@@ -1,9 +1,31 @@
+#include "core/roles/comparison_request.h"
 #include "test/fuzz/corpus.h"
+#include "test/fuzz/custody_run.h"
+#include "test/fuzz/issuing_run.h"
+#include "test/fuzz/sharing_world.h"
 #include "test/fuzz/threshold_run.h"
 
 namespace caduceus::fuzz {
 
+namespace {
+
+void add_issuing(const Corpus& corpus) {
+  const IssuingRun run;
+  const auto add = [&](std::string_view name, const IssuingMessage& message) { corpus.add_value("issuing_message", message, name); };
+  add("valid_ask_issuers", roles::NewcomerRequest(roles::AskIssuers{}));
+  add("valid_ask_keys", roles::NewcomerRequest(roles::AskKeys{SecretKey(Bytes32{1}), run.lee.pending.request, 1, {{2}}}));
+  add("valid_parts", roles::NewcomerAnswer(run.issued()));
+  add("valid_token", roles::IssuerRequest(roles::KeepToken{{1}, threshold::the_doctor}));
+  add("valid_ask_nonces", roles::IssuerRequest(roles::AskNonces{1, run.lee.admission, run.lee.pending.request}));
+  add("valid_ask_part", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, run.lee.quorum}));
+  add("valid_admit", roles::IssuerRequest(roles::AdmitHospital{threshold::hospital_at(5), {1}}));
+  add("no_quorum", roles::IssuerRequest(roles::AskKeyPart{threshold::the_doctor, {}}));
+}
+
+}  // namespace
+
 void add_threshold(const Corpus& corpus) {
+  add_issuing(corpus);
   threshold::HonestRun run;
   const auto add = [&](std::string_view name, const threshold::AnyMessage& message) {
     corpus.add_value("threshold_message", message, name);
@@ -21,8 +43,23 @@ void add_threshold(const Corpus& corpus) {
   add("valid_request", run.opened.request);
   add("valid_blindings", run.opened.blindings);
   add("valid_opening_part", run.opened.parts[0]);
+  const auto ask = [&](std::string_view name, const roles::VaultRequest& request) { corpus.add_value("vault_request", request, name); };
+  const EmergencyRequest& request = sharing_world().opening.requester.request();
+  const threshold::MemberKeys& ann = run.ann.patient;
+  const roles::Card card = roles::make_card(run.ann.world.issuers.parameters.signing, ann.keys.signing,
+                                            SealingKey::random(threshold::the_patient, run.rng), threshold::hospital_at(1), run.rng);
+  ask("valid_keep", roles::KeepSlot{card, {}, roles::EncodedSlot{{3}}});
+  ask("valid_fetch", roles::AskSlot{threshold::the_patient, {}, request.licence});
+  ask("valid_openings", roles::AskOpenings{1});
+  ask("valid_bring", roles::BringSlot{request, {{3}}});
+  ask("valid_begin", roles::BeginComparison{request, 1, run.opened.request});
+  ask("valid_finish", roles::FinishComparison{{}, {run.opened.blindings.items}});
   run.anew.terms.threshold = 4;
   add("threshold_above_holders", run.anew.terms);
+
+  const sup::HonestHandOver hand_over;
+  int number = 0;
+  for (const auto& moment : hand_over.moments) corpus.add_value("custody_word", moment.word, "valid_" + std::to_string(++number));
 }
 
 }  // namespace caduceus::fuzz
