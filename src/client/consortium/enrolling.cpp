@@ -3,6 +3,7 @@
 #include "client/consortium/authority_client.h"
 #include "client/consortium/front_client.h"
 #include "core/door/own_certificate.h"
+#include "host/runtime/sealed_tables.h"
 #include "host/runtime/wall_clock.h"
 
 namespace caduceus {
@@ -110,6 +111,9 @@ Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& 
   if (!client) return failure("{0}\nIf it stays so, ask a hospital for a new invitation", {client.error()});
   const auto server = subject_of(client->server_certificate());
   const auto* const front = server ? std::get_if<Identity>(&*server) : nullptr;
+  // Each issuance by the hospitals has another L, so two runs in one folder could leave keys and an account that do not fit.
+  TRY(const FileDescriptor lock, front == nullptr ? FileDescriptor(-1) : lock_folder(folder.path(), std::chrono::seconds(30)));
+  if (std::filesystem::exists(folder.keystore())) return folder.open(passphrase);
   TRY(MemberSecrets secrets, front == nullptr ? ask_authority(AuthorityClient(*std::move(client)), token, folder, passphrase, speaker)
                                               : ask_hospitals(FrontClient(*std::move(client), *front), token, folder, passphrase, speaker));
   TRY_VOID(seal_file(folder.keystore(), secrets, passphrase));

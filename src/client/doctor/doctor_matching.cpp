@@ -119,6 +119,11 @@ class Matching {
 
     const Checked<VaultKey>& outcome = opening.outcome();
     if (outcome) return outcome->copy();
+    // Of k holders that say so, one is honest.
+    const auto is_limit = [](const HolderTrouble& one) { return one.refusal.reason.value == name(Reject::emergency_limit); };
+    if (outcome.error() == Reject::holders_too_few &&
+        std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), is_limit), custody_.threshold()))
+      return session_.fail(Phrase::openings_used_up, {in_words(opening.troubles())});
     if (outcome.error() == Reject::holders_too_few)
       return session_.fail(Phrase::too_few_holders, {std::to_string(custody_.threshold()), in_words(opening.troubles())});
     std::string why = session_.refused(Phrase::the_scan, outcome.error()).value().message;

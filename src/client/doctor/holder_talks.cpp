@@ -17,10 +17,11 @@ Result<NodeClient*> HolderTalks::client_of(const Identity& holder) {
   return &clients_.emplace(holder, std::move(client)).first->second;
 }
 
-Result<roles::RecordResponse> HolderTalks::exchange(NodeClient& client, const roles::AskVaultHolder& request) {
-  constexpr std::chrono::seconds patience{15};
+Result<roles::RecordResponse> HolderTalks::exchange(NodeClient& client, const roles::AskVaultHolder& request,
+                                                    std::chrono::steady_clock::time_point until) {
   constexpr std::chrono::milliseconds soon{10}, longest{1280};
   for (auto wait = soon;; wait *= 2) {
+    const auto patience = std::max(soon, std::chrono::ceil<std::chrono::milliseconds>(until - std::chrono::steady_clock::now()));
     TRY(roles::NumberedResponse answer, client.ask<roles::NumberedResponse>(roles::NumberedRequest{0, request}, patience));
     sent_ += request.message.value.size();
     if (const auto* const given = std::get_if<roles::HolderAnswer>(&answer.response)) received_ += given->message.value.size();
@@ -34,10 +35,11 @@ Result<roles::RecordResponse> HolderTalks::exchange(NodeClient& client, const ro
 std::vector<HolderTalks::Heard> HolderTalks::ask(std::span<const Question> questions) {
   std::vector<Result<NodeClient*>> clients;
   for (const Question& question : questions) clients.push_back(client_of(question.holder));
+  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(15);
   const auto talk = [&](std::size_t i) -> Result<roles::RecordResponse> {
     TRY(NodeClient* const client, clients[i]);
     for (const roles::AskVaultHolder& request : questions[i].requests) {
-      TRY(roles::RecordResponse response, exchange(*client, request));
+      TRY(roles::RecordResponse response, exchange(*client, request, until));
       if (!std::holds_alternative<roles::Done>(response)) return response;
     }
     return roles::Done{};

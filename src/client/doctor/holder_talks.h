@@ -17,6 +17,7 @@ class HolderTalks {
   explicit HolderTalks(DoctorSession& session) : session_(session) {}
 
   // Returns an answer for each question. Nothing is sent twice, but for a request whose tx_ur a holder does not have yet.
+  // A holder has 15 s for its whole question, so a slow one cannot make the sessions of the others end.
   // REQUIRES: no holder is asked two of them.
   [[nodiscard]] std::vector<Heard> ask(std::span<const Question> questions);
   // Says for people why a holder was left out.
@@ -28,7 +29,8 @@ class HolderTalks {
 
  private:
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& holder);
-  [[nodiscard]] Result<roles::RecordResponse> exchange(NodeClient& client, const roles::AskVaultHolder& request);
+  [[nodiscard]] Result<roles::RecordResponse> exchange(NodeClient& client, const roles::AskVaultHolder& request,
+                                                       std::chrono::steady_clock::time_point until);
 
   DoctorSession& session_;
   std::map<Identity, NodeClient> clients_;

@@ -78,6 +78,10 @@ Result<GivenToken> get_token(const std::optional<InNetwork>& known, const Member
   }
   const auto* const refusal = std::get_if<Refusal>(&*response);
   if (refusal != nullptr && refusal->reason.value == name(Reject::custody_none)) return token_of_authority(known, hospital, input, speaker);
+  if (refusal != nullptr &&
+      (refusal->reason.value == name(Reject::account_issued) || refusal->reason.value == name(Reject::token_identity)))
+    return failure("--version is one more than that of a doctor's or miner's last keys, and 1 for everybody else ({0})",
+                   {refusal->reason.value});
   const auto* const kept = std::get_if<roles::HolderAnswer>(&*response);
   const auto expires = kept != nullptr ? decode<Time>(kept->message.value) : reject(Reject::reply_kind);
   if (!expires) return RecordsClient::unexpected(self, *response);

@@ -24,12 +24,13 @@ Result<roles::EncodedSlot> bytes_of_slot(Wallet& wallet, const Bytes32& slot, st
   return wallet.fail(Phrase::slot_is_lost);
 }
 
-// The slot's bytes go only to a hospital that lacks them.
-Result<void> leave_at(Wallet& wallet, const Identity& hospital, roles::KeepSlot keep, std::span<const Identity> places) {
+// The slot's bytes go only to a hospital that lacks them, and `had_it` becomes false then.
+Result<void> leave_at(Wallet& wallet, const Identity& hospital, roles::KeepSlot keep, std::span<const Identity> places, bool& had_it) {
   TRY(const auto answer, wallet.hospitals().try_ask<roles::Done>(hospital, roles::about_slot(keep)));
   const auto* const refusal = std::get_if<Refusal>(&answer);
   if (refusal == nullptr) return {};
   if (refusal->reason.value != name(Reject::keyslot_unknown)) return RecordsClient::unexpected(hospital, *refusal);
+  had_it = false;
   TRY(keep.slot, bytes_of_slot(wallet, keep.hash, places));
   TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, roles::about_slot(keep)));
   return {};
@@ -46,8 +47,9 @@ Result<void> leave_slot(Wallet& wallet) {
   std::string troubles;
   for (const Identity& hospital : places) {
     if (keepers.size() == med::IndexLimits::holders) break;
-    const auto left = leave_at(wallet, hospital, {card, vault->slot.matching, {}}, places);
-    if (left || (vault->is_held && std::ranges::count(vault->holders.items, hospital) > 0)) keepers.push_back(hospital);
+    bool had_it = vault->is_held && std::ranges::count(vault->holders.items, hospital) > 0;
+    const auto left = leave_at(wallet, hospital, {card, vault->slot.matching, {}}, places, had_it);
+    if (left || had_it) keepers.push_back(hospital);
     if (!left) troubles += "\n  " + wallet.say(left.error());
   }
   roles::WriteSet step = wallet.step();

@@ -159,6 +159,8 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"{0} passed on wrong keys, which were not taken: tell its operator. {1}", "{0} 转交的密钥有误，未予接受：请告知其管理员。{1}"},
     {"until the authority has handed over, it alone invites hospitals and miners: ask its operator for caduceus pkg token",
      "主密钥移交之前，只有注册机构能邀请医院和矿工：请其管理员运行 caduceus pkg token"},
+    {"--version is one more than that of a doctor's or miner's last keys, and 1 for everybody else ({0})",
+     "--version 应比医生或矿工上一套密钥的版本大 1，其他人一律为 1（{0}）"},
     {"{0}\nIf the authority has handed over, this hospital's node has to run: {1}",
      "{0}\n如果注册机构已移交主密钥，则本院节点必须在运行：{1}"},
     {"a miner or a hospital has a --name, and gets its token in the file --out",

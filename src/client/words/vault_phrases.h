@@ -26,4 +26,7 @@
   X(too_few_holders,                                                                                                                                                                                                                             \
     "{0} hospitals have to compare the scan together, and fewer did; open the emergency again when more of them answer: {1}",                                                                                                                    \
     "须由 {0} 家医院共同比对扫描，但参与的医院不足；请在更多医院恢复后重新发起急诊：{1}")                                                                                                                                                        \
+  X(openings_used_up,                                                                                                                                                                                                                            \
+    "today's emergency openings for this patient, or yours, are used up until midnight UTC; a doctor of another hospital can still open her index: {0}",                                                                                         \
+    "今天（UTC 午夜前）针对该患者或您本人的急诊开启次数已用完；其他医院的医生仍可打开她的目录：{0}")                                                                                                                                             \
   X(slot_not_had, "no hospital gave the patient's emergency key; try again in a moment: {0}", "没有医院提供患者的应急钥匙，请稍后重试：{0}")

@@ -36,14 +36,15 @@ void KeyIssuer::begin(const Identity& front, roles::AskNonces ask, Time until, T
                           [this, front, ask = std::move(ask), until, then = std::move(then)] { begin(front, ask, until, then); });
   }
   context_.work(
-      [this, ask = std::move(ask), held = *std::move(held)](RecordContext::Worker& own) -> Checked<Session> {
+      [this, ask = std::move(ask), held = *std::move(held),
+       asked = Time(until.value() - block_patience)](RecordContext::Worker& own) -> Checked<Session> {
         TRY(auto issuing, threshold::begin_issuing(issuers_of(*held), held->issuing, ask.admission, ask.registration, own.random));
         const threshold::Admission& admission = ask.admission;
         if (admission.identity.role == Role::patient &&
             admission.account != context_.chains().account_of(context_.net(), admission.identity)) {
           return reject(Reject::account_issued);
         }
-        return Session{std::move(issuing), held, context_.now()};
+        return Session{std::move(issuing), held, asked};
       },
       [this, front, then = std::move(then)](Checked<Session> session) {
         if (!session) return then(reject(session.error()));
@@ -56,6 +57,8 @@ void KeyIssuer::begin(const Identity& front, roles::AskNonces ask, Time until, T
 void KeyIssuer::keep(const Identity& front, Session session) {
   Sessions& sessions = sessions_[front];
   const Identity subject = session.issuing.admission.subject();
+  // A first round that waited for a block may end after the one that the front began in its place.
+  if (const auto other = sessions.find(subject); other != sessions.end() && other->second.since > session.since) return;
   sessions.erase(subject);
   if (sessions.size() >= most_sessions) {
     sessions.erase(std::ranges::min_element(sessions, {}, [](const auto& one) { return one.second.since; }));

@@ -33,9 +33,12 @@ Checked<void> RecordComparisons::check(const Identity& caller, Attempt& attempt)
 
 Checked<void> RecordComparisons::check_room(const EmergencyRequest& request) const {
   if (sessions_.contains(request.htxu)) return {};
-  const Identity& doctor = request.licence.licence.doctor;
-  const auto his = std::ranges::count_if(sessions_, [&](const auto& one) { return one.second.licence.doctor == doctor; });
-  if (sessions_.size() >= most_sessions || static_cast<std::size_t>(his) >= most_of_doctor) return reject(Reject::hospital_busy);
+  std::size_t his = 0, of_hospital = 0;
+  for (const auto& [htxu, waiting] : sessions_) {
+    if (waiting.licence.doctor == request.licence.licence.doctor) ++his;
+    if (waiting.licence.hospital == request.licence.licence.hospital) ++of_hospital;
+  }
+  if (of_hospital >= most_of_hospital || his >= most_of_doctor) return reject(Reject::hospital_busy);
   return {};
 }
 

@@ -13,7 +13,8 @@ namespace caduceus {
 
 class RecordComparisons {
  public:
-  static constexpr std::size_t most_sessions = 64;
+  // No total is shared, or the doctors of one hospital could use it up (R21).
+  static constexpr std::size_t most_of_hospital = 16;
   static constexpr std::size_t most_of_doctor = 4;
   static constexpr std::chrono::minutes session_life{2};
 

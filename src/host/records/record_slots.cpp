@@ -1,6 +1,7 @@
 #include "host/records/record_slots.h"
 
 #include "core/roles/hospital/hospital_comparisons.h"
+#include "core/roles/hospital/hospital_notices.h"
 #include "core/roles/hospital/hospital_shares.h"
 #include "core/roles/hospital/hospital_slots.h"
 #include "host/records/doctor_standing.h"
@@ -89,7 +90,15 @@ void RecordSlots::check(const RecordCall& call, const std::shared_ptr<Arrival>& 
 
 void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
   roles::WriteSet step = context_.step();
-  if (arrival.card) step.put(roles::slot_cards, arrival.patient, *arrival.card);
+  if (arrival.card) {
+    // Openings before her card came could not be told to her.
+    constexpr std::size_t most_told = 256;
+    if (!step.get(roles::slot_cards, arrival.patient) && !roles::active_visit_of(step, arrival.patient)) {
+      for (const roles::LogEntry& entry : roles::AccessLog(step).entries_of(arrival.patient, 0, most_told))
+        roles::notify(step, {arrival.patient, roles::NewAccess{entry.number}});
+    }
+    step.put(roles::slot_cards, arrival.patient, *arrival.card);
+  }
   if (arrival.slot) {
     const auto kept =
         roles::keep_slot(step, arrival.patient, arrival.account, *arrival.slot, context_.chains().keyslots_of(arrival.account),

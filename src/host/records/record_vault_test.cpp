@@ -1,5 +1,6 @@
 // Tests what a holder keeps, gives out and refuses about keyslots of version 3.
 #include "core/roles/hospital/hospital_comparisons.h"
+#include "core/roles/hospital/hospital_notices.h"
 #include "core/roles/hospital/hospital_slots.h"
 #include "host/records/record_comparisons.h"
 #include "test/node/vault_world.h"
@@ -168,6 +169,23 @@ TEST_F(record_vault, a_slot_that_med_does_not_name_is_neither_compared_nor_taken
   chains_.named = {Bytes32{1}};
   EXPECT_EQ(first_round(lee, made), name(Reject::keyslot_other));
   EXPECT_EQ(refusal(2, lee.identity(), roles::BringSlot{request(lee, made, 2), slot_}), name(Reject::keyslot_other));
+}
+
+TEST_F(record_vault, a_holder_tells_her_of_earlier_openings_once_it_has_her_card) {
+  const auto waiting = [&] {
+    std::size_t count = 0;
+    holder(2).context().step().for_each_under(roles::notices, {},
+                                              [&](std::uint64_t /*number*/, const roles::Notice& /*one*/) { return ++count > 0; });
+    return count;
+  };
+  const Guess made = committed_guess(lee);
+  EXPECT_EQ(refusal(2, lee.identity(), roles::BringSlot{request(lee, made, 2), slot_}), "");
+  EXPECT_EQ(refusal(2, lee.identity(), begin(lee, made, 2)), "");
+  EXPECT_EQ(waiting(), 0U);
+  for (int time = 0; time < 2; ++time) {
+    EXPECT_EQ(leave(2, slot_), "");
+    EXPECT_EQ(waiting(), 1U);
+  }
 }
 
 TEST_F(record_vault, no_blinding_leaves_before_the_log_entry_is_on_disk) {

@@ -89,6 +89,9 @@ Checked<void> DoorSessions::admit(PeerId peer, const door::Sealed& proof) {
     const auto* const member = std::get_if<Identity>(&*browser.who);
     if (member == nullptr || member->role != Role::patient) return reject(Reject::sender_other);
   }
+  // A door says itself which network a browser is of, so it must not get all places of those who show no certificate.
+  constexpr std::size_t most_nameless = 16;
+  if (!shown) keep_at_most(most_nameless - 1, [&](const Browser& one) { return one.is_up && !one.who && one.door == browser.door; });
   if (banned_until_.contains(browser.name()) || !admits_ || !admits_(browser.who)) return reject(Reject::hospital_busy);
   // A tab that was closed has said no goodbye, so the newer session takes the older one's place.
   keep_at_most(limits_.client_connections - 1,

@@ -43,6 +43,7 @@ Checked<void> check_invitable(const sup::SupState& state, const Identity& self, 
   if (newcomer.role == Role::doctor) return check_invitable_doctor(state, self, newcomer);
   if (newcomer.role == Role::patient_med || (newcomer.role != Role::miner && newcomer.version != 1)) return reject(Reject::token_identity);
   const auto record = admission_record(state, newcomer);
+  if (record && !record->is_made && has_admitted(*record, self)) return reject(Reject::admission_taken);
   if (!has_open_account(state, newcomer) && !(record && record->is_made)) return {};
   return reject(newcomer.role == Role::miner ? Reject::identity_enrolled : Reject::seat_taken);
 }
