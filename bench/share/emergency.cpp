@@ -50,7 +50,9 @@ Result<std::vector<Fields>> emergency_rows(Devnet& net, double seconds) {
     const auto& patient = *net.patients()[i % net.patients().size()];
     std::vector<Template> scans;
     scans.push_back(patient.scan(net.doctor().random()));
-    TRY(const roles::EmergencyCase opened, opening.run([&] { return open_case(net.doctor(), patient.identity(), reason, scans); }));
+    MatchingReport report;
+    TRY(const roles::EmergencyCase opened,
+        opening.run([&] { return open_case(net.doctor(), patient.identity(), reason, scans, {}, report); }));
     if (opened.entries.items.size() != patient.records()) return failure("an index does not have all of its patient's records");
     const IndexEntry& wanted = opened.entries.items[i % opened.entries.items.size()];
     const PlacesByHospital places{{wanted.hospital, {wanted.place}}};
