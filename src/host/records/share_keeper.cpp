@@ -97,7 +97,10 @@ void ShareKeeper::tend() {
         if (step.is_changed || is_unsaved_) tended.saved = store_->write(seal(sealing_, {}, encode_secret(*own_).expose(), worker.random));
         if (step.word) tended.word = encode(*step.word);
         if (auto held = roles::held_shares(*own_, view)) tended.held = std::make_shared<const roles::HeldShares>(*std::move(held));
-        if (tended.held && tended.saved) store_->erase_leftovers();
+        // A hospital that has gone will never hold shares again, and a copy may have its old ones.
+        const bool is_out =
+            view.custody && view.custody->number_of(context_.self()) == 0 && view.seated.seat_of(context_.self()) == nullptr;
+        if ((tended.held || is_out) && tended.saved) store_->erase_leftovers();
         return tended;
       },
       [this](Tended tended) { go_on(std::move(tended)); });
