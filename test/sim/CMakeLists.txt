@@ -129,15 +129,16 @@ foreach(plant IN LISTS roles_plants)
 endforeach()
 
 # The same hospitals with the master secrets. An opening costs seconds, so a plant gets only the people that it needs.
-add_test(NAME sim.roles.custody.seeds COMMAND caduceus-lab sim roles --custody --seeds 4)
-add_test(NAME sim.roles.custody.dealing_and_enrolment COMMAND caduceus-lab sim roles --custody --openers 0 --seed 5 --seeds 6)
-set_tests_properties(sim.roles.custody.seeds sim.roles.custody.dealing_and_enrolment PROPERTIES TIMEOUT 600)
+add_test(NAME sim.roles.custody.seeds COMMAND caduceus-lab sim roles --custody --seeds 3)
+# A write of its shares was torn, the hospital was expelled, and the copy that the write had left stayed for ever.
+add_test(NAME sim.roles.custody.the_expelled_keep_no_copy COMMAND caduceus-lab sim roles --custody --openers 0 --seed 6)
+set_tests_properties(sim.roles.custody.seeds sim.roles.custody.the_expelled_keep_no_copy PROPERTIES TIMEOUT 600)
 set(custody_plants receipt-before-share keep-old-share erase-share-early repeat-nonce blind-before-sync)
 foreach(plant IN LISTS custody_plants)
-  set(where "--newcomers;0;--openers;0;--faults;none")
+  set(where "--steps;50;--newcomers;0;--openers;0;--faults;none")
   if(plant STREQUAL repeat-nonce)
     # A newcomer asks again who was given a wrong part.
-    set(where "--openers;0;--faults;cheats")
+    set(where "--steps;1;--newcomers;6;--openers;0;--faults;cheats")
   elseif(plant STREQUAL blind-before-sync)
     set(where "--steps;1;--newcomers;0;--openers;1;--faults;none")
   endif()

@@ -78,7 +78,7 @@ bool CustodyRun::expel() {
   return begin_change({SeatAction::expel, cluster_.hospital(unreliable_hospital).identity()});
 }
 
-// Of the 2k − 1 that confirm a sharing only k − 1 may fail. Beside a liar nobody loses shares that wait for receipts.
+// Of the 2k − 1 that confirm a sharing only k − 1 may fail. Beside a liar no file is lost during a round.
 bool CustodyRun::lose_shares() {
   if (!do_all_honest_hold() || (liar_ && cluster_.ledger().custody_view().value().round.phase != sup::RoundPhase::over)) return false;
   const std::vector<Seat> seats = cluster_.ledger().seated().seats;

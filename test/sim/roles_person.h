@@ -41,7 +41,7 @@ class PersonNode : public RolesNode {
   void write(const roles::WriteSet& step, std::function<void()> then = [] {});
 
   void ask(const Identity& hospital, roles::RecordRequest request, Then then);
-  // Has a doctor's request signed by him and his hospital, and committed on SUP. REQUIRES: `self` outlives the call back.
+  // Has a doctor's request signed by him and his hospital, and committed on SUP. REQUIRES: `self` lives on.
   void back(const roles::DoctorSelf& self, const EmergencyTerms& terms, Backed backed);
   // Reads the mail that waits at the relay.
   void collect(const Identity& relay, Next next);
