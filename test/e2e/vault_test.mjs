@@ -105,7 +105,7 @@ async function main() {
   expect(again.version === 3 && shown(again.holders) === shown(hospitals), shown(again));
   await Promise.all([isOnMed('pat-a', again, 1), isOnMed('pat-b', fingers, 0)]);
   const after = await net.of('pat-a', 'patient', 'status');
-  expect(!after.enrol_again && shown(after.hospitals) === '["h2"]', shown(after));
+  expect(after.guarded_together && !after.enrol_again && shown(after.hospitals) === '["h2"]', shown(after));
 
   cases.push(...await measure(eye, cases[1]));
   const read = await net.of('dr-lee', 'doctor', 'emergency', 'read', '--case', cases.at(-1).case, '--all', '--out', net.path('fetched'));

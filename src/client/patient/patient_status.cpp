@@ -134,6 +134,7 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
                 {"card_code", "", to_hex(encode(card))},
                 {"last_sync", "", freshness.as_of},
                 {"warnings", "", warnings(wallet, backup, recovery.has_all, vault.has_value(), missing)}};
+  report.add({"guarded_together", "", pat::has_matching_slot(wallet.step())});
   add_enrol_again(wallet, report);
   add_freshness(wallet, freshness, report);
   return report;

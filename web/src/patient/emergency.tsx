@@ -60,6 +60,7 @@ function Standing({ of: status, onChange }: { of: Status; onChange: () => Promis
       {status.has_biometrics && !status.enrol_again && (
         <Notice tone="good">
           <p>{say("is_set_up")}</p>
+          {status.guarded_together && <p>{say("guarded_together")}</p>}
           {scan}
         </Notice>
       )}

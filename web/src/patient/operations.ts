@@ -10,6 +10,7 @@ export interface Status {
   doctors: string[]; // to whom she can give records unasked
   questions: number;
   has_biometrics: boolean;
+  guarded_together: boolean; // her scan has a lock that takes several hospitals
   enrol_again: boolean; // her scan has a lock of before the hospitals guarded it together
   not_in_index: number;
   last_backup: number | null;

@@ -296,6 +296,10 @@ export const { say, tell, table } = wordsOf({
     "现在由多家医院共同保护您的扫描数据，任何一家都无法单独猜出或使用它。请换一根手指或另一只眼睛，因为旧锁仍可能泄露您之前用过的那一个。",
   ],
   is_set_up: ["Emergency access is set up.", "急诊访问已设置。"],
+  guarded_together: [
+    "It takes several hospitals together to compare a scan with yours, and none of them sees either. Every attempt is written down, and you see it.",
+    "须由几家医院合作才能把扫描结果与您的比对，而且哪一家都看不到其中的内容。每一次尝试都有记录，您都看得到。",
+  ],
   not_found_yet: ["{n} of your {n|records|records} would not be found yet", "尚有 {n} 份病历无法被找到"],
   not_found_yet_why: ["They are added by themselves, usually within some minutes.", "通常几分钟内会自动加入。"],
   add_now: ["Add them now", "立即加入"],
