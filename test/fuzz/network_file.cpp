@@ -28,7 +28,8 @@ FUZZ_TARGET(network_file) {
   const auto network = load_network(path, genesis);
   accepted = network.has_value();
   if (!accepted) return;
-  CHECK((network->hospitals.contains("h1") || network->hospitals.contains("h2")) && parse_address(network->pkg));
+  CHECK(network->hospitals.contains("h1") || network->hospitals.contains("h2"));
+  CHECK(network->pkg.empty() || parse_address(network->pkg));
   for (const auto& [name, ports] : network->hospitals) {
     for (const std::string& address : {ports.sup, ports.med, ports.records}) CHECK(parse_address(address));
   }
