@@ -20,6 +20,7 @@ struct CustodySteps {
   SeatRules rules{epochs.genesis.newest().seats, 0, {{7}, SystemParameters::of(master), accounts.public_key, phase}};
   Steps steps;
   std::map<int, roles::OwnShares> disks;
+  Rng* hospitals_rng = &rng;
   std::set<int> up{1, 2, 3, 4};
   // Changes what a hospital says.
   std::function<void(int hospital, CustodyWord&)> tamper = [](int /*hospital*/, CustodyWord& /*word*/) {};
@@ -68,7 +69,7 @@ struct CustodySteps {
   // Returns a hospital's next word. It restarts before each, and so has only what it made durable.
   std::optional<CustodyWord> word_of(int hospital) {
     auto own = decode<roles::OwnShares>(encode_secret(disks[hospital]).expose()).value();
-    roles::SharesStep step = roles::tend_shares(own, view(), TestEpochs::hospital(hospital), rng);
+    roles::SharesStep step = roles::tend_shares(own, view(), TestEpochs::hospital(hospital), *hospitals_rng);
     if (step.is_changed) disks[hospital] = std::move(own);
     return std::move(step.word);
   }

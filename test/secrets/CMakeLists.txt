@@ -5,7 +5,7 @@ endif()
 
 find_program(VALGRIND valgrind REQUIRED)
 add_executable(secret_flow secret_flow.cpp primitives_flow.cpp sharing_flow.cpp threshold_flow.cpp vault_flow.cpp)
-target_link_libraries(secret_flow PRIVATE crypto threshold_world caduceus_flags)
+target_link_libraries(secret_flow PRIVATE crypto hospital_roles threshold_world caduceus_flags)
 target_include_directories(secret_flow PRIVATE ${CMAKE_SOURCE_DIR})
 
 set(watch ${VALGRIND} -q --error-exitcode=9 --suppressions=${CMAKE_CURRENT_SOURCE_DIR}/libraries.supp $<TARGET_FILE:secret_flow>)

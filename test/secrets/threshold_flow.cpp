@@ -1,4 +1,6 @@
-// Deals, enrols by two holders, makes a slot of version 3, deals anew, and opens the slot.
+// Deals, enrols by two holders, makes a slot of version 3, deals anew, and opens the slot. Then hospitals take
+// their part in a round over SUP, whose rules would branch on any secret that a word had.
+#include "test/custody_steps.h"
 #include "test/secrets/marks.h"
 #include "test/secrets/sections.h"
 #include "test/threshold_world.h"
@@ -21,6 +23,11 @@ void shared_secrets(Rng& rng) {
   const threshold::PendingGuess pending = ann.guess(100, rng);
   CHECK(is_poisoned(memory_of(pending.signs[0])));
   still_secret(threshold::Compared(anew, {1, 3}, ann.loaded, pending, rng).outcome.value());
+
+  sup::CustodySteps hospitals;
+  hospitals.hospitals_rng = &rng;
+  hospitals.hand_over();
+  still_secret(hospitals.held(1).value().vault.value);
 }
 
 }  // namespace caduceus

@@ -6,5 +6,5 @@ caduceus_library(threshold
 
 caduceus_test(threshold
   TOGETHER costs_test.cpp dealing_test.cpp issuing_test.cpp matching_attacks_test.cpp matching_test.cpp proof_test.cpp stepped_test.cpp
-           vectors_threshold_test.cpp
+           ${CMAKE_SOURCE_DIR}/test/threshold_vectors_test.cpp
   USES threshold threshold_world chain nlohmann_json::nlohmann_json)

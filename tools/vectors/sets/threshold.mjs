@@ -1,12 +1,12 @@
 // docs/protocol.md §12 and §13: the authority hands over, a patient enrols, the vault's key is dealt anew, and a doctor
 // opens her slot.
 
-import { concat, encode, identity, toInteger, u32 } from '../protocol/encoding.mjs';
-import { modR } from '../protocol/group.mjs';
-import { sha256 } from '../protocol/hash.mjs';
+import { concat, encode, identity, list, text, toInteger, u16, u32, u64, u8, variable } from '../protocol/encoding.mjs';
+import { modR, mul, P2 } from '../protocol/group.mjs';
+import { H, H_BLS_SIG, sha256 } from '../protocol/hash.mjs';
 import { compare, makeGuess, makeSlot } from '../protocol/matching.mjs';
 import { registrationRequest } from '../protocol/registration.mjs';
-import { complaint, dealRound, issue, point, range, receipt, shareOf, sharing } from '../protocol/shared_secrets.mjs';
+import { complaint, dealRound, fields, issue, point, range, receipt, shareOf, sharing } from '../protocol/shared_secrets.mjs';
 
 function countingRandom() {
   let next = 0;
@@ -16,6 +16,12 @@ function countingRandom() {
 }
 
 const shown = (bytes) => (bytes.length <= 1024 ? { bytes } : { length: bytes.length, sha256: sha256(bytes) });
+
+// Returns a tx_custody of this word, whose signer's BLS key is 5.
+function custodyTransaction(net, hospital, word) {
+  const terms = [u8(8), hospital, mul(5n, P2), variable(word)];
+  return fields(...terms, mul(5n, H_BLS_SIG(fields(text('CADUCEUS-V1-CUSTODY'), net, H(...terms)))));
+}
 
 export default function threshold() {
   const random = countingRandom();
@@ -59,6 +65,18 @@ export default function threshold() {
     share_receipt: receipt(anew, 3, random),
     doctor_account_signature: enrol(doctor, hospitals[0], [2, 4]).signature,
   };
+  const words = {
+    begin_hand_over: [u64(1), point(shareOf(secrets[3], 0))],
+    already_enrolled: [list([encode(doctor)])],
+    join_round: [u64(2), point(anew.keys[0]), u8(1)],
+    deals: [u64(2), list([encode(anew.deals[0])])],
+    verdict: [u64(2), list([fields(u16(3), u8(4), messages.complaint)])],
+    receipts: [u64(2), ...range(5).map(() => messages.share_receipt)],
+    admit: [identity('pn-med', '0a11'), H('admission', ann.admission)],
+  };
+  Object.entries(words).forEach(([what, parts], number) => {
+    messages[`tx_${what}`] = custodyTransaction(net, hospitals[0], fields(u8(number), ...parts));
+  });
   return {
     about:
       'Shared secrets and the vault by matching. Each random draw is cut from SHA-256 of the next u32 numbers, from 0; ' +

@@ -1,4 +1,6 @@
 // Compares every message of docs/protocol.md §12 and §13 with the one that @noble/curves makes from the same draws.
+#include "core/chain/sup_signing.h"
+#include "core/sup/custody_words.h"
 #include "test/threshold_world.h"
 #include "test/vectors.h"
 
@@ -22,7 +24,21 @@ TEST(threshold_vectors, every_message) {
   const Vaulted ann(1, 1536, rng);
   const Dealt anew(&ann.holders, {2, 3}, 2, 3, rng);
   const Compared opened(anew, {1, 3}, ann.loaded, ann.guess(100, rng), rng);
+  const Complaint complaint = make_complaint(anew.deals[0], anew.keys[1], rng);
+  const ShareReceipt receipt = make_receipt(anew.terms, anew.of(3), rng);
+  const Admission& admission = ann.newcomer.admission;
+  const auto signed_word = [](const sup::CustodyWord& word) {
+    const BlsKey key{Secret<Scalar>(Scalar(5)), Scalar(5) * G2::generator()};
+    return encode(SupTransaction(sign_custody_word({7}, encode(word), hospital_at(1), key)));
+  };
   const std::map<std::string, Bytes> made{
+      {"tx_begin_hand_over", signed_word(sup::BeginHandOver{1, ann.world.issuers.secrets[3].public_key()})},
+      {"tx_already_enrolled", signed_word(sup::AlreadyEnrolled{{{the_doctor}}})},
+      {"tx_join_round", signed_word(sup::JoinRound{2, anew.terms.recipients.items[0].round_key, true})},
+      {"tx_deals", signed_word(sup::Deals{2, {{anew.deals[0]}}})},
+      {"tx_verdict", signed_word(sup::Verdict{2, {{{3, SecretName::vault, complaint}}}})},
+      {"tx_receipts", signed_word(sup::Receipts{2, {receipt, receipt, receipt, receipt, receipt}})},
+      {"tx_admit", signed_word(sup::Admit{admission.subject(), admission.seal()})},
       {"authority_deal", encode(ann.world.dealt[0].deals[0])},
       {"admission", encode(ann.newcomer.admission)},
       {"nonce_commitments", encode(ann.newcomer.quorum)},
@@ -39,8 +55,8 @@ TEST(threshold_vectors, every_message) {
       {"blindings", encode(opened.blindings)},
       {"opening_part", encode(opened.parts[1])},
       {"vault_key", encode(opened.outcome.value().expose())},
-      {"complaint", encode(make_complaint(anew.deals[0], anew.keys[1], rng))},
-      {"share_receipt", encode(make_receipt(anew.terms, anew.of(3), rng))},
+      {"complaint", encode(complaint)},
+      {"share_receipt", encode(receipt)},
       {"doctor_account_signature",
        encode(Newcomer(ann.world, the_doctor, hospital_at(1), {2, 4}, rng).finish(ann.world, rng).account_signature)},
   };
