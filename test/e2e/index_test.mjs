@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { runAndReset } from './ending.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'index-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const scan = net.path('scan'), backup = net.path('pat-a.backup');
@@ -73,12 +74,4 @@ async function main() {
   await net.down();
 }
 
-try {
-  await main();
-  console.log('ok');
-} catch (error) {
-  for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
-  console.error(`FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
-await net.reset();
+await runAndReset(net, main);

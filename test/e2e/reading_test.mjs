@@ -8,6 +8,7 @@ import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { runAndReset } from './ending.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'reading-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const doctor = 'dr-okafor', card = net.path('pat-a', 'card'), scan = net.path('scan');
@@ -92,12 +93,4 @@ async function main() {
   await net.down();
 }
 
-try {
-  await main();
-  console.log('ok');
-} catch (error) {
-  for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
-  console.error(`FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
-await net.reset();
+await runAndReset(net, main);

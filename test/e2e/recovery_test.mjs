@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { Devnet, doctors, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { runAndReset } from './ending.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'recovery-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -95,12 +96,4 @@ async function main() {
   await net.down();
 }
 
-try {
-  await main();
-  console.log('ok');
-} catch (error) {
-  for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
-  console.error(`FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
-await net.reset();
+await runAndReset(net, main);

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { runAndReset } from './ending.mjs';
 
 const build = resolve(process.argv[2]);
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn() });
@@ -137,12 +138,4 @@ async function main() {
   await net.down();
 }
 
-try {
-  await main();
-  console.log('ok');
-} catch (error) {
-  for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
-  console.error(`FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
-await net.reset();
+await runAndReset(net, main);

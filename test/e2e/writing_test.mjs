@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from '../../tools/demo/story.mjs';
 import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { runAndReset } from './ending.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'writing-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const luna = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');
@@ -84,12 +85,4 @@ async function main() {
   await net.down();
 }
 
-try {
-  await main();
-  console.log('ok');
-} catch (error) {
-  for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
-  console.error(`FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
-await net.reset();
+await runAndReset(net, main);
