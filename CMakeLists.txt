@@ -10,7 +10,6 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_VERIFY_INTERFACE_HEADER_SETS ON)
 
 option(CADUCEUS_FUZZ "build the libFuzzer targets (clang only)" OFF)
-option(CADUCEUS_SHARED_BLST "link blst as a shared object, so that valgrind can tell its code from ours" OFF)
 set(CADUCEUS_SANITIZE "" CACHE STRING "value of -fsanitize= for all of our code and blst")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)

@@ -1,21 +1,22 @@
-add_subdirectory(selfish)
-
-caduceus_units(of_sup bench_sup sup/abuse.cpp sup/cluster.cpp sup/crowd.cpp sup/door.cpp sup/liar.cpp sup/load.cpp sup/order.cpp
-  sup/real.cpp sup/sup.cpp)
-caduceus_units(of_stores bench_stores chain.cpp store.cpp store_many.cpp)
+# A model of an attacker among MED's miners: headers only, and the rules by which the product decides. The simulator's selfish miner is its attacker.
+caduceus_library(selfish
+  SOURCES selfish/attacker.cpp selfish/game.cpp selfish/grid.cpp
+  USES chain med sup
+  PRIVATE_USES nlohmann_json::nlohmann_json)
+target_sources(selfish PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
+  FILES selfish/attacker.h selfish/game.h selfish/grid.h selfish/selfish.h)
+caduceus_test(selfish SOURCES selfish/selfish_test.cpp USES selfish)
 
 # Links blst, OpenSSL and Crypto++ itself: floors are their primitives, called bare.
 caduceus_library(bench
-  SEPARATE ${of_sup} ${of_stores} med_sync.cpp published_rows.cpp run.cpp share/caller.cpp
-  SOURCES aggregate_rows.cpp biometrics.cpp comparison_rows.cpp crypto.cpp floor_aggregate.cpp floor_hashes.cpp
-          floor_openssl.cpp floor_pairing.cpp floor_recipe.cpp floor_signature.cpp measure.cpp med.cpp
-          med_block.cpp net.cpp processes.cpp share/consented.cpp share/devnet.cpp share/emergency.cpp
-          share/folders.cpp share/hospitals.cpp share/patient.cpp share/share.cpp share/soak.cpp
-          share/throughput.cpp sharing_rows.cpp signature_rows.cpp
+  SOURCES biometrics.cpp chain.cpp crypto.cpp floor_blst.cpp floor_symmetric.cpp measure.cpp med.cpp med_sync.cpp net.cpp processes.cpp
+          published_rows.cpp sharing_rows.cpp signature_rows.cpp store.cpp store_many.cpp share/devnet.cpp share/hospitals.cpp
+          share/reading.cpp share/share.cpp share/throughput.cpp sup/abuse.cpp sup/cluster.cpp sup/door.cpp sup/load.cpp sup/order.cpp
+          sup/sup.cpp
   USES commands consortium published selfish sup_world
   PRIVATE_USES blst Boost::headers OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
 target_sources(bench PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
-  FILES biometrics.h chain.h crypto.h floor.h measure.h med.h med_rows.h net.h processes.h recipe.h rows.h run.h
-        share/caller.h share/devnet.h share/folders.h share/hospitals.h share/patient.h share/rows.h share/share.h store.h store_many.h sup/abuse.h sup/cluster.h sup/counted_committee.h sup/crowd.h sup/door.h sup/liar.h sup/load.h sup/order.h sup/real.h sup/sup.h wall.h)
+  FILES benchmarks.h floor.h measure.h processes.h rows.h share/devnet.h share/hospitals.h share/share.h sup/abuse.h sup/cluster.h
+        sup/load.h sup/order.h sup/sup.h)
 target_compile_definitions(bench PRIVATE
   CADUCEUS_PATIENT="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json")

@@ -1,11 +1,10 @@
-#include "bench/biometrics.h"
-
 #include <array>
 #include <iomanip>
 #include <numeric>
 #include <ostream>
 #include <vector>
 
+#include "bench/benchmarks.h"
 #include "core/base/check.h"
 #include "core/crypto/fuzzy_extractor.h"
 

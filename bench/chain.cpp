@@ -1,11 +1,10 @@
-#include "bench/chain.h"
-
 #include <algorithm>
 #include <cstring>
 #include <iterator>
 #include <memory>
 #include <unordered_map>
 
+#include "bench/benchmarks.h"
 #include "bench/floor.h"
 #include "core/base/check.h"
 #include "core/base/rng.h"
@@ -141,7 +140,7 @@ Case prove_case() {
           mean_size(all)};
 }
 
-Case verify_case() {
+Case verify_proof_case() {
   const auto w = world();
   const auto all = proved(*w, 1000);
   std::vector<Work> floors;
@@ -173,7 +172,7 @@ std::vector<Row> chain_rows() {
       {"trie.insert.1000", [] { return update_case(world()->fresh); }, {}},
       {"trie.change.1000", [] { return update_case(world()->sample(1000)); }, {}},
       {"trie.prove", prove_case, {}},
-      {"trie.verify", verify_case, {}},
+      {"trie.verify", verify_proof_case, {}},
   };
 }
 

@@ -1,7 +1,6 @@
-#include "bench/crypto.h"
-
 #include <iterator>
 
+#include "bench/benchmarks.h"
 #include "bench/rows.h"
 #include "core/crypto/hash.h"
 

@@ -6,7 +6,9 @@
 // affine already. A floor computes what the operation computes, and says whether that came out right.
 #pragma once
 
+#include <cstddef>
 #include <string_view>
+#include <vector>
 
 #include "bench/measure.h"
 #include "core/base/bytes.h"
@@ -19,7 +21,23 @@ struct HashInput {
   std::string_view tag;
 };
 
-// These floors are in floor_pairing.cpp.
+// These floors are in floor_symmetric.cpp.
+
+struct SealFloor {
+  Bytes32 key;
+  Bytes plain;
+  std::size_t chunk = 0;
+};
+Work seal_floor(const SealFloor& input);
+
+// Hashes each message by Keccak-256.
+Work keccak_floor(std::vector<Bytes> messages);
+// Hashes by SHA-256 as often as a tree of this many leaves takes, over as many bytes.
+Work merkle_floor(std::size_t leaves, std::size_t leaf_size);
+// Takes SHA-256 of SHA-256 of the message, `times` times.
+Work double_hash_floor(Bytes message, std::size_t times);
+
+// These floors are in floor_blst.cpp.
 
 Work pairing_floor(ByteView g1, ByteView g2);
 
@@ -29,8 +47,6 @@ struct QuorumFloor {
   Bytes sum;  // G1
 };
 Work quorum_floor(const QuorumFloor& input);
-
-// These floors are in floor_signature.cpp.
 
 struct CertificatelessSignFloor {
   HashInput nonce;      // → t
@@ -46,8 +62,6 @@ struct CertificatelessVerifyFloor {
   Bytes expected;              // h, big-endian
 };
 Work certificateless_verify_floor(const CertificatelessVerifyFloor& input);
-
-// These floors are in floor_aggregate.cpp.
 
 struct AggregateSignFloor {
   HashInput challenge;  // → c
@@ -71,22 +85,27 @@ struct AggregateVerifyFloor {
 };
 Work aggregate_verify_floor(AggregateVerifyFloor input);
 
-// These floors are in floor_openssl.cpp.
+// Recipe makes a floor by counting how many of each of blst's primitives an operation cannot do without.
+// docs/measurements.md lists them by row.
+struct Recipe {
+  std::size_t g1_multiplications = 0;      // blst_p1_mult, 255 bits
+  std::size_t g2_multiplications = 0;      // blst_p2_mult, 255 bits
+  // blst_p1s_mult_pippenger, each of so many points
+  std::vector<std::size_t> multi_products{};  // blst_p1s_mult_pippenger, each of this many points
+  std::vector<std::size_t> pairings{};        // blst_miller_loop_n, each of this many, and blst_final_exp
+  // NOLINTEND(readability-redundant-member-init)
+  std::size_t g1_hashes = 0;               // blst_hash_to_g1
+  std::size_t g2_hashes = 0;               // blst_hash_to_g2
+  std::size_t scalar_hashes = 0;           // blst_expand_message_xmd of hash_size bytes, blst_scalar_from_be_bytes
+  std::size_t g1_decodings = 0;            // blst_p1_uncompress, blst_p1_affine_in_g1
+  std::size_t g2_decodings = 0;            // blst_p2_uncompress, blst_p2_affine_in_g2
+  std::size_t g1_encodings = 0;            // blst_p1_compress of a point that was just computed
+  std::size_t g2_encodings = 0;            // blst_p2_compress
+  std::size_t hash_size = 64;
 
-struct SealFloor {
-  Bytes32 key;
-  Bytes plain;
-  std::size_t chunk = 0;
+  friend Recipe operator+(Recipe a, const Recipe& b);
 };
-Work seal_floor(const SealFloor& input);
 
-// These floors are in floor_hashes.cpp.
-
-// Hashes each message by Keccak-256.
-Work keccak_floor(std::vector<Bytes> messages);
-// Hashes by SHA-256 as often as a tree of this many leaves takes, over as many bytes.
-Work merkle_floor(std::size_t leaves, std::size_t leaf_size);
-// Takes SHA-256 of SHA-256 of the message, `times` times.
-Work double_hash_floor(Bytes message, std::size_t times);
+Work recipe_floor(const Recipe& recipe);
 
 }  // namespace caduceus::bench

@@ -10,8 +10,9 @@
 #include <fstream>
 #include <iostream>
 
-#include "bench/med_rows.h"
-#include "core/chain/bls_committee.h"
+#include "bench/processes.h"
+#include "bench/rows.h"
+#include "core/chain/committee.h"
 #include "core/med/pow.h"
 #include "host/med/med_server.h"
 #include "host/net/tls_transport.h"
@@ -40,15 +41,6 @@ struct Synced {
   std::uint64_t bytes = 0;   // of headers and bodies
   std::uint64_t resident = 0, peak = 0;  // of the node, in bytes
 };
-
-template <class T>
-T must(Result<T> result) {
-  if (!result) {
-    std::cerr << "caduceus-lab: " << result.error().message << '\n';
-    ::_exit(1);
-  }
-  return *std::move(result);
-}
 
 double seconds_since(Clock::time_point begin) { return std::chrono::duration<double>(Clock::now() - begin).count(); }
 
@@ -130,8 +122,8 @@ class Sync {
 
   // Makes the chain in the store of node 1.
   void make_chain() {
-    const auto store = must(store::open_rocks_store(store_of(1), MedStore::columns));
-    const auto med_store = must(MedStore::open(*store, terms_.net, terms_.genesis));
+    const auto store = or_exit(store::open_rocks_store(store_of(1), MedStore::columns));
+    const auto med_store = or_exit(MedStore::open(*store, terms_.net, terms_.genesis));
     med::Node node(terms_.committees, terms_.parameters, terms_.genesis, med_store->recover(), *med_store, {}, terms_.genesis.time);
     med::SignatureVerifier verifier(terms_.net, terms_.keys, 1U << 10U);
     for (std::uint64_t i = 1; i <= blocks; ++i) {
@@ -161,7 +153,7 @@ class Sync {
     TlsTransportOptions options{consortium_.credentials(identity(self)), "127.0.0.1:0", peers, {}, MedServer::limits(), {}};
     options.admits = [](const Caller& caller) { return caller.has_value(); };
     SystemRandom random;
-    const auto transport = must(start_tls_transport(loop, std::move(options), server.events(), random));
+    const auto transport = or_exit(start_tls_transport(loop, std::move(options), server.events(), random));
     server.start(*transport);
     then(transport->port());
     loop.run();
@@ -169,8 +161,8 @@ class Sync {
 
   void serve(std::size_t self, int out) {
     boost::asio::io_context loop(1);
-    const auto store = must(store::open_rocks_store(store_of(self), MedStore::columns));
-    const auto server = must(MedServer::open(loop, terms_, {identity(0)}, *store, {}));
+    const auto store = or_exit(store::open_rocks_store(store_of(self), MedStore::columns));
+    const auto server = or_exit(MedServer::open(loop, terms_, {identity(0)}, *store, {}));
     // Node 0 dials, so nobody asks for its address.
     with_transport(*server, loop, self, {{identity(0), "127.0.0.1:1"}},
                    [&](std::uint16_t port) { CHECK(::write(out, &port, sizeof port) == sizeof port); });
@@ -178,8 +170,8 @@ class Sync {
 
   void sync(const std::vector<std::string>& addresses, int out) {
     boost::asio::io_context loop(1);
-    const auto store = must(store::open_rocks_store(store_of(0), MedStore::columns));
-    const auto server = must(MedServer::open(loop, terms_, {identity(1), identity(2)}, *store, {}));
+    const auto store = or_exit(store::open_rocks_store(store_of(0), MedStore::columns));
+    const auto server = or_exit(MedServer::open(loop, terms_, {identity(1), identity(2)}, *store, {}));
     const auto begin = Clock::now();
     Synced synced;
     boost::asio::steady_timer timer(loop);

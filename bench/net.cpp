@@ -1,5 +1,3 @@
-#include "bench/net.h"
-
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -9,6 +7,7 @@
 #include <boost/asio/io_context.hpp>
 #include <memory>
 
+#include "bench/benchmarks.h"
 #include "core/base/check.h"
 #include "core/base/rng.h"
 #include "host/net/tls_transport.h"

@@ -2,12 +2,26 @@
 #pragma once
 
 #include <sys/types.h>
+#include <unistd.h>
 
 #include <cstdint>
+#include <iostream>
 #include <string>
 #include <vector>
 
+#include "core/base/result.h"
+
 namespace caduceus::bench {
+
+// Ends this process at once, with the error's words and status 1, if the environment failed.
+template <class T>
+T or_exit(Result<T> result) {
+  if (!result) {
+    std::cerr << "caduceus-lab: " << result.error().message << '\n';
+    ::_exit(1);
+  }
+  return *std::move(result);
+}
 
 // Returns loopback addresses whose ports nobody has, below those that the system gives to outgoing connections: a
 // process that is killed finds its own port again. Somebody could take one before we do, and then the run fails and

@@ -3,7 +3,7 @@
 // α_CB to b.
 #include <memory>
 
-#include "bench/recipe.h"
+#include "bench/floor.h"
 #include "bench/rows.h"
 #include "core/base/check.h"
 #include "test/published/taka.h"
@@ -11,23 +11,17 @@
 namespace caduceus::bench {
 namespace {
 
-using namespace published::taka;
-
-// Returns a point as it comes from the wire.
-template <class Point>
-Point received(const Point& point) {
-  return *Point::decode(point.encode());
-}
+namespace taka = published::taka;
 
 struct Published {
   static constexpr std::uint32_t record = 1;
 
   SeededRng rng{1};
-  Consent consent{{Role::doctor, {"dr-lee.st-luke"}, 1}, {Role::hospital, {"st-mary"}, 1}, Time(1'800'000'000'000)};
-  Secrets patient = Secrets::random(rng);
-  DoctorKey doctor = DoctorKey::random(rng);
-  Hospital hospital{consent.hospital, Secrets::random(rng), points_of(patient), {Scalar::random(rng)}};
-  G1 t_a1 = received(points_of(hospital.own).first);
+  taka::Consent consent{{Role::doctor, {"dr-lee.st-luke"}, 1}, {Role::hospital, {"st-mary"}, 1}, Time(1'800'000'000'000)};
+  taka::Secrets patient = taka::Secrets::random(rng);
+  taka::DoctorKey doctor = taka::DoctorKey::random(rng);
+  taka::Hospital hospital{consent.hospital, taka::Secrets::random(rng), taka::points_of(patient), {Scalar::random(rng)}};
+  G1 t_a1 = received(taka::points_of(hospital.own).first);
   Bytes emr = Bytes(4096, 0x5a);
 
   Published() {
@@ -37,33 +31,33 @@ struct Published {
 
   // Does C's work: makes the two points of the grant.
   [[nodiscard]] Bytes grant() const {
-    const Grant made = make_grant(patient.first, consent, {{record, hospital.factors[0]}});
+    const taka::Grant made = taka::make_grant(patient.first, consent, {{record, hospital.factors[0]}});
     Writer writer;
     write(writer, made.alpha);
     write(writer, made.factors.at(record));
     return writer.take();
   }
   // Does B's work.
-  [[nodiscard]] Grant receive(const Bytes& bytes) const {
-    Grant grant{consent, {}, {}};
+  [[nodiscard]] taka::Grant receive(const Bytes& bytes) const {
+    taka::Grant grant{consent, {}, {}};
     Reader reader(bytes);
     CHECK(read(reader, grant.alpha).has_value() && read(reader, grant.factors[record]).has_value());
     return grant;
   }
   struct Sent {
-    Request request;
+    taka::Request request;
     Bytes alpha_cb;  // its one point
   };
-  [[nodiscard]] Sent ask(const Grant& grant, const Scalar& b) const {
-    const Request request = make_request(doctor, grant, {record, Time(1)}, b);
+  [[nodiscard]] Sent ask(const taka::Grant& grant, const Scalar& b) const {
+    const taka::Request request = taka::make_request(doctor, grant, {record, Time(1)}, b);
     return {request, encode(request.alpha_cb)};
   }
-  [[nodiscard]] bool open(const Grant& grant, const Scalar& b, const Bytes& answer) const {
-    return open_answer(record_secret(b, t_a1, grant.factors.at(record)), answer).has_value();
+  [[nodiscard]] bool open(const taka::Grant& grant, const Scalar& b, const Bytes& answer) const {
+    return taka::open_answer(taka::record_secret(b, t_a1, grant.factors.at(record)), answer).has_value();
   }
   // Does A's work.
   Bytes serve(const Sent& sent) {
-    Request request = sent.request;
+    taka::Request request = sent.request;
     request.alpha_cb = *G2::decode(sent.alpha_cb);
     const auto accepted = hospital.check(doctor.public_key, request, Time(1));
     CHECK(accepted.has_value());
@@ -75,20 +69,20 @@ struct Published {
   }
 };
 
-Case patient_case() {
+Case published_patient_case() {
   const auto given = std::make_shared<Published>();
   const std::size_t bytes = given->consent_size() + sizeof Published::record + given->grant().size();
   return {[=] { return !given->grant().empty(); }, recipe_floor({.g2_multiplications = 2, .scalar_hashes = 2, .g2_encodings = 2}), bytes};
 }
 
-Case doctor_case() {
+Case published_doctor_case() {
   const auto given = std::make_shared<Published>();
   const Bytes grant = given->grant();
   const Scalar b = Scalar::random(given->rng);
   const Bytes answer = given->serve(given->ask(given->receive(grant), b));
-  const std::size_t bytes = given->consent_size() + sizeof(Request::n) + G2::encoded_size + 2 * Scalar::encoded_size;
+  const std::size_t bytes = given->consent_size() + sizeof(taka::Request::n) + G2::encoded_size + 2 * Scalar::encoded_size;
   return {[=] {
-            const Grant received = given->receive(grant);
+            const taka::Grant received = given->receive(grant);
             static_cast<void>(given->ask(received, b));
             return given->open(received, b, answer);
           },
@@ -102,7 +96,7 @@ Case doctor_case() {
           bytes};
 }
 
-Case hospital_case() {
+Case published_hospital_case() {
   const auto given = std::make_shared<Published>();
   const auto sent = given->ask(given->receive(given->grant()), Scalar::random(given->rng));
   return {
@@ -116,9 +110,9 @@ Case hospital_case() {
 
 std::vector<Row> published_rows() {
   return {
-      {"taka.published.patient", patient_case, {}},
-      {"taka.published.doctor", doctor_case, {}},
-      {"taka.published.hospital", hospital_case, {}},
+      {"taka.published.patient", published_patient_case, {}},
+      {"taka.published.doctor", published_doctor_case, {}},
+      {"taka.published.hospital", published_hospital_case, {}},
   };
 }
 

@@ -1,7 +1,9 @@
-// Lists the rows of crypto_rows(), by what they are about, and what they share.
+// Lists the rows of crypto_rows() and run_med(), by what they are about, and what they share.
 #pragma once
 
+#include <functional>
 #include <initializer_list>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,10 +26,26 @@ HashInput hash_input(std::string_view tag, std::initializer_list<ByteView> parts
 // Returns the n-th doctor of the benchmark.
 Identity doctor(std::size_t n);
 
+// Returns a point as it comes from the wire, which is affine inside.
+template <class Point>
+Point received(const Point& point) {
+  return *Point::decode(point.encode());
+}
+
 template <class Point>
 Bytes encoded(const Point& point) {
   const auto bytes = point.encode();
   return {bytes.begin(), bytes.end()};
 }
+
+struct MedRow {
+  std::string name;
+  std::function<nlohmann::ordered_json(double seconds)> measure;
+};
+std::vector<MedRow> med_block_rows();  // block.verify, tx.bytes, light.proof
+std::vector<MedRow> med_sync_rows();   // sync, memory: a run has these once, for a minute or two
+
+// Prints a row with fields of its own: a JSON object, or the name and value of each field.
+void print_fields(std::ostream& out, const nlohmann::ordered_json& line, bool json);
 
 }  // namespace caduceus::bench

@@ -4,7 +4,7 @@
 #include <memory>
 #include <numeric>
 
-#include "bench/recipe.h"
+#include "bench/floor.h"
 #include "bench/rows.h"
 #include "core/base/check.h"
 #include "core/crypto/emergency.h"
@@ -17,7 +17,7 @@ namespace caduceus::bench {
 namespace {
 
 template <class T>
-T must(Checked<T> checked) {
+T unless_refused(Checked<T> checked) {
   CHECK(checked.has_value());
   return std::move(*checked);
 }
@@ -29,20 +29,21 @@ struct Parties {
 
   SeededRng rng{1};
   MasterSecrets secrets = MasterSecrets::random(rng);
-  SystemParameters parameters = must(decode<SystemParameters>(encode(SystemParameters::of(secrets))));
+  SystemParameters parameters = unless_refused(decode<SystemParameters>(encode(SystemParameters::of(secrets))));
   const G1& ppub = parameters.signing;
   IdentityKeys patient = enrol({Role::patient, {"p4t13nt"}, 1});
   IdentityKeys hospital = enrol({Role::hospital, {"st-mary"}, 1});
   IdentityKeys employer = enrol({Role::hospital, {"st-luke"}, 1});
   IdentityKeys doctor = enrol({Role::doctor, {"dr-lee.st-luke"}, 1});
-  SealingKey sealing = must(decode<SealingKey>(encode_secret(SealingKey::random(hospital.signing.identity, rng)).expose()));
-  SignedLicence licence = must(
+  SealingKey sealing = unless_refused(decode<SealingKey>(encode_secret(SealingKey::random(hospital.signing.identity, rng)).expose()));
+  SignedLicence licence = unless_refused(
       issue_licence(ppub, employer.signing,
                     {employer.signing.identity, doctor.signing.identity, 3, Time(now.value() - 1), Time(now.value() + 1'000'000)}, rng));
 
-  Initiator patient_side = must(Initiator::begin(patient.signing.verification_key(), hospital.signing.verification_key(), rng));
+  Initiator patient_side = unless_refused(Initiator::begin(patient.signing.verification_key(), hospital.signing.verification_key(), rng));
   Bytes hello = encode(patient_side.hello());
-  Responder hospital_side = must(Responder::answer(ppub, hospital, patient.signing.verification_key(), must(decode<Hello>(hello)), rng));
+  Responder hospital_side =
+      unless_refused(Responder::answer(ppub, hospital, patient.signing.verification_key(), unless_refused(decode<Hello>(hello)), rng));
   Bytes reply = encode(hospital_side.reply());
   Bytes confirm;
 
@@ -51,9 +52,9 @@ struct Parties {
   std::vector<SecretKey> tokens;
 
   Parties() {
-    confirm = encode(must(patient_side.receive(ppub, patient, must(decode<Reply>(reply)), rng)));
-    must_hold(patient_side.receive(must(hospital_side.receive(ppub, must(decode<Confirm>(confirm))))));
-    factors = must(encryption_factors(patient_side.factors(), 1, 10));
+    confirm = encode(unless_refused(patient_side.receive(ppub, patient, unless_refused(decode<Reply>(reply)), rng)));
+    must_hold(patient_side.receive(unless_refused(hospital_side.receive(ppub, unless_refused(decode<Confirm>(confirm))))));
+    factors = unless_refused(encryption_factors(patient_side.factors(), 1, 10));
     for (const auto& factor : factors) {
       tokens.push_back(emergency_token(factor));
       RecordBody body;
@@ -65,8 +66,9 @@ struct Parties {
   static void must_hold(const Checked<void>& checked) { CHECK(checked.has_value()); }
   IdentityKeys enrol(const Identity& identity) {
     const PendingRegistration pending = begin_registration(ppub, identity, rng);
-    const auto keys = must(accept_keys(parameters, pending, must(issue_keys(secrets, parameters, pending.request, rng))));
-    return must(decode<IdentityKeys>(encode_secret(keys).expose()));  // affine inside, as a keystore gives them
+    const auto keys =
+        unless_refused(accept_keys(parameters, pending, unless_refused(issue_keys(secrets, parameters, pending.request, rng))));
+    return unless_refused(decode<IdentityKeys>(encode_secret(keys).expose()));  // affine inside, as a keystore gives them
   }
 
   static RecordPlaces places(std::size_t n) {
@@ -92,36 +94,36 @@ struct Parties {
                         Time(now.value() + 1'000'000),
                         {"treatment"},
                         1};
-    return encode(must(make_grant(policy, patient_side, pointers(factors, n))));
+    return encode(unless_refused(make_grant(policy, patient_side, pointers(factors, n))));
   }
   // Does B's work: makes the request, sealed to A.
   std::pair<GrantRequester, Bytes> ask(const Grant& grant) {
-    auto requester = must(GrantRequester::begin(ppub, doctor.signing, licence, grant, grant.policy.records, now, rng));
+    auto requester = unless_refused(GrantRequester::begin(ppub, doctor.signing, licence, grant, grant.policy.records, now, rng));
     const Bytes sealed = encode(seal_to(sealing.identity, sealing.public_key, "req", encode(requester.request()), rng));
     return {std::move(requester), sealed};
   }
   // Does A's work, from the sealed request to the answer.
   Bytes serve(const Bytes& sealed) {
-    const SecretBytes opened = must(open_sealed(sealing, "req", must(decode<SealedTo>(sealed))));
-    const auto request = must(decode<GrantRequest>(opened.expose()));
+    const SecretBytes opened = unless_refused(open_sealed(sealing, "req", unless_refused(decode<SealedTo>(sealed))));
+    const auto request = unless_refused(decode<GrantRequest>(opened.expose()));
     const HospitalView view{now, now, doctor.signing.verification_key(), employer.signing.verification_key(), false};
-    auto accepted = must(AcceptedRequest::check(ppub, hospital.signing.identity, hospital_side, request, view, {}, rng));
+    auto accepted = unless_refused(AcceptedRequest::check(ppub, hospital.signing.identity, hospital_side, request, view, {}, rng));
     accepted.persisted();
     const std::size_t n = request.records.items.size();
-    return encode(must(accepted.answer(pointers(factors, n), pointers(bodies, n))));
+    return encode(unless_refused(accepted.answer(pointers(factors, n), pointers(bodies, n))));
   }
 
   // These make an emergency reading of record 1.
   EmergencyScope scope() { return {patient.signing.identity, hospital.signing.identity, {{{1, 1}}}, rng.bytes<32>()}; }
   std::pair<EmergencyRequester, Bytes> ask_in_emergency(const EmergencyScope& scope) {
-    auto requester =
-        must(EmergencyRequester::begin(ppub, doctor, licence, EmergencyKind::read, scope, Bytes32{7}, pointers(tokens, 1), now, rng));
+    auto requester = unless_refused(
+        EmergencyRequester::begin(ppub, doctor, licence, EmergencyKind::read, scope, Bytes32{7}, pointers(tokens, 1), now, rng));
     const Bytes sealed = encode(seal_to(sealing.identity, sealing.public_key, "emergency", encode(requester.request()), rng));
     return {std::move(requester), sealed};
   }
   Bytes serve_in_emergency(const Bytes& sealed) {
-    const SecretBytes opened = must(open_sealed(sealing, "emergency", must(decode<SealedTo>(sealed))));
-    const auto request = must(decode<EmergencyRequest>(opened.expose()));
+    const SecretBytes opened = unless_refused(open_sealed(sealing, "emergency", unless_refused(decode<SealedTo>(sealed))));
+    const auto request = unless_refused(decode<EmergencyRequest>(opened.expose()));
     const Identity& asking = doctor.signing.identity;
     const CommittedEmergency committed{EmergencyKind::read,
                                        asking,
@@ -131,9 +133,9 @@ struct Parties {
                                        now,
                                        now};
     const EmergencyView view{now, now, committed, doctor.signing.verification_key(), employer.signing.verification_key(), false};
-    auto accepted = must(AcceptedEmergency::check(ppub, hospital, request, pointers(tokens, 1), view, {}, rng));
+    auto accepted = unless_refused(AcceptedEmergency::check(ppub, hospital, request, pointers(tokens, 1), view, {}, rng));
     accepted.persisted();
-    return encode(must(accepted.answer_records(pointers(bodies, 1))));
+    return encode(unless_refused(accepted.answer_records(pointers(bodies, 1))));
   }
 };
 
@@ -171,26 +173,26 @@ Case patient_case(std::size_t n) {
 Case doctor_case(std::size_t n) {
   const auto given = std::make_shared<Parties>();
   const Bytes grant = given->grant(n);
-  const auto first = std::make_shared<std::pair<GrantRequester, Bytes>>(given->ask(must(decode<Grant>(grant))));
+  const auto first = std::make_shared<std::pair<GrantRequester, Bytes>>(given->ask(unless_refused(decode<Grant>(grant))));
   const Bytes answer = given->serve(first->second);
   return {[=] {
-            static_cast<void>(given->ask(must(decode<Grant>(grant))));
-            return first->first.open(must(decode<Answer>(answer))).has_value();
+            static_cast<void>(given->ask(unless_refused(decode<Grant>(grant))));
+            return first->first.open(unless_refused(decode<Answer>(answer))).has_value();
           },
           recipe_floor(doctor_recipe(n)), first->second.size()};
 }
 
 Case hospital_case(std::size_t n) {
   const auto given = std::make_shared<Parties>();
-  const Bytes sealed = given->ask(must(decode<Grant>(given->grant(n)))).second;
+  const Bytes sealed = given->ask(unless_refused(decode<Grant>(given->grant(n)))).second;
   return {[=] { return !given->serve(sealed).empty(); }, recipe_floor(hospital_recipe(n)), given->serve(sealed).size()};
 }
 
 Case share_case(std::size_t n) {
   const auto given = std::make_shared<Parties>();
   return {[=] {
-            const auto [requester, sealed] = given->ask(must(decode<Grant>(given->grant(n))));
-            return requester.open(must(decode<Answer>(given->serve(sealed)))).has_value();
+            const auto [requester, sealed] = given->ask(unless_refused(decode<Grant>(given->grant(n))));
+            return requester.open(unless_refused(decode<Answer>(given->serve(sealed)))).has_value();
           },
           recipe_floor(patient_recipe(n) + doctor_recipe(n) + hospital_recipe(n))};
 }
@@ -198,19 +200,20 @@ Case share_case(std::size_t n) {
 Case first_visit_patient_case() {
   const auto given = std::make_shared<Parties>();
   const auto begun = encode_secret(
-      must(Initiator::begin(given->patient.signing.verification_key(), given->hospital.signing.verification_key(), given->rng)));
+      unless_refused(Initiator::begin(given->patient.signing.verification_key(), given->hospital.signing.verification_key(), given->rng)));
   const auto initiator = std::make_shared<SecretBytes>(ByteView(begun.expose()));
-  const auto hello = must(decode<Initiator>(begun.expose())).hello();
+  const auto hello = unless_refused(decode<Initiator>(begun.expose())).hello();
   const Bytes reply =
-      encode(must(Responder::answer(given->ppub, given->hospital, given->patient.signing.verification_key(), hello, given->rng)).reply());
+      encode(unless_refused(Responder::answer(given->ppub, given->hospital, given->patient.signing.verification_key(), hello, given->rng))
+                 .reply());
   return {[=] {
-            static_cast<void>(encode(
-                must(Initiator::begin(given->patient.signing.verification_key(), given->hospital.signing.verification_key(), given->rng))
-                    .hello()));
+            static_cast<void>(encode(unless_refused(Initiator::begin(given->patient.signing.verification_key(),
+                                                                     given->hospital.signing.verification_key(), given->rng))
+                                         .hello()));
             // Decoding what the patient stored costs four points that she would hold in memory. The floor has them,
             // too.
-            auto side = must(decode<Initiator>(initiator->expose()));
-            return side.receive(given->ppub, given->patient, must(decode<Reply>(reply)), given->rng).has_value();
+            auto side = unless_refused(decode<Initiator>(initiator->expose()));
+            return side.receive(given->ppub, given->patient, unless_refused(decode<Reply>(reply)), given->rng).has_value();
           },
           recipe_floor({.g1_multiplications = 7,
                         .g2_multiplications = 1,
@@ -228,21 +231,22 @@ Case first_visit_patient_case() {
 Case first_visit_hospital_case() {
   const auto given = std::make_shared<Parties>();
   const auto stored = std::make_shared<SecretBytes>(encode_secret(given->hospital_side));
-  return {[=] {
-            static_cast<void>(encode(must(Responder::answer(given->ppub, given->hospital, given->patient.signing.verification_key(),
-                                                            must(decode<Hello>(given->hello)), given->rng))
-                                         .reply()));
-            return given->hospital_side.receive(given->ppub, must(decode<Confirm>(given->confirm))).has_value();
-          },
-          recipe_floor({.g1_multiplications = 7,
-                        .multi_products = {3},
-                        .pairings = {2, 1},
-                        .g1_hashes = 1,
-                        .scalar_hashes = 4,
-                        .g1_decodings = 4,
-                        .g2_decodings = 1,
-                        .g1_encodings = 6}),
-          given->reply.size() + 32};
+  return {
+      [=] {
+        static_cast<void>(encode(unless_refused(Responder::answer(given->ppub, given->hospital, given->patient.signing.verification_key(),
+                                                                  unless_refused(decode<Hello>(given->hello)), given->rng))
+                                     .reply()));
+        return given->hospital_side.receive(given->ppub, unless_refused(decode<Confirm>(given->confirm))).has_value();
+      },
+      recipe_floor({.g1_multiplications = 7,
+                    .multi_products = {3},
+                    .pairings = {2, 1},
+                    .g1_hashes = 1,
+                    .scalar_hashes = 4,
+                    .g1_decodings = 4,
+                    .g2_decodings = 1,
+                    .g1_encodings = 6}),
+      given->reply.size() + 32};
 }
 
 Case emergency_doctor_case() {
@@ -253,7 +257,7 @@ Case emergency_doctor_case() {
   return {
       [=] {
         static_cast<void>(given->ask_in_emergency(scope));
-        return first->first.open_records(given->doctor, must(decode<Answer>(answer))).has_value();
+        return first->first.open_records(given->doctor, unless_refused(decode<Answer>(answer))).has_value();
       },
       recipe_floor({.g1_multiplications = 6, .pairings = {1}, .g2_hashes = 1, .scalar_hashes = 3, .g1_decodings = 1, .g1_encodings = 6}),
       first->second.size()};
@@ -294,12 +298,13 @@ struct Scans {
 // Measures our own code, apart from libfec's and OpenSSL's parts, which have no floor.
 Case fuzzy_generate_case() {
   const auto scans = std::make_shared<Scans>();
-  return {
-      [=] { return generate(scans->first, scans->rng).has_value(); }, {}, encode(must(generate(scans->first, scans->rng)).helper).size()};
+  return {[=] { return generate(scans->first, scans->rng).has_value(); },
+          {},
+          encode(unless_refused(generate(scans->first, scans->rng)).helper).size()};
 }
 Case fuzzy_reproduce_case() {
   const auto scans = std::make_shared<Scans>();
-  const Helper helper = must(generate(scans->first, scans->rng)).helper;
+  const Helper helper = unless_refused(generate(scans->first, scans->rng)).helper;
   return {[=] { return reproduce(scans->second, helper).has_value(); }, {}, 0};
 }
 

@@ -1,20 +1,20 @@
+// Measures the rows of `bench crypto` about signatures: ours, alone and aggregated, and OpenSSL's beside them.
+#include <openssl/evp.h>
+
 #include <memory>
 
 #include "bench/rows.h"
+#include "core/base/check.h"
 #include "core/crypto/aead.h"
+#include "core/crypto/aggregate_signature.h"
 #include "core/crypto/certificateless_signature.h"
+#include "core/crypto/hash.h"
 #include "core/crypto/multi_signature.h"
 
 namespace caduceus::bench {
 namespace {
 
 constexpr std::string_view purpose = "request";
-
-// Returns a point as it comes from the wire, which is affine inside.
-template <class Point>
-Point received(const Point& point) {
-  return *Point::decode(point.encode());
-}
 
 Case pairing_case() {
   SeededRng rng(1);
@@ -108,6 +108,171 @@ Case seal_case() {
           seal_stream(*key, {}, plain, *rng).size()};
 }
 
+constexpr std::size_t most_signers = 10'000;
+
+OneTimeString the_string() { return slot_string(NetworkId{}, {Epoch(2'900'000), 0}); }
+
+HashInput string_input() { return hash_input("CADUCEUS-V1-H1-W", {the_string().bytes}); }
+
+HashInput challenge_input(const SignedMessage& message) {
+  return hash_input("CADUCEUS-V1-H0", {message.message, encode(message.signer), message.w.bytes});
+}
+
+// Signers are doctors who have each signed a message of their own under one w. They are made when they are first asked
+// for, and kept for the next row.
+class Signers {
+ public:
+  Signers() : secrets_(MasterSecrets::random(rng_)), parameters_(*decode<SystemParameters>(encode(SystemParameters::of(secrets_)))) {}
+
+  std::span<const SignedMessage> messages(std::size_t count) {
+    grow(count);
+    return std::span(messages_).first(count);
+  }
+  AggregateSignature aggregated(std::size_t count) {
+    const auto some = messages(count);
+    const AggregateSignature sum = *aggregate(some, std::span(signatures_).first(count));
+    return *decode_aggregate(encode_aggregate(sum), some);  // as it comes from the wire
+  }
+  [[nodiscard]] const SystemParameters& parameters() const { return parameters_; }
+  // Returns a key as a keystore gives it.
+  [[nodiscard]] AggregateKey key() const {
+    const AggregateKey key = extract_aggregate_key(secrets_.aggregate, doctor(0));
+    return *decode<AggregateKey>(encode_secret(key).expose());
+  }
+  Rng& rng() { return rng_; }
+
+ private:
+  void grow(std::size_t count) {
+    while (messages_.size() < count) {
+      const Identity signer = doctor(messages_.size());
+      messages_.push_back({signer, rng_.bytes<32>(), the_string()});
+      const AggregateKey key = extract_aggregate_key(secrets_.aggregate, signer);
+      signatures_.push_back(sign(key, messages_.back().message, UnusedString::assume_unused(the_string()), rng_));
+    }
+  }
+
+  SeededRng rng_{5};
+  MasterSecrets secrets_;
+  SystemParameters parameters_;
+  std::vector<SignedMessage> messages_;
+  std::vector<IndividualSignature> signatures_;
+};
+
+Case sign_case(Signers& signers) {
+  const auto key = std::make_shared<const AggregateKey>(signers.key());
+  const SignedMessage message{key->identity, signers.rng().bytes<32>(), the_string()};
+  AggregateSignFloor floor{challenge_input(message), string_input(), encoded(key->k0.expose()), encoded(key->k1.expose()),
+                           encoded(Scalar::random(signers.rng()))};
+  return {[key, message, &signers] {
+            const auto signature = sign(*key, message.message, UnusedString::assume_unused(message.w), signers.rng());
+            return !signature.s.is_identity();
+          },
+          aggregate_sign_floor(floor), G1::encoded_size + G2::encoded_size};
+}
+
+AggregateVerifyFloor verify_floor(Signers& signers, std::span<const SignedMessage> messages, const AggregateSignature& aggregate,
+                                  bool cold) {
+  AggregateVerifyFloor floor;
+  floor.string = string_input();
+  for (const SignedMessage& message : messages) {
+    const Bytes id = encode(message.signer);
+    floor.challenges.push_back(challenge_input(message));
+    floor.signature0.push_back(hash_input("CADUCEUS-V1-H1-SIG0", {id}));
+    floor.signature1.push_back(hash_input("CADUCEUS-V1-H1-SIG1", {id}));
+  }
+  floor.cold = cold;
+  floor.s = encoded(aggregate.sums[0].s);
+  floor.t = encoded(aggregate.sums[0].t);
+  floor.parameter = encoded(signers.parameters().aggregate_g2);
+  return floor;
+}
+
+Case verify_case(Signers& signers, std::size_t count, bool cold) {
+  const auto messages = signers.messages(count);
+  const AggregateSignature aggregate = signers.aggregated(count);
+  // A cold cache is an empty one, each time.
+  const auto cache = std::make_shared<HashedIdentities>(most_signers);
+  return {[=, &signers] {
+            if (cold) *cache = HashedIdentities(most_signers);
+            return verify(signers.parameters(), messages, aggregate, *cache, signers.rng()).has_value();
+          },
+          aggregate_verify_floor(verify_floor(signers, messages, aggregate, cold)), encode_aggregate(aggregate).size()};
+}
+
+constexpr std::size_t signature_size = 64;  // two numbers of 32 bytes; ECDSA's DER form has a few more
+
+struct Free {
+  void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
+  void operator()(EVP_PKEY_CTX* context) const { EVP_PKEY_CTX_free(context); }
+  void operator()(EVP_MD_CTX* context) const { EVP_MD_CTX_free(context); }
+};
+using Key = std::unique_ptr<EVP_PKEY, Free>;
+using KeyContext = std::unique_ptr<EVP_PKEY_CTX, Free>;
+using MessageContext = std::unique_ptr<EVP_MD_CTX, Free>;
+
+struct Signed {
+  Key key;
+  KeyContext ecdsa;
+  MessageContext ed25519;
+  Bytes32 digest{};
+  Bytes signature;
+};
+
+Bytes32 digest_of(std::size_t n) { return hash({big_endian(static_cast<std::uint64_t>(n))}); }
+
+Signed ecdsa_signed(std::size_t n) {
+  Signed one{Key(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")), nullptr, nullptr, digest_of(n), Bytes(80)};
+  const KeyContext signer(EVP_PKEY_CTX_new(one.key.get(), nullptr));
+  std::size_t length = one.signature.size();
+  CHECK(EVP_PKEY_sign_init(signer.get()) == 1);
+  CHECK(EVP_PKEY_sign(signer.get(), one.signature.data(), &length, one.digest.data(), one.digest.size()) == 1);
+  one.signature.resize(length);
+  one.ecdsa.reset(EVP_PKEY_CTX_new(one.key.get(), nullptr));
+  CHECK(EVP_PKEY_verify_init(one.ecdsa.get()) == 1);
+  return one;
+}
+
+Signed ed25519_signed(std::size_t n) {
+  Signed one{Key(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519")), nullptr, nullptr, digest_of(n), Bytes(signature_size)};
+  const MessageContext signer(EVP_MD_CTX_new());
+  std::size_t length = one.signature.size();
+  CHECK(EVP_DigestSignInit(signer.get(), nullptr, nullptr, nullptr, one.key.get()) == 1);
+  CHECK(EVP_DigestSign(signer.get(), one.signature.data(), &length, one.digest.data(), one.digest.size()) == 1);
+  one.ed25519.reset(EVP_MD_CTX_new());
+  CHECK(EVP_DigestVerifyInit(one.ed25519.get(), nullptr, nullptr, nullptr, one.key.get()) == 1);
+  return one;
+}
+
+std::shared_ptr<std::vector<Signed>> many(std::size_t count, Signed (*make)(std::size_t)) {
+  auto all = std::make_shared<std::vector<Signed>>();
+  for (std::size_t n = 0; n < count; ++n) all->push_back(make(n));
+  return all;
+}
+
+Case ecdsa_case(std::size_t count) {
+  return {[all = many(count, ecdsa_signed)] {
+            bool good = true;
+            for (const Signed& one : *all) {
+              good &=
+                  EVP_PKEY_verify(one.ecdsa.get(), one.signature.data(), one.signature.size(), one.digest.data(), one.digest.size()) == 1;
+            }
+            return good;
+          },
+          nullptr, count * signature_size};
+}
+
+Case ed25519_case(std::size_t count) {
+  return {[all = many(count, ed25519_signed)] {
+            bool good = true;
+            for (const Signed& one : *all) {
+              good &= EVP_DigestVerify(one.ed25519.get(), one.signature.data(), one.signature.size(), one.digest.data(),
+                                       one.digest.size()) == 1;
+            }
+            return good;
+          },
+          nullptr, count * signature_size};
+}
+
 }  // namespace
 
 std::vector<Row> signature_rows() {
@@ -123,6 +288,29 @@ std::vector<Row> signature_rows() {
   }
   rows.push_back({"aead.seal.1MiB", seal_case, {}});
   return rows;
+}
+
+std::vector<Row> aggregate_rows() {
+  const auto signers = std::make_shared<Signers>();
+  std::vector<Row> rows{{"ibas.sign", [signers] { return sign_case(*signers); }, {}}};
+  for (const std::size_t count : {1U, 10U, 100U, 1000U, 10'000U}) {
+    std::string rival;
+    if (count >= 1000) rival = rows.emplace_back(ecdsa_row(count)).name;
+    const std::string name = "ibas.verify." + std::to_string(count);
+    rows.push_back({name, [=] { return verify_case(*signers, count, false); }, rival});
+    rows.push_back({name + ".cold", [=] { return verify_case(*signers, count, true); }, {}});
+  }
+  return rows;
+}
+
+// Measures what one would use without aggregation: OpenSSL's signatures, verified one by one, each under a key of its
+// own. The keys are parsed, and each has its context ready, which is more than a verifier would have.
+Row ecdsa_row(std::size_t signatures) {
+  return {"ecdsa_p256.verify." + std::to_string(signatures), [signatures] { return ecdsa_case(signatures); }, {}};
+}
+
+Row ed25519_row(std::size_t signatures) {
+  return {"ed25519.verify." + std::to_string(signatures), [signatures] { return ed25519_case(signatures); }, {}};
 }
 
 }  // namespace caduceus::bench

@@ -1,7 +1,5 @@
 // Measures a hospital's records on its disk or in an S3 service, and the same bytes by bare system calls or requests,
 // OpenSSL's AES-GCM and its SHA-256.
-#include "bench/store.h"
-
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -12,18 +10,17 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "bench/benchmarks.h"
 #include "bench/floor.h"
-#include "bench/med_rows.h"
-#include "bench/store_many.h"
-#include "bench/wall.h"
+#include "bench/measure.h"
+#include "bench/rows.h"
 #include "core/base/check.h"
 #include "core/crypto/hash.h"
 #include "host/fhir/bundle.h"
 #include "host/records/record_store.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
+#include "host/store/blob_store.h"
 #include "host/store/durable_file.h"
-#include "host/store/file_blob_store.h"
-#include "host/store/file_descriptor.h"
 #include "host/store/rocks_store.h"
 #include "host/store/s3_blob_store.h"
 #include "test/temporary_folder.h"
@@ -35,19 +32,19 @@ using Fields = nlohmann::ordered_json;
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t piece_size = 64 << 10;
-constexpr std::size_t least_rounds = 3;
+constexpr std::size_t least_store_rounds = 3;
 
 // Gives `take` this many bytes, as pieces of one buffer.
 void in_pieces(ByteView buffer, std::size_t size, const auto& take) {
   for (std::size_t done = 0; done < size; done += piece_size) take(buffer.first(std::min(piece_size, size - done)));
 }
 
-using Service = std::optional<store::S3Service>;
+using MaybeS3 = std::optional<store::S3Service>;
 
 // Records keeps records as a hospital has them.
 class Records {
  public:
-  explicit Records(const Service& service)
+  explicit Records(const MaybeS3& service)
       : blobs_(must(service ? store::open_s3_blob_store(*service) : store::open_file_blob_store(folder_.path() / "blobs"))),
         is_service_(service.has_value()) {}
   Records(const Records&) = delete;
@@ -89,7 +86,7 @@ class Records {
 // StoreBench has records of one size, and beside them what disk or service take by themselves.
 class StoreBench {
  public:
-  StoreBench(std::size_t size, const Service& service)
+  StoreBench(std::size_t size, const MaybeS3& service)
       : size_(size), is_service_(service.has_value()), buffer_(std::min(size, piece_size)), records_(service) {
     SeededRng(1).fill(buffer_);
   }
@@ -178,11 +175,11 @@ Fields fields(std::size_t size, const Samples& us, bool hashes, const std::strin
 }
 
 // Measures the operation and its floors in turns, for `seconds`. The median of each counts.
-std::pair<Fields, Fields> measure_size(std::size_t size, const Service& service, double seconds) {
+std::pair<Fields, Fields> measure_size(std::size_t size, const MaybeS3& service, double seconds) {
   StoreBench bench(size, service);
   Samples put, get;
   const auto end = Clock::now() + std::chrono::duration<double>(seconds);
-  while (put.ours.size() < least_rounds || Clock::now() < end) {
+  while (put.ours.size() < least_store_rounds || Clock::now() < end) {
     put.ours.push_back(us_of([&] { bench.put(); }));
     put.bare.push_back(us_of([&] { bench.put_bare(); }));
     put.gcm.push_back(us_of([&] { bench.seal_bare(); }));
@@ -196,12 +193,12 @@ std::pair<Fields, Fields> measure_size(std::size_t size, const Service& service,
 }
 
 // Measures as many records at a time as a hospital has threads that wait for a service.
-Fields measure_at_once(std::size_t size, const Service& service, double seconds) {
+Fields measure_at_once(std::size_t size, const MaybeS3& service, double seconds) {
   constexpr std::size_t threads = 8;
   StoreBench bench(size, service);
   std::vector<double> us;
   const auto end = Clock::now() + std::chrono::duration<double>(seconds);
-  while (us.size() < least_rounds || Clock::now() < end) us.push_back(us_of([&] { bench.put_at_once(threads); }) / threads);
+  while (us.size() < least_store_rounds || Clock::now() < end) us.push_back(us_of([&] { bench.put_at_once(threads); }) / threads);
   return {{"us", rounded(median(us))}, {"mb_per_s", rounded(static_cast<double>(size) / median(us))}, {"threads", threads}};
 }
 
@@ -214,7 +211,7 @@ Bytes read_patient() {
 
 // Measures a patient's records out of a FHIR bundle, each of them stored. In turns with this it measures the import
 // without the storing, and AES-GCM of as many bytes.
-Fields measure_import(const Service& service, double seconds) {
+Fields measure_import(const MaybeS3& service, double seconds) {
   const Bytes bundle = read_patient();
   Records records(service);
   const auto import = [&] {
@@ -231,7 +228,7 @@ Fields measure_import(const Service& service, double seconds) {
   const Work seal = seal_floor({{3}, buffer, piece_size});
   std::vector<double> all, import_only, gcm;
   const auto end = Clock::now() + std::chrono::duration<double>(seconds);
-  while (all.size() < least_rounds || Clock::now() < end) {
+  while (all.size() < least_store_rounds || Clock::now() < end) {
     all.push_back(us_of([&] {
       for (const fhir::Emr& emr : import().records) {
         const Bytes& content = std::get<Bytes>(emr.content);

@@ -1,5 +1,3 @@
-#include "bench/store_many.h"
-
 #include <array>
 #include <atomic>
 #include <fstream>
@@ -8,12 +6,13 @@
 #include <string>
 #include <thread>
 
-#include "bench/med_rows.h"
-#include "bench/wall.h"
+#include "bench/benchmarks.h"
+#include "bench/measure.h"
+#include "bench/rows.h"
 #include "core/base/rng.h"
 #include "host/records/record_store.h"
-#include "host/runtime/system_random.h"
-#include "host/store/file_blob_store.h"
+#include "host/runtime/system.h"
+#include "host/store/blob_store.h"
 #include "host/store/rocks_store.h"
 #include "test/temporary_folder.h"
 
@@ -77,7 +76,7 @@ std::vector<RecordId> fill(RecordStore& records, std::size_t count) {
   return sample;
 }
 
-void read_whole(const RecordStore& records, const RecordId& id) {
+void read_record(const RecordStore& records, const RecordId& id) {
   auto reader = must(records.read(id));
   CHECK(reader && must(reader->next()).size() == record_size);
 }
@@ -97,7 +96,7 @@ nlohmann::ordered_json measure_many(std::size_t records) {
   const double reopened = anonymous_mib();
   std::vector<double> get, absent;
   for (const RecordId& id : sample) {
-    get.push_back(us_of([&] { read_whole(opened->records, id); }));
+    get.push_back(us_of([&] { read_record(opened->records, id); }));
     absent.push_back(us_of([&, other = rng.bytes<sizeof(RecordId)>()] { CHECK(!must(opened->records.read(other))); }));
   }
   opened.reset();

@@ -1,7 +1,7 @@
-# One target a folder. A folder's CMakeLists.txt says what it holds and what it may use:
+# One target a folder. Its CMakeLists.txt, or that of the folder above, says what it holds and what it may use:
 #
 #   caduceus_library(crypto HEADERS … SOURCES … [SEPARATE …] USES base PRIVATE_USES blst)
-#   caduceus_test(crypto [TOGETHER …] SOURCES … USES … [DEFINES …] [RUN_SERIAL])
+#   caduceus_test(crypto SOURCES … USES … [DEFINES …] [RUN_SERIAL])
 
 include(GoogleTest)
 find_package(GTest REQUIRED)
@@ -11,37 +11,31 @@ find_package(rapidcheck REQUIRED)
 # GCC is no quicker with -O0, and Clang, in the presets of sanitizers, by a third.
 set(test_optimisation $<$<CONFIG:Release>:-Og> $<$<CONFIG:RelWithDebInfo>:-O0>)
 
-# Writes sources that include twelve of these each, and appends them to the list that `units` names. CMake's UNITY_BUILD
-# writes absolute paths, and ccache would compile them again in every other checkout.
-function(caduceus_units units name)
-  list(LENGTH ARGN count)
-  if(count EQUAL 0 OR NOT CADUCEUS_TOGETHER)
+# Writes the source NAME_unit.cpp, which includes all of these, and appends it to the list that `units` names. CMake's
+# UNITY_BUILD writes absolute paths, and ccache would compile them again in every other checkout.
+function(caduceus_unit units name)
+  if(NOT ARGN OR NOT CADUCEUS_TOGETHER)
     set(${units} ${${units}} ${ARGN} PARENT_SCOPE)
     return()
   endif()
-  math(EXPR last "${count} - 1")
-  foreach(first RANGE 0 ${last} 12)
-    list(SUBLIST ARGN ${first} 12 of_unit)
-    set(text "")
-    foreach(source IN LISTS of_unit)
-      cmake_path(ABSOLUTE_PATH source)
-      cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
-      string(APPEND text "#include \"${source}\"\n")
-    endforeach()
-    set(unit ${CMAKE_CURRENT_BINARY_DIR}/${name}_${first}.cpp)
-    file(CONFIGURE OUTPUT ${unit} CONTENT "${text}" @ONLY)
-    # A name of one source may hide another one's; and what is in an unnamed namespace stays in its unit.
-    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-Wno-shadow;$<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>")
-    list(APPEND ${units} ${unit})
+  set(text "")
+  foreach(source IN LISTS ARGN)
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
+    string(APPEND text "#include \"${source}\"\n")
   endforeach()
-  set(${units} ${${units}} PARENT_SCOPE)
+  set(unit ${CMAKE_CURRENT_BINARY_DIR}/${name}_unit.cpp)
+  file(CONFIGURE OUTPUT ${unit} CONTENT "${text}" @ONLY)
+  # A name of one source may hide another one's; and what is in an unnamed namespace stays in its unit.
+  set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-Wno-shadow;$<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>")
+  set(${units} ${${units}} ${unit} PARENT_SCOPE)
 endfunction()
 
-# Most of the time to compile a source goes into headers that it shares with its neighbours: twelve are compiled together,
-# in a third of the time. In a folder one name means one thing, unnamed namespaces included; a source that needs a name for
-# something else, or flags of its own, is SEPARATE. With -DCADUCEUS_TOGETHER=OFF each is compiled alone, which is quicker
-# after a change of one; clang-tidy wants it so, too.
-option(CADUCEUS_TOGETHER "compile the sources of a library twelve at a time" ON)
+# Most of the time to compile a source goes into headers and templates that it shares with its neighbours, so the sources
+# of a target are compiled as one. In a target one name means one thing, unnamed namespaces included; a source that has to
+# be an object by itself is SEPARATE. With -DCADUCEUS_TOGETHER=OFF each is compiled alone, which is quicker after a change
+# of one; clang-tidy wants it so, too.
+option(CADUCEUS_TOGETHER "compile the sources of a target as one" ON)
 if(CMAKE_CXX_CLANG_TIDY)
   set(CADUCEUS_TOGETHER OFF)
 endif()
@@ -53,7 +47,7 @@ function(caduceus_library name)
     set(sources ${ARG_SOURCES})
     list(FILTER sources EXCLUDE REGEX "\\.cpp$")
     list(FILTER ARG_SOURCES INCLUDE REGEX "\\.cpp$")
-    caduceus_units(sources ${name} ${ARG_SOURCES})
+    caduceus_unit(sources ${name} ${ARG_SOURCES})
     add_library(${name} STATIC ${sources} ${ARG_SEPARATE})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(${name} PRIVATE ${ARG_PRIVATE_USES})
@@ -66,20 +60,19 @@ function(caduceus_library name)
 endfunction()
 
 # A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME. RUN_SERIAL: one that nothing else
-# runs beside. TOGETHER: sources that are compiled twelve at a time, since most of a test's compile time goes into headers
-# that it shares with the others. No two of them may use one name for different things.
+# runs beside.
 function(caduceus_test name)
   # clang-tidy looks at what is shipped and at the benchmarks; tests have the compilers' warnings and the sanitizers.
   if(CMAKE_CXX_CLANG_TIDY)
     return()
   endif()
-  cmake_parse_arguments(ARG "RUN_SERIAL" "" "SOURCES;TOGETHER;USES;DEFINES" ${ARGN})
+  cmake_parse_arguments(ARG "RUN_SERIAL" "" "SOURCES;USES;DEFINES" ${ARGN})
   set(alone)
   if(ARG_RUN_SERIAL)
     set(alone RUN_SERIAL TRUE)
   endif()
-  set(sources ${ARG_SOURCES})
-  caduceus_units(sources ${name}_test ${ARG_TOGETHER})
+  set(sources)
+  caduceus_unit(sources ${name}_test ${ARG_SOURCES})
   add_executable(${name}_test ${sources})
   target_link_libraries(${name}_test PRIVATE ${ARG_USES} vectors caduceus_flags GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_include_directories(${name}_test PRIVATE ${CMAKE_SOURCE_DIR})

@@ -15,14 +15,54 @@ target_link_libraries(vectors PUBLIC base GTest::gtest nlohmann_json::nlohmann_j
 target_include_directories(vectors PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_definitions(vectors PRIVATE CADUCEUS_VECTORS="${CMAKE_SOURCE_DIR}/test/vectors")
 
-add_subdirectory(published)
-add_subdirectory(attacks)
-add_subdirectory(properties)
+# The paper's scheme, as it stands, and what it falls to. Nothing but test/ and bench/ may use it.
+caduceus_unit(published_units published published/signatures.cpp published/taka.cpp)
+add_library(published STATIC ${published_units})
+target_sources(published PUBLIC FILE_SET HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR} FILES published/signatures.h published/taka.h)
+target_link_libraries(published PUBLIC crypto caduceus_flags)
+
+caduceus_test(published
+  SOURCES published/signatures_test.cpp published/taka_test.cpp
+  USES published)
+
+# Each repair of docs/protocol.md that is built, attacked: docs/security.md says which test mounts what.
+caduceus_unit(attacks_units attacks attacks/bad_points.cpp attacks/chosen_nonce.cpp attacks/consortium.cpp)
+add_library(attacks STATIC ${attacks_units})
+target_sources(attacks PUBLIC FILE_SET HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
+  FILES attacks/bad_points.h attacks/chosen_nonce.h attacks/consortium.h attacks/fields.h attacks/refusal.h attacks/sharing_attacker.h)
+target_link_libraries(attacks PUBLIC crypto caduceus_flags GTest::gmock)
+
+caduceus_test(attacks
+  SOURCES attacks/aggregate_test.cpp attacks/agreement_test.cpp attacks/changed_fields_test.cpp attacks/consent_test.cpp
+          attacks/emergency_test.cpp attacks/grant_test.cpp attacks/invalid_points_test.cpp attacks/registration_test.cpp
+          attacks/sealed_test.cpp attacks/secrecy_test.cpp attacks/signature_test.cpp attacks/vault_test.cpp
+  USES attacks published)
+
+# What holds for all values, tried on many (RapidCheck).
+caduceus_test(properties
+  SOURCES properties/aggregation_test.cpp properties/sharing_test.cpp properties/wire_forms_test.cpp
+  USES attacks)
+
 add_subdirectory(fuzz)
 add_subdirectory(secrets)
-add_subdirectory(store)
-add_subdirectory(threads)
-add_subdirectory(node)
+
+# A disk that fails when it is told to. Nothing of it is in `caduceus`.
+add_library(faulty_disk STATIC store/faulty_disk.cpp)
+target_link_libraries(faulty_disk PUBLIC store caduceus_flags)
+target_include_directories(faulty_disk PUBLIC ${CMAKE_SOURCE_DIR})
+
+caduceus_test(faulty_disk SOURCES store/faulty_disk_test.cpp USES faulty_disk)
+
+# What a node shares between its threads, apart from the rest of the node: ThreadSanitizer's job in CI builds this program in seconds.
+set(runtime ${CMAKE_SOURCE_DIR}/src/host/runtime)
+caduceus_test(threads
+  SOURCES threads/disk_writer_test.cpp threads/worker_pool_test.cpp ${runtime}/runtime.cpp ${runtime}/system.cpp ${runtime}/wall_clock.cpp
+  USES store Boost::headers)
+
+# A consortium's keys and genesis, for tests of nodes and for benchmarks.
+add_library(consortium STATIC node/consortium.cpp)
+target_link_libraries(consortium PUBLIC sup net sup_world caduceus_flags)
+
 add_subdirectory(e2e)
 add_subdirectory(sim)
 add_subdirectory(ceph)

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "client/consortium/authority_client.h"
+#include "client/consortium/enrolling.h"
 #include "client/consortium/member.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"

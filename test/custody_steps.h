@@ -5,8 +5,8 @@
 #include <set>
 
 #include "core/roles/hospital/hospital_shares.h"
-#include "test/epochs.h"
 #include "test/sup_steps.h"
+#include "test/sup_world.h"
 
 namespace caduceus::sup {
 

@@ -2,11 +2,11 @@
 // and no signature. SUP's block of a height observes MED's block of that height, and confirms the one below it.
 #pragma once
 
-#include "core/chain/sup_body.h"
+#include "core/chain/sup_transaction.h"
 #include "core/trie/patricia_trie.h"
 #include "host/med/med_store.h"
 #include "host/sup/sup_store.h"
-#include "test/med_miner.h"
+#include "test/med_world.h"
 
 namespace caduceus {
 

@@ -4,10 +4,10 @@
 #include <functional>
 
 #include "core/base/rng.h"
-#include "core/chain/bls_committee.h"
+#include "core/chain/committee.h"
 #include "core/med/light_client.h"
 #include "core/trie/patricia_trie.h"
-#include "test/med_miner.h"
+#include "test/med_world.h"
 
 namespace caduceus::med {
 

@@ -3,7 +3,7 @@
 
 #include "core/base/check.h"
 #include "core/crypto/registration.h"
-#include "core/door/own_certificate.h"
+#include "core/door/x509.h"
 
 namespace caduceus::test {
 

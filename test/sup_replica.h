@@ -5,7 +5,7 @@
 
 #include "core/sup/replica.h"
 #include "core/sup/verifier.h"
-#include "test/sim/counting_ledger.h"
+#include "test/sim/sim_ledger.h"
 #include "test/sim/stand_in_committee.h"
 
 namespace caduceus::sup {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
-#include "core/crypto/index_key.h"
+#include "core/crypto/vault.h"
 
 namespace caduceus {
 namespace {

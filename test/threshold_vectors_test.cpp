@@ -1,6 +1,6 @@
 // Compares every message of docs/protocol.md §12 and §13 with the one that @noble/curves makes from the same draws.
 #include "core/chain/sup_signing.h"
-#include "core/sup/custody_words.h"
+#include "core/sup/custody.h"
 #include "test/threshold_world.h"
 #include "test/vectors.h"
 

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "core/crypto/multi_signature.h"
+#include "core/threshold/comparison.h"
 #include "core/threshold/dealing.h"
 #include "core/threshold/issuing.h"
-#include "core/threshold/vault_holder.h"
 
 namespace caduceus::threshold {
 

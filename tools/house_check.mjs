@@ -200,7 +200,7 @@ function main(args) {
     for (const { directory, file } of JSON.parse(readFileSync(database, 'utf8'))) {
       const source = resolve(directory, file);
       built.add(relative(root, source));
-      // CMake writes sources that include several of ours (caduceus_units in cmake/targets.cmake).
+      // CMake writes sources that include several of ours (caduceus_unit in cmake/targets.cmake).
       if (source.startsWith(resolve(dir)) && existsSync(source)) {
         for (const [, of] of readFileSync(source, 'utf8').matchAll(/^#include "(.+\.cpp)"$/gm)) built.add(of);
       }

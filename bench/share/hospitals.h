@@ -1,12 +1,48 @@
-// Runs a consortium's hospitals as a user does: `caduceus hospital serve`, each a process, over this machine's
-// loopback.
+// Runs a consortium's hospitals as a user does: `caduceus hospital serve` in its folder, each a process, over this
+// machine's loopback.
 #pragma once
 
 #include "bench/processes.h"
-#include "bench/share/folders.h"
+#include "client/doctor/doctor_session.h"
+#include "test/node/consortium.h"
 #include "test/process.h"
 
 namespace caduceus::bench {
+
+// Makes folders of members whose keys this process has, as `caduceus enrol` and `init` leave them, all under one
+// passphrase.
+// Folders has PLACE/genesis, PLACE/network.json, PLACE/passphrase, and a folder for each member, PLACE/NAME.
+class Folders {
+ public:
+  // Failure: a file cannot be written.
+  [[nodiscard]] static Result<Folders> make(const std::filesystem::path& place, const Consortium& consortium, Network network);
+
+  [[nodiscard]] std::filesystem::path of(const SupWorld::Member& member) const { return place_ / member.identity().name.value; }
+  [[nodiscard]] std::filesystem::path passphrase() const { return place_ / "passphrase"; }
+  [[nodiscard]] const Network& network() const { return network_; }
+
+  // Makes a hospital's folder with its node's part. If `mines`, the node mines MED as well. The last call for a
+  // hospital counts.
+  [[nodiscard]] Result<void> add_hospital(std::size_t place, bool mines) const;
+  // Makes a doctor's folder with the licence that the hospital gave, and opens it. It stays open. Failure: as
+  // DoctorSession::open().
+  [[nodiscard]] Result<std::unique_ptr<DoctorSession>> add_doctor(const SupWorld::Member& doctor, const SignedLicence& licence) const;
+
+  // Returns a client that speaks to hospitals' records ports as this member.
+  [[nodiscard]] RecordsClient client_of(const Identity& who) const { return {network_, consortium_->credentials(who)}; }
+
+ private:
+  Folders(std::filesystem::path place, const Consortium& consortium, Network network)
+      : place_(std::move(place)), consortium_(&consortium), network_(std::move(network)) {}
+  [[nodiscard]] Result<void> add_member(const SupWorld::Member& member, std::optional<BlsKey> consensus) const;
+
+  std::filesystem::path place_;
+  const Consortium* consortium_;
+  Network network_;
+};
+
+// Makes a licence by the doctor's own hospital, for a day.
+[[nodiscard]] SignedLicence licence_of(const Consortium& consortium, const SupWorld::Member& doctor);
 
 class Hospitals {
  public:

@@ -3,7 +3,6 @@
 #include <iostream>
 
 #include "bench/rows.h"
-#include "bench/share/rows.h"
 
 namespace caduceus::bench {
 namespace {

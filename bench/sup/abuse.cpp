@@ -1,12 +1,155 @@
+// Runs `bench sup --mode abuse`, by a crowd of idle connections and a liar with a hospital's keys.
 #include "bench/sup/abuse.h"
 
-#include "bench/sup/crowd.h"
-#include "bench/sup/liar.h"
+#include <atomic>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <deque>
+#include <thread>
+
+#include "bench/sup/cluster.h"
+#include "core/base/check.h"
 #include "core/chain/quorum_certificate.h"
+#include "core/sup/message.h"
+#include "host/net/address.h"
+#include "host/net/tls_transport.h"
 #include "host/runtime/channel.h"
+#include "host/runtime/system.h"
 
 namespace caduceus::bench {
 namespace {
+
+// Crowd makes connections to one hospital that want nothing of it, again and again, from when it is made until it is
+// destroyed.
+class Crowd {
+ public:
+  // Most connections have no certificate and say nothing; the others are clients with these identities. REQUIRES: the
+  // cluster outlives the crowd.
+  Crowd(const Cluster& cluster, std::size_t place, std::vector<Identity> members);
+
+ private:
+  std::jthread silent_;
+  std::jthread clients_;
+};
+
+using boost::asio::ip::tcp;
+using std::chrono::microseconds;
+
+// Is enough, however long a measurement takes.
+constexpr std::size_t most_opened = 1'000'000;
+
+// Opens one connection after the other, and holds the newest `held`.
+template <class Open>
+std::jthread keep_opening(std::size_t held, microseconds pause, Open open) {
+  return std::jthread([held, pause, open = std::move(open)](const std::stop_token& stop) {
+    std::deque<decltype(open(0))> connections;
+    for (std::size_t i = 0; i < most_opened && !stop.stop_requested(); ++i) {
+      connections.push_back(open(i));
+      if (connections.size() > held) connections.pop_front();
+      std::this_thread::sleep_for(pause);
+    }
+  });
+}
+
+// Connects from an address of the loopback that no hospital has. It is no failure if nobody is there while the hospital
+// starts.
+tcp::socket connect_silently(boost::asio::io_context& loop, const tcp::endpoint& hospital) {
+  tcp::socket socket(loop, tcp::v4());
+  socket.set_option(tcp::socket::linger(true, 0));  // its port is free again at once
+  socket.bind({boost::asio::ip::make_address("127.0.0.2"), 0});
+  boost::system::error_code ignored;
+  ignored = socket.connect(hospital, ignored);
+  return socket;
+}
+
+Crowd::Crowd(const Cluster& cluster, std::size_t place, std::vector<Identity> members) {
+  const auto port = static_cast<std::uint16_t>(std::stoul(parse_address(cluster.address(place))->port));
+  const tcp::endpoint hospital(boost::asio::ip::address_v4::loopback(), port);
+  // A hospital ends the oldest of 64 handshakes when one more begins, so it has ended those that are dropped here.
+  silent_ = keep_opening(500, microseconds(100), [hospital, loop = std::make_shared<boost::asio::io_context>()](std::size_t /*number*/) {
+    return connect_silently(*loop, hospital);
+  });
+  clients_ = keep_opening(300, microseconds(10'000), [&cluster, place, members = std::move(members)](std::size_t number) {
+    return cluster.try_connect(place, members[number % members.size()]);
+  });
+}
+
+// Liar takes a hospital's place on the network, with that hospital's key and certificate.
+// It runs in a thread of its own, from when it is made until it is destroyed.
+class Liar final : TransportEvents {
+ public:
+  struct Lies {
+    // These frames are sent to every other hospital, in turns, again and again.
+    std::vector<Frame> repeated;
+    // Returns what to tell a hospital that said this, or nothing for no answer.
+    std::function<std::optional<sup::Message>(const sup::Message& heard)> answer;
+  };
+
+  // Returns when this many hospitals are connected to the liar (CHECK: within a minute).
+  Liar(TlsTransportOptions options, Lies lies, std::size_t hospitals);
+  Liar(const Liar&) = delete;
+  Liar& operator=(const Liar&) = delete;
+  ~Liar() override;
+
+  // Returns how many hospitals are connected to the liar. A hospital that hears something false ends its connection.
+  [[nodiscard]] std::size_t connected() const { return connected_; }
+
+ private:
+  void on_up(PeerId /*peer*/, const Caller& /*who*/) override { ++connected_; }
+  void on_down(PeerId /*peer*/) override { --connected_; }
+  void on_trouble(const std::string& /*what*/) override {}
+  void on_frame(PeerId from, Bytes frame) override;
+  void repeat();
+
+  Lies lies_;
+  std::size_t next_ = 0;  // index in lies_.repeated
+  std::size_t peers_;
+  std::atomic<std::size_t> connected_ = 0;
+  boost::asio::io_context loop_{1};
+  boost::asio::steady_timer timer_{loop_};
+  SystemRandom random_;
+  std::unique_ptr<TlsTransport> transport_;
+  std::jthread thread_;
+};
+
+using std::chrono::milliseconds;
+
+// Is how many frames each hospital is sent in a millisecond, in which it verifies about one.
+constexpr std::size_t burst = 50;
+
+Liar::Liar(TlsTransportOptions options, Lies lies, std::size_t hospitals) : lies_(std::move(lies)), peers_(options.peers.size()) {
+  auto transport = start_tls_transport(loop_, std::move(options), *this, random_);
+  CHECK(transport);
+  transport_ = *std::move(transport);
+  if (!lies_.repeated.empty()) repeat();
+  thread_ = std::jthread([this] { loop_.run(); });
+  for (int waited = 0; connected_ < hospitals; ++waited) {
+    CHECK(waited < 6000);
+    std::this_thread::sleep_for(milliseconds(10));
+  }
+}
+
+Liar::~Liar() {
+  loop_.stop();
+  thread_.join();
+}
+
+void Liar::on_frame(PeerId from, Bytes frame) {
+  if (!lies_.answer || frame.front() != static_cast<Byte>(Channel::consensus)) return;
+  const auto heard = decode<sup::Message>(ByteView(frame).subspan(1));
+  CHECK(heard);
+  if (const auto answer = lies_.answer(*heard)) transport_->send(from, frame_of(Channel::consensus, *answer));
+}
+
+void Liar::repeat() {
+  for (std::size_t i = 0; i < burst; ++i) {
+    for (std::size_t peer = 1; peer <= peers_; ++peer) transport_->send(PeerId(peer), lies_.repeated[next_]);
+    next_ = (next_ + 1) % lies_.repeated.size();
+  }
+  timer_.expires_after(milliseconds(1));
+  timer_.async_wait([this](const boost::system::error_code&) { repeat(); });
+}
 
 using Clock = std::chrono::steady_clock;
 

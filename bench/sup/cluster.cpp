@@ -14,24 +14,12 @@
 
 #include "bench/processes.h"
 #include "bench/sup/order.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_server.h"
 
 namespace caduceus::bench {
-namespace {
-
-template <class T>
-T must(Result<T> result) {
-  if (!result) {
-    std::cerr << "caduceus-lab: " << result.error().message << '\n';
-    ::_exit(1);
-  }
-  return *std::move(result);
-}
-
-}  // namespace
 
 Cluster::Cluster(const Consortium& consortium, const Options& options)
     : consortium_(consortium),
@@ -122,7 +110,7 @@ Result<Client> Cluster::try_connect(std::size_t place, const Identity& as) const
 Client Cluster::connect(std::size_t place, const Identity& as) const {
   for (int i = 0;; ++i) {
     auto client = try_connect(place, as);
-    if (client || i == 100) return must(std::move(client));
+    if (client || i == 100) return or_exit(std::move(client));
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
 }
@@ -149,15 +137,15 @@ void Cluster::run(std::size_t place) const {
   const SupMember member = SupMember::founder(genesis, self, consortium_.key(place));
 
   if (options_.mode == Mode::real) {
-    const auto store = must(store::open_rocks_store(options_.folder / std::to_string(place), SupStore::columns));
-    const auto server = must(SupServer::open(loop, genesis, member, *store, {1, options_.kept_blocks}));
-    const auto transport = must(start_tls_transport(loop, std::move(options), server->events(), random));
+    const auto store = or_exit(store::open_rocks_store(options_.folder / std::to_string(place), SupStore::columns));
+    const auto server = or_exit(SupServer::open(loop, genesis, member, *store, {1, options_.kept_blocks}));
+    const auto transport = or_exit(start_tls_transport(loop, std::move(options), server->events(), random));
     server->start(*transport);
     loop.run();
     ::_exit(0);
   }
   store::MemoryStore store(SupStore::columns.size());
-  const auto sup_store = must(SupStore::open(store, genesis.network(), 1000));
+  const auto sup_store = or_exit(SupStore::open(store, genesis.network(), 1000));
   const Roster& roster = member.committees.newest();
   const auto real_key = genesis.committee_key(roster, consortium_.key(place));
   const auto seat = [&](const Roster& /*only*/) {
@@ -170,7 +158,7 @@ void Cluster::run(std::size_t place) const {
   WorkerPool pool(loop, 1);
   SupNode node({loop, genesis, member.committees, member.peers, seat, member.keep, store, *sup_store, ledger, pool, 1, any_body}, service);
   service.serve(node);
-  const auto transport = must(start_tls_transport(loop, std::move(options), node, random));
+  const auto transport = or_exit(start_tls_transport(loop, std::move(options), node, random));
   node.start(*transport);
   loop.run();
   ::_exit(0);

@@ -1,20 +1,19 @@
-#include "bench/sup/door.h"
-
 #include <cmath>
 #include <cstdio>
 #include <future>
 #include <nlohmann/json.hpp>
 
-#include "app/hospital/public_door.h"
+#include "app/hospital/hospital_serve.h"
 #include "bench/processes.h"
-#include "bench/sup/real.h"
+#include "bench/sup/abuse.h"
+#include "bench/sup/load.h"
 #include "host/store/rocks_store.h"
 #include "test/long_chains.h"
 
 namespace caduceus::bench {
 namespace {
 
-using Figures = nlohmann::ordered_json;
+using Fields = nlohmann::ordered_json;
 
 constexpr std::size_t blocks_shown = 100'000;
 
@@ -33,7 +32,7 @@ end
 )";
 
 // Runs wrk with the script above, and returns the figures that it prints last.
-Result<Figures> ask_for(const std::string& pages, const std::string& door, int connections, double seconds) {
+Result<Fields> ask_for(const std::string& pages, const std::string& door, int connections, double seconds) {
   const std::unique_ptr<FILE, int (*)(FILE*)> script(std::tmpfile(), std::fclose);
   CHECK(script && std::fputs(strangers, script.get()) >= 0 && std::fflush(script.get()) == 0);
   const std::string command = "wrk -t1 -c" + std::to_string(connections) + " -d" + std::to_string(std::lround(std::ceil(seconds))) +
@@ -45,7 +44,7 @@ Result<Figures> ask_for(const std::string& pages, const std::string& door, int c
   while (std::fgets(line.data(), line.size(), wrk) != nullptr && line[0] != '{') {
   }
   if (::pclose(wrk) != 0 || line[0] != '{') return failure("wrk did not run: apt-get install wrk");
-  return Figures::parse(line.data());
+  return Fields::parse(line.data());
 }
 
 // ShownChains are stores beside the node's own, since no node could go on from blocks that nobody signed.
@@ -64,12 +63,10 @@ void open_door(const sup::Genesis& genesis, const std::filesystem::path& folder,
   door->start();
 }
 
-double in_hundredths(double value) { return std::round(100 * value) / 100; }
-
 }  // namespace
 
 Result<void> run_door(Consortium& consortium, Cluster::Options where, double seconds,
-                      const std::function<void(const std::string& row, const Figures& figures)>& tell) {
+                      const std::function<void(const std::string& row, const Fields& figures)>& tell) {
   where.addresses = free_addresses(consortium.keys.size() + 1);
   const std::string door = where.addresses.back();
   where.addresses.pop_back();
@@ -89,7 +86,7 @@ Result<void> run_door(Consortium& consortium, Cluster::Options where, double sec
                                   {"mblock", "/chain/med/%d.json"},
                                   {"sblock", "/chain/sup/%d.json"},
                                   {"search", "'/chain/search.json?q=%d'"}}) {
-    TRY(const Figures figures, ask_for(page, door, 1, 2));
+    TRY(const Fields figures, ask_for(page, door, 1, 2));
     tell(row, figures);
     all_pages += std::string(" ") + page;
   }
@@ -100,7 +97,7 @@ Result<void> run_door(Consortium& consortium, Cluster::Options where, double sec
     auto flood = std::async(std::launch::async, ask_for, all_pages, door, 64, seconds / 3);
     Latencies requests;
     while (flood.wait_for(std::chrono::seconds(0)) != std::future_status::ready) requests.add(client.one_by_one(4));
-    TRY(Figures figures, flood.get());
+    TRY(Fields figures, flood.get());
     figures["p50_ms"] = in_hundredths(requests.quantile(0.5));
     figures["p99_ms"] = in_hundredths(requests.quantile(0.99));
     figures["ratio"] = in_hundredths(requests.quantile(0.5) / quiet);

@@ -10,15 +10,11 @@
 #include <ostream>
 
 #include "bench/sup/abuse.h"
-#include "bench/sup/door.h"
 #include "host/store/durable_file.h"
-#include "host/store/file_descriptor.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::bench {
 namespace {
-
-double rounded(double value) { return std::round(value * 100) / 100; }
 
 // Returns the microseconds of one call, in the fastest of some rounds.
 template <class Call>
@@ -74,14 +70,14 @@ void add_load(nlohmann::ordered_json& figures, LoadFigures& load) {
   const auto commands = static_cast<double>(load.commands);
   figures["commands"] = load.commands;
   figures["cmd_per_s"] = std::round(commands / load.seconds);
-  figures["cpu_us_per_cmd"] = rounded(load.cpu_all * 1e6 / commands);
-  figures["cpu_us_per_cmd.replicas"] = rounded(load.cpu_replicas * 1e6 / commands);
-  figures["p50_ms"] = rounded(load.latencies.quantile(0.5));
-  figures["p99_ms"] = rounded(load.latencies.quantile(0.99));
+  figures["cpu_us_per_cmd"] = in_hundredths(load.cpu_all * 1e6 / commands);
+  figures["cpu_us_per_cmd.replicas"] = in_hundredths(load.cpu_replicas * 1e6 / commands);
+  figures["p50_ms"] = in_hundredths(load.latencies.quantile(0.5));
+  figures["p99_ms"] = in_hundredths(load.latencies.quantile(0.99));
   figures["bytes_per_cmd"] = std::round(static_cast<double>(load.bytes) / commands);
 }
 
-void order(const SupBenchOptions& options, const Consortium& consortium, std::ostream& out) {
+void measure_order(const SupBenchOptions& options, const Consortium& consortium, std::ostream& out) {
   Cluster cluster(consortium, {});
   cluster.start_all();
   nlohmann::ordered_json figures = heading(options, "order");
@@ -89,8 +85,8 @@ void order(const SupBenchOptions& options, const Consortium& consortium, std::os
   LoadFigures load = order_load(consortium, cluster, options.outstanding, options.seconds);
   add_load(figures, load);
   const double crypto = crypto_seconds(consortium, cluster.counts());
-  figures["crypto_us_per_cmd"] = rounded(crypto * 1e6 / static_cast<double>(load.commands));
-  figures["ratio"] = rounded(load.cpu_replicas / crypto);
+  figures["crypto_us_per_cmd"] = in_hundredths(crypto * 1e6 / static_cast<double>(load.commands));
+  figures["ratio"] = in_hundredths(load.cpu_replicas / crypto);
   print(figures, options.json, out);
 }
 
@@ -101,7 +97,7 @@ Cluster::Options real_ones(const TemporaryFolder& folder) {
   return options;
 }
 
-void abuse(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+void measure_abuse(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
   const TemporaryFolder folder;
   Cluster::Options where = real_ones(folder);
   where.kept_blocks = kept_blocks;
@@ -113,16 +109,16 @@ void abuse(const SupBenchOptions& options, Consortium& consortium, std::ostream&
     const double median = row.latencies.quantile(0.5);
     if (!without) without = median;
     nlohmann::ordered_json figures = heading(options, "abuse." + std::string(row.mode));
-    figures["p50_ms"] = rounded(median);
-    figures["p99_ms"] = rounded(row.latencies.quantile(0.99));
-    figures["ratio"] = rounded(median / *without);
-    figures["first_ms"] = rounded(row.first_ms);
-    figures["most_rss_mib"] = rounded(row.most_mib);
+    figures["p50_ms"] = in_hundredths(median);
+    figures["p99_ms"] = in_hundredths(row.latencies.quantile(0.99));
+    figures["ratio"] = in_hundredths(median / *without);
+    figures["first_ms"] = in_hundredths(row.first_ms);
+    figures["most_rss_mib"] = in_hundredths(row.most_mib);
     print(figures, options.json, out);
   });
 }
 
-Result<void> door(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+Result<void> measure_door(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
   const TemporaryFolder folder;
   return run_door(consortium, real_ones(folder), options.seconds, [&](const std::string& row, const nlohmann::ordered_json& measured) {
     nlohmann::ordered_json figures = heading(options, "door." + row);
@@ -144,7 +140,7 @@ double disk_sync_ms(const std::filesystem::path& folder) {
   return each.quantile(0.5);
 }
 
-void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+void measure_real(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
   const TemporaryFolder folder;
   Cluster cluster(consortium, real_ones(folder));
   cluster.start_all();
@@ -154,12 +150,12 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
   const Meter meter(cluster);
   Latencies alone = client.one_by_one(requests);
   nlohmann::ordered_json figures = heading(options, "real.one");
-  figures["p50_ms"] = rounded(alone.quantile(0.5));
-  figures["p99_ms"] = rounded(alone.quantile(0.99));
-  figures["cpu_ms.replicas"] = rounded(1000 * meter.finish().cpu_replicas / requests);
+  figures["p50_ms"] = in_hundredths(alone.quantile(0.5));
+  figures["p99_ms"] = in_hundredths(alone.quantile(0.99));
+  figures["cpu_ms.replicas"] = in_hundredths(1000 * meter.finish().cpu_replicas / requests);
   const double sync = disk_sync_ms(folder.path());
-  figures["disk_sync_ms"] = rounded(sync);
-  figures["wanted_ms"] = rounded(2 * sync + 8);  // two writes in a row, and what messages and signatures take
+  figures["disk_sync_ms"] = in_hundredths(sync);
+  figures["wanted_ms"] = in_hundredths(2 * sync + 8);  // two writes in a row, and what messages and signatures take
   print(figures, options.json, out);
 
   figures = heading(options, "real.load");
@@ -169,14 +165,14 @@ void real(const SupBenchOptions& options, Consortium& consortium, std::ostream& 
   print(figures, options.json, out);
 
   figures = heading(options, "real.leader_killed");
-  figures["pause_ms"] = rounded(client.pause_after_the_leader_is_killed(cluster));
+  figures["pause_ms"] = in_hundredths(client.pause_after_the_leader_is_killed(cluster));
   print(figures, options.json, out);
 
   Latencies with_one_off = client.one_by_one(200);
   figures = heading(options, "real.one_off");
-  figures["p50_ms"] = rounded(with_one_off.quantile(0.5));
-  figures["p99_ms"] = rounded(with_one_off.quantile(0.99));
-  figures["ratio"] = rounded(with_one_off.quantile(0.5) / alone.quantile(0.5));
+  figures["p50_ms"] = in_hundredths(with_one_off.quantile(0.5));
+  figures["p99_ms"] = in_hundredths(with_one_off.quantile(0.99));
+  figures["ratio"] = in_hundredths(with_one_off.quantile(0.5) / alone.quantile(0.5));
   print(figures, options.json, out);
 }
 
@@ -187,13 +183,13 @@ Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   consortium.genesis.commit_depth = static_cast<Byte>(options.depth);
   if (options.bls) consortium.genesis.format = {sup::Genesis::with_orders};
   consortium.world.move_to(consortium.genesis.network());
-  if (options.mode == "door") return door(options, consortium, out);
+  if (options.mode == "door") return measure_door(options, consortium, out);
   if (options.mode == "order") {
-    order(options, consortium, out);
+    measure_order(options, consortium, out);
   } else if (options.mode == "abuse") {
-    abuse(options, consortium, out);
+    measure_abuse(options, consortium, out);
   } else {
-    real(options, consortium, out);
+    measure_real(options, consortium, out);
   }
   return {};
 }

@@ -3,22 +3,32 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
-  HEADERS api_types.h command_line.h commands.h completion.h help_words.h language_option.h manual.h meant_command.h option_words.h
-          passphrase_options.h serve_pages.h session_options.h show.h start.h welcome.h
-  SOURCES api_types.cpp command_line.cpp completion.cpp help_words.cpp language_option.cpp manual.cpp meant_command.cpp
-          passphrase_options.cpp serve_pages.cpp show.cpp welcome.cpp
+  HEADERS command_line.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
+  SOURCES command_line.cpp command_reference.cpp help_words.cpp serve_pages.cpp terminal.cpp
   USES store operation member_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
-add_subdirectory(consortium)
-add_subdirectory(node)
-add_subdirectory(hospital)
-add_subdirectory(doctor)
-add_subdirectory(patient)
-add_subdirectory(try)
-add_library(commands INTERFACE)
-target_link_libraries(commands INTERFACE consortium_commands doctor_commands hospital_commands patient_commands try_command)
+# What the example people of `caduceus try` have in their records goes into the binary.
+set(english ${CMAKE_CURRENT_SOURCE_DIR}/try/records.en.json)
+set(chinese ${CMAKE_CURRENT_SOURCE_DIR}/try/records.zh.json)
+set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};${chinese}"
+  COMPILE_DEFINITIONS "CADUCEUS_RECORDS_EN=\"${english}\";CADUCEUS_RECORDS_ZH=\"${chinese}\"")
 
-add_executable(caduceus main.cpp commands.cpp)
+# The parties' folders are one target, since each of them would compile CLI11 and JSON again.
+caduceus_library(commands
+  HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
+          hospital/hospital_serve.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
+          try/example_network.h try/example_people.h
+  SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
+          consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
+          hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
+          node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
+          node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
+          patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/records.S try/try_command.cpp
+  USES app doctor_client explorer fhir_service hospital hospital_client patient_client Boost::headers nlohmann_json::nlohmann_json)
+
+caduceus_unit(program caduceus commands.cpp main.cpp)
+add_executable(caduceus ${program})
+target_include_directories(caduceus PRIVATE ${CMAKE_SOURCE_DIR})
 # Of an inline function the linker keeps the copy that it meets first: that of core is optimised most.
 target_link_libraries(caduceus PRIVATE crypto chain sup med roles commands)
 target_compile_definitions(caduceus PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
@@ -26,12 +36,10 @@ target_link_options(caduceus PRIVATE LINKER:-z,relro,-z,now)  # no table of func
 set_target_properties(caduceus PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 install(TARGETS caduceus)
 
-caduceus_units(app_tests app_test
-  commands_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp
-  doctor/doctor_writing_test.cpp doctor/emr_test.cpp hospital/backup_manifest_test.cpp hospital/desk_test.cpp
-  hospital/hospital_backup_test.cpp hospital/hospital_invite_test.cpp hospital/hospital_people_test.cpp language_option_test.cpp manual_test.cpp
-  meant_command_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp show_test.cpp)
-add_executable(app_test commands.cpp app_test.cpp ${app_tests})
+caduceus_unit(app_tests app_test app_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp terminal_test.cpp
+  consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
+  doctor/emr_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
+add_executable(app_test ${app_tests})
 target_link_libraries(app_test PRIVATE commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
 target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"

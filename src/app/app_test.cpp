@@ -1,9 +1,14 @@
-// The binary as a user calls it.
+// The binary as a user calls it, and as its help and docs/commands.md describe it.
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
+#include "app/command_line.h"
+#include "app/command_reference.h"
+#include "app/commands.h"
 #include "core/crypto/registration.h"
 #include "test/process.h"
 #include "test/temporary_folder.h"
@@ -11,7 +16,7 @@
 namespace caduceus {
 namespace {
 
-Outcome run(const std::string& arguments) { return caduceus::run(CADUCEUS_BINARY " " + arguments); }
+Outcome run_program(const std::string& arguments) { return caduceus::run(CADUCEUS_BINARY " " + arguments); }
 
 class App : public testing::Test {
  protected:
@@ -21,7 +26,7 @@ class App : public testing::Test {
 
   void SetUp() override { std::ofstream(passphrase) << "open sesame\n"; }
   [[nodiscard]] Outcome pkg(const std::string& command, const std::string& rest = " --json") const {
-    return run("pkg " + command + " --dir " + directory + " --passphrase-file " + passphrase + rest);
+    return run_program("pkg " + command + " --dir " + directory + " --passphrase-file " + passphrase + rest);
   }
 };
 
@@ -51,9 +56,9 @@ TEST_F(App, a_wrong_passphrase_opens_nothing) {
 }
 
 TEST_F(App, the_passphrase_can_come_from_a_descriptor_and_is_never_an_argument) {
-  EXPECT_EQ(run("pkg init --dir " + directory + " --passphrase-fd 0 --json < " + passphrase).status, 0);
-  EXPECT_EQ(run("pkg init --dir " + directory + " --passphrase sesame").status, 2);
-  EXPECT_EQ(run("pkg init --dir " + directory + " --passphrase-fd -1").status, 2);
+  EXPECT_EQ(run_program("pkg init --dir " + directory + " --passphrase-fd 0 --json < " + passphrase).status, 0);
+  EXPECT_EQ(run_program("pkg init --dir " + directory + " --passphrase sesame").status, 2);
+  EXPECT_EQ(run_program("pkg init --dir " + directory + " --passphrase-fd -1").status, 2);
 }
 
 TEST_F(App, says_that_openssl_is_configured_without_its_algorithms) {
@@ -68,13 +73,13 @@ TEST_F(App, errors_say_what_to_do) {
   const Outcome none = pkg("parameters");
   EXPECT_EQ(none.status, 1);
   EXPECT_NE(none.output.find("caduceus pkg init --dir"), std::string::npos) << none.output;
-  EXPECT_EQ(run("pkg init --dir /proc/none --passphrase-file " + passphrase).status, 1);
-  EXPECT_EQ(run("setsid").status, 2);
-  EXPECT_EQ(run("").status, 2);
+  EXPECT_EQ(run_program("pkg init --dir /proc/none --passphrase-file " + passphrase).status, 1);
+  EXPECT_EQ(run_program("setsid").status, 2);
+  EXPECT_EQ(run_program("").status, 2);
 }
 
 TEST_F(App, help_has_an_example) {
-  EXPECT_NE(run("--help").output.find("Example: caduceus pkg init"), std::string::npos);
+  EXPECT_NE(run_program("--help").output.find("Example: caduceus pkg init"), std::string::npos);
   for (const std::string command : {"pkg init",
                                     "pkg parameters",
                                     "pkg token",
@@ -118,17 +123,17 @@ TEST_F(App, help_has_an_example) {
                                     "hospital doctors",
                                     "hospital reset-pin",
                                     "hospital serve"}) {
-    const Outcome help = run(command + " --help");
+    const Outcome help = run_program(command + " --help");
     EXPECT_EQ(help.status, 0);
     EXPECT_NE(help.output.find("Example: caduceus " + command), std::string::npos) << help.output;
-    EXPECT_EQ(run(command + " --no-such-option").status, 2) << command;
+    EXPECT_EQ(run_program(command + " --no-such-option").status, 2) << command;
   }
 }
 
 // docs/architecture.md: nothing of caduceus-lab is linked into caduceus.
 TEST_F(App, knows_nothing_of_the_laboratory) {
   for (const char* arguments : {"bench", "bench crypto", "sim", "--plant double-vote", "pkg --plant x"}) {
-    EXPECT_EQ(run(arguments).status, 2) << arguments;
+    EXPECT_EQ(run_program(arguments).status, 2) << arguments;
   }
   std::ifstream binary(CADUCEUS_BINARY, std::ios::binary);
   const std::string bytes((std::istreambuf_iterator<char>(binary)), {});
@@ -136,5 +141,76 @@ TEST_F(App, knows_nothing_of_the_laboratory) {
   for (const char* word : {"--plant", "caduceus-lab", "floor_us", "SeededRng"}) EXPECT_EQ(bytes.find(word), std::string::npos) << word;
 }
 
+using Names = std::set<std::string>;
+
+// What most commands take stands there once, before the table.
+const Names common{"--dir", "--passphrase-file", "--passphrase-fd", "--lang", "--json"};
+
+// Returns what stands in `backquotes`.
+Names quoted_in(std::string_view text) {
+  Names found;
+  for (std::size_t begin = text.find('`'); begin != std::string_view::npos; begin = text.find('`')) {
+    text.remove_prefix(begin + 1);
+    const std::size_t end = std::min(text.find('`'), text.size());
+    found.emplace(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return found;
+}
+
+// Reads the table under "Options": "| `patient grant` | `--records`, `--hours` |", where several commands may share a
+// row.
+std::map<std::string, Names> documented_options() {
+  std::map<std::string, Names> all;
+  std::ifstream page(CADUCEUS_DOCS "/commands.md");
+  bool is_table = false;
+  for (std::string line; std::getline(page, line);) {
+    if (line.starts_with("## ")) is_table = line == "## Options";
+    if (!is_table || !line.starts_with("| `")) continue;
+    const std::size_t end = line.find(" | ");
+    for (const std::string& command : quoted_in(std::string_view(line).substr(0, end))) all[command] = quoted_in(line.substr(end));
+  }
+  return all;
+}
+
+Names options_of(const CommandDescription& command) {
+  Names all;
+  for (const OptionDescription& option : command.options) {
+    for (std::string_view names = option.names; !names.empty();) {
+      const std::string_view name = names.substr(0, names.find(','));
+      names.remove_prefix(std::min(name.size() + 1, names.size()));
+      if (name.starts_with("--") && !common.contains(std::string(name))) all.emplace(name);
+    }
+  }
+  return all;
+}
+
+// docs/commands.md names every command, with the options that it has.
+TEST(commands, are_documented_with_all_their_options) {
+  std::map<std::string, Names> documented = documented_options();
+  for_each_command(all_commands(), "", [&](const std::string& path, const CommandDescription& command) {
+    if (!command.work) return;
+    const Names options = options_of(command);
+    std::string row = "| `" + path + "` |";
+    for (const std::string& one : options) row += (one == *options.begin() ? " `" : ", `") + one + "`";
+    const auto found = documented.extract(path);
+    EXPECT_TRUE(found && found.mapped() == options) << "docs/commands.md, Options, needs this row:\n" << row << " |";
+  });
+  for (const auto& [command, options] : documented) ADD_FAILURE() << "docs/commands.md has a command that there is not: " << command;
+}
+
+TEST(commands, of_patients_doctors_and_hospitals_have_their_help_in_chinese) {
+  const Names for_people{"", "try", "enrol", "register", "hospital", "patient", "verify", "doctor", "emr"};
+  for_each_command(all_commands(), "", [&](const std::string& path, const CommandDescription& command) {
+    if (!for_people.contains(path.substr(0, path.find(' ')))) return;
+    Names texts{command.description};
+    for (const Command& below : command.commands) texts.insert(below.description().description);
+    for (const OptionDescription& option : command.options) texts.insert(option.description);
+    for (const std::string& text : texts)
+      EXPECT_NE(help_in(Language::chinese, text), text) << "src/app/help_words.cpp lacks it, for " << path;
+  });
+}
+
 }  // namespace
+
 }  // namespace caduceus

@@ -1,7 +1,15 @@
-// Takes command lines apart by CLI11, whose header takes six seconds: command_line.cpp includes it.
+// Takes command lines apart, gives their help, and says what was probably meant by a word that is no command. CLI11
+// does the parsing; its header takes six seconds, so only command_line.cpp includes it.
 #pragma once
 
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
 #include "client/operation/command.h"
+#include "client/words/phrases.h"
 
 namespace CLI {
 class App;
@@ -14,5 +22,17 @@ namespace caduceus {
 
 // Gives a command of CLI11 the options of ours. REQUIRES: where the values go outlives the parsing.
 void declare_options(const Command& from, CLI::App& to);
+
+// Returns the known word that is at most two changed, added, missing or swapped letters away, or begins with what was
+// typed. The nearest one counts, and of several the first. Nothing: none is near.
+[[nodiscard]] std::optional<std::string> meant_word(std::string_view typed, std::span<const std::string> known);
+
+// Returns one sentence on the first word that the parser could not place: which command of this group was meant, or
+// where an option belongs. REQUIRES: parsing has failed, and `unknown` is not empty.
+[[nodiscard]] std::string on_unknown_word(const CLI::App& app, const std::vector<std::string>& unknown);
+
+// Returns the description of a command or an option in a language, for the commands that patients, doctors and a
+// hospital's people use. What only an operator of a node reads stays English.
+[[nodiscard]] std::string help_in(Language language, const std::string& english);
 
 }  // namespace caduceus

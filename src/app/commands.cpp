@@ -1,8 +1,6 @@
 #include "app/commands.h"
 
-#include "app/api_types.h"
-#include "app/completion.h"
-#include "app/manual.h"
+#include "app/command_reference.h"
 
 namespace caduceus {
 

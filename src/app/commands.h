@@ -1,4 +1,4 @@
-// The commands of caduceus, each in a file of its own, which adds itself to the program or to its group.
+// Declares the commands of caduceus, each of which adds itself to the program or to its group.
 #pragma once
 
 #include "client/operation/command.h"

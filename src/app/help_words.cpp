@@ -1,7 +1,8 @@
-#include "app/help_words.h"
-
+// Holds the help of commands and options in Chinese.
 #include <algorithm>
 #include <array>
+
+#include "app/command_line.h"
 
 namespace caduceus {
 namespace {

@@ -5,9 +5,9 @@
 
 #include "app/command_line.h"
 #include "app/commands.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "core/crypto/openssl_check.h"
-#include "http/page_assets.h"
+#include "http/page_responses.h"
 
 // NOLINTNEXTLINE(bugprone-exception-escape): CLI11 throws of options that are declared wrongly, and ends the process as it should
 int main(int argc, char** argv) {

@@ -4,7 +4,93 @@
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
+#include "host/store/durable_file.h"
+#include "http/house_server.h"
+#include "http/page_server.h"
+
 namespace caduceus {
+namespace {
+
+Result<Report> start_by_invitation(const Welcome& welcome, Newcomer& newcomer, const WelcomeInput& input) {
+  const auto invitation = read_invitation(input.text);
+  if (!invitation) return newcomer.refused(Phrase::the_invitation, invitation.error());
+  const Speaker speaker(newcomer.language(), [&](const std::string& how_far) { newcomer.tell(how_far); });
+  TRY_VOID(check_invited(*invitation, welcome.role, speaker));
+  return newcomer.begin(input.passphrase,
+                        [&](SecretBytes words) { return welcome.start(*invitation, newcomer.folder(), std::move(words), speaker); });
+}
+
+}  // namespace
+
+Result<Report> Newcomer::begin(std::string_view passphrase, const std::function<Result<Report>(SecretBytes)>& work) {
+  SecretBytes words(as_bytes(passphrase));
+  if (is_too_short(words)) return fail(Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)});
+  TRY(Report report, work(std::move(words)));
+  passphrase_.emplace(as_bytes(passphrase));
+  return report;
+}
+
+WelcomeInput::~WelcomeInput() {
+  wipe(text.data(), text.size());
+  wipe(passphrase.data(), passphrase.size());
+}
+
+void WelcomeInput::declare(const Command& command) {
+  command.add_option("--text", text, "the invitation; or the recovery code, and a hospital's address").required();
+  command.add_option("--passphrase", passphrase, "under which the keys are kept from now on").required();
+}
+
+bool Welcome::is_needed_in(const std::filesystem::path& folder) const {
+  if (const auto known = load_member(MemberFolder(folder).known()); known && known->identity.role != role) return false;
+  const auto lacks = [](const std::filesystem::path& file) {
+    std::error_code unreadable;
+    return !std::filesystem::exists(file, unreadable) && !unreadable;
+  };
+  return !folder.empty() && (lacks(folder / last_file) || lacks(MemberFolder(folder).keystore()));
+}
+
+Result<std::optional<Welcomed>> serve_welcome(const Welcome& welcome, Newcomer& newcomer, std::uint16_t port, bool json) {
+  boost::asio::io_context loop(1);
+  boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
+  bool is_ended = false;
+  signals.async_wait([&](const boost::system::error_code& /*error*/, int /*signal*/) { is_ended = true; });
+  SystemRandom random;
+  const std::string token = to_hex(random.bytes<16>()), folder = std::filesystem::absolute(newcomer.folder()).string();
+
+  Pages<Newcomer> pages;
+  pages.operations = {
+      operation<Newcomer, WelcomeInput>("start", "begin by an invitation", "",
+                                        [&](Newcomer& she, const WelcomeInput& input) { return start_by_invitation(welcome, she, input); }),
+      operation<Newcomer, NoInput>("status", "where the keys are kept; once you have begun, the link to your pages", "",
+                                   [&](Newcomer& she, const NoInput& /*input*/) -> Result<Report> {
+                                     return Report{{"folder", "", folder},
+                                                   {"interrupted", "", enrolment_in(MemberFolder(she.folder())) != Enrolment::none},
+                                                   {"link", "", she.passphrase() ? "/open/" + token : std::string()}};
+                                   }),
+      operation<Newcomer, NoInput>("open", "once you have begun, let your pages take the place of this one", "",
+                                   [&](Newcomer& she, const NoInput& /*input*/) -> Result<Report> {
+                                     if (she.passphrase()) loop.stop();
+                                     return Report{};
+                                   })};
+  pages.operations.insert(pages.operations.end(), welcome.other_ways.begin(), welcome.other_ways.end());
+
+  PageSettings settings;
+  settings.folder = newcomer.folder();
+  settings.who = {welcome.role, {"newcomer"}, 1};
+  settings.face = "welcome";
+  PagePlace place{{}, port, {}, {}};
+  random.fill(place.table_key.expose());
+  TRY_VOID(make_folder(newcomer.folder()));
+  TRY(auto server, PageServer::open(newcomer, pages, std::move(settings), std::move(place)));
+  show(json, {{"", "", newcomer.say(Phrase::page_welcomes, {folder})}, {"page", newcomer.say(Phrase::page_link), server->link()}});
+  server->start();
+  loop.run();
+  port = server->port();
+  signals.clear();  // the next one ends the program at once
+  server.reset();   // waits for what is being done
+  if (is_ended) return std::optional<Welcomed>();
+  return std::optional(Welcomed{SecretBytes(newcomer.passphrase()->expose()), port, token});
+}
 
 void show_beginning(const PageServer& server, Language language, std::uint64_t every) {
   show(false, {{"", "", say(language, Phrase::serving, {std::to_string(every)})},

@@ -23,52 +23,55 @@ add_compile_definitions(NDEBUG __FILE__=__FILE_NAME__ JSON_NO_IO _LIBCPP_HARDENI
 add_link_options(-flto LINKER:--stack-first,-z,stack-size=1048576,--max-memory=1073741824)
 add_subdirectory(port)
 
-# wallet_sources(TARGET FOLDER NAME…) compiles these sources of a folder of src together.
-function(wallet_sources target folder)
-  list(TRANSFORM ARGN REPLACE ".+" "#include \"src/${folder}/\\0.cpp\"\n" OUTPUT_VARIABLE lines)
-  string(JOIN "" text ${lines})
-  string(MAKE_C_IDENTIFIER "${folder}_${ARGV2}" unit)
-  file(CONFIGURE OUTPUT ${unit}.cpp CONTENT "${text}")
-  target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${unit}.cpp)
+# wallet_unit(TARGET UNIT FOLDER/ NAME… FOLDER/ NAME…) compiles these sources of folders of src as one.
+function(wallet_unit target unit)
+  set(text "")
+  foreach(word IN LISTS ARGN)
+    if(word MATCHES "/$")
+      set(folder ${word})
+    else()
+      string(APPEND text "#include \"src/${folder}${word}.cpp\"\n")
+    endif()
+  endforeach()
+  file(CONFIGURE OUTPUT ${unit}_unit.cpp CONTENT "${text}")
+  target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${unit}_unit.cpp)
 endfunction()
 
 add_library(core STATIC)
 target_link_libraries(core PUBLIC port)
-wallet_sources(core core/base bytes codec declassify identity refusal result secret shown_text)
-wallet_sources(core core/base rng)
-wallet_sources(core core/crypto aead aggregate_equation aggregate_signature answer certificateless_signature emergency encryption_factors
-  fuzzy_extractor generator_table grant group hash)
-wallet_sources(core core/crypto hashed_identities index_key key_agreement keystore licence multi_signature one_time_string record_body
-  registration request_proof)
-wallet_sources(core core/crypto ed25519 scalar sealing_key slot_ledger stream_pieces vault)
-wallet_sources(core core/door session member_name own_certificate x509)
-wallet_sources(core core/trie merkle_tree nibbles patricia_trie rlp trie_beginning trie_draft trie_node trie_proof trie_store trie_update)
-wallet_sources(core core/chain bls_committee commit committee committee_chain consensus_key list_committee mblock_header med_body med_parameters med_transaction
-  quorum_certificate record_prover revocation seat sup_block sup_body sup_signing sup_transaction work)
-wallet_sources(core core/med anchored_client emr_index receipt signing state)
-wallet_sources(core core/sup anchoring commit_search genesis query state_entries)
-wallet_sources(core core/threshold issuing products proof shared_secret)
-wallet_sources(core core/roles access_log card index_entry_id letter mailbox newcomer record_request recovery_code sealed_backup tables)
-wallet_sources(core core/roles/patient logged_access patient patient_access_list patient_accesses patient_disputes patient_grants
-  patient_index patient_index_keywords patient_letters patient_notes patient_records patient_recovery patient_slot_upkeep patient_visits)
+wallet_unit(core foundations
+  core/base/ bytes codec declassify identity result rng secret shown_text
+  core/crypto/ aead aggregate_equation aggregate_signature answer certificateless_signature ed25519 emergency fuzzy_extractor
+    generator_table grant group hash key_agreement keystore multi_signature one_time_string registration scalar sealing_key vault
+  core/door/ session x509
+  core/trie/ merkle_tree patricia_trie rlp trie_node trie_proof trie_update)
+wallet_unit(core chains
+  core/chain/ committee committee_chain mblock_header med_body med_transaction quorum_certificate revocation sup_block sup_signing
+    sup_transaction
+  core/med/ anchored_client emr_index receipt signing state
+  core/sup/ anchoring genesis query state_entries
+  core/threshold/ issuing proof shared_secret
+  core/roles/ access_log letter mailbox newcomer record_request sealed_backup tables vault_request
+  core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_index patient_letters patient_records
+    patient_recovery patient_slot_upkeep)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
 target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf
   LINKER:--wrap=strtoull,--wrap=strtoll,--wrap=strtoul)
-wallet_sources(linked host fhir/names fhir/resource fhir/summary fhir/tables fhir/visits)
-wallet_sources(linked host net/address net/certificate_name runtime/epoch_files runtime/sealed_tables runtime/wall_clock store/batch store/keystore_file store/store)
-wallet_sources(linked client words/columns words/refusals operation/command
-  operation/json_input operation/report)
-wallet_sources(linked client/consortium authority_client enrolling enrolment front_client invitation member member_backup)
-wallet_sources(linked client/network chain_reader joining med_reader network_file node_client node_folder receipt_file records_client
-  registering sup_client sup_reader)
-wallet_sources(linked client/patient access_words asked_for backup_client chosen_records emergency_index grant_words patient_access_report
-  patient_dispute patient_disputed_records patient_grants patient_receipt patient_record_list patient_requests patient_start)
-wallet_sources(linked client/patient patient_status patient_summary patient_sync patient_visit record_content record_download
-  record_file_name record_words)
-wallet_sources(linked client/patient patient_grant departed_hospitals recovered_wallet recovery slot_keepers wallet wallet_backup wallet_on_med)
-wallet_sources(linked browser connection folder module numbers system words)
+wallet_unit(linked member
+  host/fhir/ names resource summary visits
+  host/net/ address certificate_name
+  host/runtime/ epoch_files sealed_tables wall_clock
+  host/store/ keystore_file store
+  client/words/ columns refusals
+  client/operation/ command report
+  client/consortium/ enrolling enrolment member member_backup
+  client/network/ chain_reader joining network_file node_client receipt_file sup_client)
+wallet_unit(linked patient
+  client/patient/ access_report emergency_index own_records patient_dispute patient_grants patient_receipt patient_requests patient_status
+    patient_summary patient_sync patient_visit record_content recovered_wallet recovery wallet wallet_backup
+  browser/ connection folder module numbers system words)
 
 add_custom_command(OUTPUT wallet.wasm
   COMMAND ${WASM_OPT} -Oz -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>

@@ -2,11 +2,10 @@
 // posted to the door that served the page.
 #include "browser/worker.h"
 #include "core/crypto/hash.h"
-#include "core/door/own_certificate.h"
 #include "core/door/session.h"
+#include "core/door/x509.h"
 #include "host/net/client.h"
-#include "host/runtime/system_random.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 

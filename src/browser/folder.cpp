@@ -5,7 +5,6 @@
 #include "browser/worker.h"
 #include "host/runtime/sealed_tables.h"
 #include "host/store/durable_file.h"
-#include "host/store/private_file.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {

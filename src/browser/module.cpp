@@ -5,12 +5,10 @@
 #include "browser/folder.h"
 #include "browser/words.h"
 #include "browser/worker.h"
-#include "client/operation/json_input.h"
+#include "client/operation/command.h"
+#include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
-#include "client/patient/patient_start.h"
-#include "client/patient/record_content.h"
-#include "client/patient/record_download.h"
-#include "client/patient/recovered_wallet.h"
+#include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 
 namespace caduceus::browser {

@@ -1,10 +1,11 @@
 // Gives the client randomness and a way to stop, and says what a browser's wallet leaves to the program on a computer.
+#include "host/runtime/system.h"
+
 #include <wasi/api.h>
 
 #include "browser/worker.h"
-#include "client/patient/patient_summary_document.h"
+#include "client/patient/patient_summary.h"
 #include "host/fhir/bundle.h"
-#include "host/runtime/halt.h"
 
 namespace caduceus {
 

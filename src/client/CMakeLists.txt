@@ -2,26 +2,66 @@
 # A person waits for the network, not for this.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
-add_subdirectory(words)
-add_subdirectory(operation)
-add_subdirectory(consortium)
-add_subdirectory(network)
-add_subdirectory(patient)
-add_subdirectory(doctor)
-add_subdirectory(hospital)
+caduceus_library(words
+  HEADERS words/columns.h words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
+          words/patient_phrases.h words/phrases.h words/refusals.h
+  SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
+  USES base nlohmann_json::nlohmann_json)
+
+caduceus_library(operation
+  HEADERS operation/command.h operation/operation.h operation/report.h
+  SOURCES operation/command.cpp operation/report.cpp
+  USES words nlohmann_json::nlohmann_json)
+
+caduceus_library(member_client
+  HEADERS consortium/enrolling.h consortium/enrolment.h consortium/member.h consortium/member_backup.h consortium/speaker.h
+  SOURCES consortium/enrolling.cpp consortium/enrolment.cpp consortium/member.cpp consortium/member_backup.cpp
+  USES roles runtime words)
+
+caduceus_library(network_client
+  HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
+          network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
+  SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/network_file.cpp
+          network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
+  USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
+
+caduceus_library(patient_client
+  HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
+          patient/patient_summary.h patient/patient_sync.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
+  SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
+          patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
+          patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
+          patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
+          patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
+  USES operation network_client patient_roles fhir nlohmann_json::nlohmann_json)
+
+caduceus_library(doctor_client
+  HEADERS doctor/access_tokens.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h doctor/doctor_grants.h
+          doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h doctor/doctor_status.h
+          doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
+  SOURCES doctor/access_tokens.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp doctor/doctor_emergency.cpp
+          doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp doctor/doctor_operations.cpp
+          doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp doctor/emergency_case.cpp
+          doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp doctor/shown_records.cpp
+  USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json)
+
+caduceus_library(hospital_client
+  HEADERS hospital/desk.h hospital/hospital_audit.h hospital/hospital_folder.h hospital/hospital_invite.h hospital/hospital_status.h
+          hospital/kept_licences.h hospital/record_search.h hospital/seat_changes.h
+  SOURCES hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_closing.cpp hospital/hospital_disputes.cpp
+          hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp hospital/hospital_members.cpp
+          hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/record_search.cpp hospital/seat_changes.cpp
+  USES operation network_client records nlohmann_json::nlohmann_json
+  PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_test(client
-  SOURCES doctor/doctor_warnings_test.cpp hospital/warnings_test.cpp
-  TOGETHER words/columns_test.cpp words/failure_words_test.cpp words/refusals_test.cpp operation/report_test.cpp consortium/invitation_test.cpp consortium/member_test.cpp
-           network/receipt_file_test.cpp
-          patient/access_words_test.cpp patient/chosen_records_test.cpp patient/grant_words_test.cpp
-          patient/numbered_test.cpp patient/patient_summary_test.cpp patient/record_file_name_test.cpp
-          patient/record_words_test.cpp patient/wallet_backup_test.cpp doctor/access_tokens_test.cpp doctor/doctor_grant_words_test.cpp
-          doctor/import_words_test.cpp doctor/received_content_test.cpp
-          doctor/record_ending_test.cpp doctor/record_sources_test.cpp doctor/typed_pin_test.cpp
-          hospital/backup_disks_test.cpp hospital/contradictions_test.cpp hospital/hospital_audit_test.cpp
-          hospital/hospital_folder_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp
-          hospital/pages_certificate_test.cpp
+  SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
+          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/emr_import_test.cpp doctor/received_content_test.cpp
+          doctor/record_sources_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
+          hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
+          operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
+          patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
+          words/refusals_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src"
           CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4"

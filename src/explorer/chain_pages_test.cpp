@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "explorer/overview.h"
+#include "explorer/explorer.h"
 #include "host/store/memory_store.h"
 #include "host/store/rocks_store.h"
 #include "test/long_chains.h"

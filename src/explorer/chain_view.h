@@ -5,7 +5,7 @@
 #include "core/chain/committee_chain.h"
 #include "core/chain/med_body.h"
 #include "core/sup/state.h"
-#include "host/runtime/trie_nodes.h"
+#include "host/runtime/stored_value.h"
 
 namespace caduceus {
 

@@ -1,5 +1,9 @@
-// Limits how often one address may ask. The table has a fixed size, so that strangers cannot make it grow.
+// Limits what strangers take: how often one address may ask, and how much of the processor that the hospital's own work
+// needs. The table of addresses has a fixed size, so that strangers cannot make it grow.
 #pragma once
+
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include <chrono>
 #include <string_view>
@@ -38,5 +42,11 @@ class RateLimits {
 // Returns whom a request counts for: who connected, or whom a proxy on this computer names. A proxy adds its client's
 // address at the end of X-Forwarded-For; what stands before that is the client's own word.
 [[nodiscard]] std::string_view asker_of(std::string_view connected, std::string_view forwarded_for);
+
+// Leaves the calling thread, and the threads that it starts, a tenth of the usual share of a busy processor.
+inline void lower_priority() {
+  constexpr int niceness = 10;
+  (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);  // fails where the priority is lower yet
+}
 
 }  // namespace caduceus

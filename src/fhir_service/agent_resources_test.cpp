@@ -4,9 +4,8 @@
 #include <fstream>
 
 #include "core/roles/doctor/doctor_cases.h"
-#include "core/roles/doctor/doctor_written.h"
+#include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_names.h"
-#include "core/roles/doctor/patient_numbers.h"
 #include "host/fhir/validate.h"
 #include "test/doctor_agent.h"
 #include "test/temporary_folder.h"

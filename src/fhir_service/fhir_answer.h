@@ -1,13 +1,42 @@
-// What the FHIR service answers. Every error is an OperationOutcome in application/fhir+json, whatever went wrong: that
-// is what FHIR's clients can show.
+// Makes what the FHIR service answers: the parts that resources are made of, what people and hospitals are called in
+// FHIR, and responses. Every error is an OperationOutcome in application/fhir+json, whatever went wrong: that is what
+// FHIR's clients can show.
 #pragma once
 
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/bytes.h"
+#include "core/base/identity.h"
 #include "core/base/number.h"
 #include "core/base/result.h"
-#include "fhir_service/fhir_elements.h"
 #include "http/http_message.h"
 
 namespace caduceus {
+
+using FhirJson = nlohmann::ordered_json;  // resourceType stands first
+
+[[nodiscard]] FhirJson list_of(FhirJson one);
+[[nodiscard]] FhirJson coding_of(std::string_view system, std::string_view code, std::string_view display = {});
+[[nodiscard]] FhirJson concept_of(FhirJson coding);
+// "Patient/4f…"
+[[nodiscard]] FhirJson reference_to(std::string_view type, const std::string& id, const std::string& display = {});
+// Returns the identifier of a member of the network: "caduceus:patient:4f…:1".
+[[nodiscard]] FhirJson identifier_of(const Identity& who);
+// Refers to a doctor or a hospital, who have no resource here.
+[[nodiscard]] FhirJson party_reference(const Identity& who);
+// Returns the id of her Patient.
+[[nodiscard]] std::string patient_id(const Identity& patient);
+
+inline constexpr std::string_view uri_system = "urn:ietf:rfc:3986";  // of identifiers that are URIs
+inline constexpr std::string_view act_reasons = "http://terminology.hl7.org/CodeSystem/v3-ActReason";
+
+// Returns bytes as FHIR's base64Binary has them.
+[[nodiscard]] std::string to_base64(ByteView bytes);
+// White space is left out. Returns nothing if any other character is none of base64, or the text ends too early.
+[[nodiscard]] std::optional<Bytes> from_base64(std::string_view text);
 
 // Says why a request, or a part of it, is not answered as it was asked.
 struct FhirRefusal {

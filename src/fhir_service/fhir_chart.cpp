@@ -1,11 +1,11 @@
-#include "fhir_service/fhir_chart.h"
-
+// Implements FhirChart: fetches the records that a request may read, and gives their bytes and resources.
 #include <set>
 
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/received_content.h"
 #include "core/base/shown_text.h"
-#include "core/crypto/record_body.h"
+#include "core/crypto/answer.h"
+#include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
 #include "host/store/durable_file.h"

@@ -2,7 +2,9 @@
 
 #include <set>
 
+#include "fhir_service/fhir_answer.h"
 #include "fhir_service/record_resources.h"
+#include "host/fhir/ips.h"
 #include "host/fhir/validate.h"
 
 namespace caduceus {
@@ -158,6 +160,22 @@ class FhirReader {
   FhirChart chart_;
 };
 
+constexpr std::size_t longest_in_json = 64U << 20U;  // bytes
+
+fhir::IpsWords words_of_summary(Language language) {
+  const auto said = [&](Phrase phrase) { return say(language, phrase); };
+  return {.language = language == Language::chinese ? "zh" : "en",
+          .title = said(Phrase::summary_title),
+          .allergies = said(Phrase::allergies),
+          .medicines = said(Phrase::medicines),
+          .problems = said(Phrase::problems),
+          .immunizations = said(Phrase::immunizations),
+          .results = said(Phrase::results),
+          .procedures = said(Phrase::procedures),
+          .none = said(Phrase::none_found),
+          .others = said(Phrase::summary_others)};
+}
+
 }  // namespace
 
 FhirResult<HttpResponse> read_fhir(DoctorSession& session, const FhirRequest& request, FhirChart::Asks asks) {
@@ -170,6 +188,60 @@ HttpResponse resource_response(const FhirRequest& request, unsigned status, cons
   HttpResponse response = is_known ? HttpResponse{304, {}, {}, {}, false} : fhir_response(status, resource.text());
   response.headers.emplace_back("ETag", "W/\"" + version + "\"");
   return response;
+}
+
+// A record as a file: what is no FHIR, such as letters and pictures, and what is, byte for byte as it was signed.
+FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirChart& chart, const ReadableRecord& record) {
+  TRY(const SecretBytes bytes, chart.bytes_of(record));
+  const std::string type = media_type_of_record(record.file);
+  const std::string about = "DocumentReference/" + record.id;
+  if (request.wants_bytes) {
+    HttpResponse response = HttpResponse::of(200, type, Bytes(bytes.expose().begin(), bytes.expose().end()));
+    response.headers.emplace_back("X-Security-Context", about);
+    return response;
+  }
+  if (bytes.size() > longest_in_json) {
+    return tl::unexpected(FhirRefusal{406, "too-long", say(request.language, Phrase::fhir_ask_for_bytes), {}, {}});
+  }
+  FhirJson made{{"resourceType", "Binary"},
+                {"id", record.id},
+                {"contentType", type},
+                {"securityContext", {{"reference", about}}},
+                {"data", to_base64(bytes.expose())}};
+  return resource_response(request, 200, served(std::move(made), patient_id(record.patient), record.since));
+}
+
+// Patient/$summary: what a doctor wants to know first, out of all of her records that he may read.
+FhirResult<HttpResponse> summary_response(DoctorSession& session, const FhirRequest& request, FhirChart& chart,
+                                          const std::string& patient) {
+  const auto is_hers = [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; };
+  TRY_VOID(chart.bring(is_hers));
+  std::vector<const ReadableRecord*> records;
+  std::vector<std::string> others;  // have to be read by themselves
+  for (const ReadableRecord& one : chart.view().records) {
+    if (!is_hers(one) || one.state != ReadableRecord::State::current) continue;
+    const bool is_fhir = !one.file.empty() && media_type_of_record(one.file) == "application/fhir+json";
+    if (is_fhir) {
+      records.push_back(&one);
+    } else {
+      others.push_back(one.title + " (" + one.hospital.name.value + (one.place ? ":" + to_text(*one.place) : "") + ")");
+    }
+  }
+  const auto text_at = [&](std::size_t source) {
+    const auto bytes = chart.bytes_of(*records[source]);
+    return bytes ? std::string(as_text(bytes->expose())) : std::string("{}");
+  };
+  const fhir::Summary summary =
+      fhir::summary_of(records.size(), [&](std::size_t i) { return nlohmann::json::parse(text_at(i), nullptr, false); });
+  const auto record_at = [&](std::size_t source) -> fhir::IpsRecord {
+    const ReadableRecord& one = *records[source];
+    const auto& chain = one.fetched ? one.fetched->on_chain : std::nullopt;
+    const std::string writer = one.is_own ? chart.view().doctor.name.value : chain ? chain->doctor.name.value : "";
+    return {one.hospital.name.value + (one.place ? ":" + to_text(*one.place) : ""), writer, one.hospital.name.value, instant_of(one.since)};
+  };
+  const fhir::IpsInput input{
+      summary, text_at, record_at, std::move(others), words_of_summary(request.language), instant_of(chart.view().now)};
+  return fhir_response(200, fhir::ips_of(input, session.random()).text);
 }
 
 }  // namespace caduceus

@@ -1,9 +1,58 @@
 // Answers what only reads: single resources, searches, all of a patient, and her summary.
 #pragma once
 
-#include "fhir_service/fhir_chart.h"
+#include "client/doctor/doctor_session.h"
+#include "fhir_service/agent_resources.h"
+#include "fhir_service/fhir_request.h"
 
 namespace caduceus {
+
+// The records that a request may read, with their bytes: fetched from their hospitals when somebody asks for them
+// first.
+class FhirChart {
+ public:
+  // Says that a request can be answered only by who may ask hospitals. It is no answer for anybody.
+  static constexpr unsigned needs_hospitals = 0;
+  enum class Asks : std::uint8_t { nobody, hospitals };
+
+  // REQUIRES: session and request outlive the chart; the session's folder is taken.
+  FhirChart(DoctorSession& session, const FhirRequest& request, Asks asks);
+  FhirChart(const FhirChart&) = delete;
+  FhirChart& operator=(const FhirChart&) = delete;
+
+  [[nodiscard]] const AgentView& view() const { return view_; }
+  [[nodiscard]] const ReadableRecord* find(const std::string& id) const;
+  // Returns the patient with this id. Nothing: the token is not for her, or the doctor was never shown her card.
+  [[nodiscard]] std::optional<Identity> patient(const std::string& id) const;
+
+  // Fetches the records that are wanted and not here. All that a grant gives comes at once: that is one use. What
+  // cannot be had is among the issues. Errors: needs_hospitals.
+  [[nodiscard]] FhirResult<void> bring(const std::function<bool(const ReadableRecord&)>& is_wanted);
+  // Returns a record's bytes. Errors: they are not here, and why; somebody changed them.
+  [[nodiscard]] FhirResult<SecretBytes> bytes_of(const ReadableRecord& record) const;
+
+  // Returns the resources in her records that are here, each once.
+  [[nodiscard]] std::vector<ServedResource> resources(const std::string& patient) const;
+  // Returns a Patient for each that the token is for. Only the one with this id has more than a name; empty: all have.
+  [[nodiscard]] std::vector<ServedResource> patients(const std::string& only) const;
+
+  // Returns what has to be said beside the answer, as issues of an OperationOutcome.
+  [[nodiscard]] const FhirJson& issues() const { return issues_; }
+
+ private:
+  void look_anew();
+
+  DoctorSession& session_;
+  const FhirRequest& request_;
+  Asks asks_;
+  roles::WriteSet tables_;
+  AgentView view_;
+  FhirJson issues_ = FhirJson::array();
+  std::map<std::string, FhirRefusal> missing_;  // by the record's id
+};
+
+// The folder where fhir_service keeps copies of what was written through it.
+[[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
 
 // Answers a GET. Errors: nothing is there, or it may not be read; FhirChart::needs_hospitals.
 [[nodiscard]] FhirResult<HttpResponse> read_fhir(DoctorSession& session, const FhirRequest& request, FhirChart::Asks asks);

@@ -2,8 +2,17 @@
 
 #include <algorithm>
 
+#include "host/store/durable_file.h"
+#include "http/page_service.h"
+
 namespace caduceus {
 namespace {
+
+std::string in_lower_case(std::string_view text) {
+  std::string lower(text);
+  for (char& one : lower) one = one >= 'A' && one <= 'Z' ? static_cast<char>(one + 32) : one;
+  return lower;
+}
 
 bool is_json_type(std::string_view type) {
   return type.find("json") != std::string_view::npos || type.find("*/*") != std::string_view::npos ||
@@ -18,6 +27,67 @@ std::string decoded_value(std::string_view text) {
 }
 
 }  // namespace
+
+std::shared_ptr<void> TokenPlaces::take(const Bytes32& token) {
+  const std::scoped_lock lock(mutex_);
+  if (taken_[token] >= most_) return nullptr;
+  ++taken_[token];
+  return {&taken_, [this, token](const void* /*taken*/) {
+            const std::scoped_lock again(mutex_);
+            if (--taken_[token] == 0) taken_.erase(token);
+          }};
+}
+
+PostedBody::~PostedBody() {
+  bytes.close();
+  std::error_code ignored;
+  if (!path.empty()) std::filesystem::remove_all(path.parent_path(), ignored);
+}
+
+std::shared_ptr<PostedBody> begin_body(const std::filesystem::path& folder, std::string_view name, Rng& rng) {
+  auto body = std::make_shared<PostedBody>();
+  body->id = to_hex(rng.bytes<16>());
+  if (!make_folder(folder / body->id)) return nullptr;
+  body->path = folder / body->id / plain_name(name);
+  body->bytes.open(body->path, std::ios::binary);
+  return body->bytes ? body : nullptr;
+}
+
+std::string_view bearer_of(const HttpRequest& request) {
+  const std::string_view header = request.header("authorization");
+  constexpr std::size_t scheme = 7;  // "Bearer "
+  return in_lower_case(header.substr(0, scheme)) == "bearer " ? header.substr(scheme) : std::string_view();
+}
+
+FhirResult<Posted> what_is_posted(const HttpRequest& request, std::string_view path, Language language) {
+  const std::string type = in_lower_case(request.header("content-type"));
+  const bool asks = path.ends_with("/_search") || path.find('$') != std::string_view::npos;
+  if (asks) return Posted::form;
+  if (type.starts_with("application/fhir+json") || type.starts_with("application/json") || type.starts_with("text/json")) {
+    return Posted::json;
+  }
+  const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
+  if (path == "Binary" && !is_form && type.find("xml") == std::string::npos) return Posted::file;
+  return tl::unexpected(FhirRefusal{415, "not-supported", say(language, Phrase::page_wants_type, {"application/fhir+json"}), {}, {}});
+}
+
+std::string sent_name(const HttpRequest& request) {
+  for (const char* parameter : {"_filename", "name"}) {
+    if (const auto name = request.argument(parameter); name && !name->empty()) return *name;
+  }
+  const std::string_view header = request.header("content-disposition");
+  constexpr std::string_view utf8 = "filename*=UTF-8''", plain = "filename=";
+  if (const std::size_t at = header.find(utf8); at != std::string_view::npos) {
+    const std::string_view rest = header.substr(at + utf8.size());
+    return percent_decoded(rest.substr(0, rest.find(';'))).value_or("document");
+  }
+  const std::size_t at = header.find(plain);
+  if (at == std::string_view::npos) return "document";
+  std::string_view rest = header.substr(at + plain.size());
+  if (!rest.starts_with('"')) return std::string(rest.substr(0, rest.find(';')));
+  rest.remove_prefix(1);
+  return std::string(rest.substr(0, rest.find('"')));
+}
 
 std::string FhirRequest::parameter(std::string_view name) const {
   const auto found = std::ranges::find(parameters, name, &std::pair<std::string, std::string>::first);

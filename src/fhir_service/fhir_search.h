@@ -6,7 +6,7 @@
 
 #include "client/words/phrases.h"
 #include "fhir_service/fhir_answer.h"
-#include "fhir_service/served_resource.h"
+#include "fhir_service/record_resources.h"
 
 namespace caduceus {
 
@@ -51,5 +51,17 @@ struct FhirSearch {
 // say, as issues of an OperationOutcome.
 [[nodiscard]] std::string page_of(const FhirSearch& search, const std::vector<ServedResource>& resources, const std::string& base,
                                   Language language, FhirJson issues = FhirJson::array());
+
+// Whether a text can be a value of this parameter: a date is one.
+[[nodiscard]] bool is_value_of(const SearchParameter& parameter, const std::string& value);
+
+// Whether a resource is what a search asks for. `all`: where a medicine is found that a prescription refers to.
+[[nodiscard]] bool matches(const FhirSearch& search, const ServedResource& resource, const std::vector<ServedResource>& all);
+
+// Returns when a resource was, as a number of 20 digits at most that grows with time. "0": it says no date.
+[[nodiscard]] std::string sort_date(const ServedResource& resource);
+
+// Returns the id in "4f…", "Patient/4f…" or "https://…/Patient/4f…".
+[[nodiscard]] std::string id_in_reference(std::string_view reference);
 
 }  // namespace caduceus

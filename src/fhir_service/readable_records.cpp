@@ -1,14 +1,15 @@
-#include "fhir_service/readable_records.h"
-
+// Finds the records that a doctor may read now, with the copies of those that other programs had written.
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "client/doctor/emr_import.h"
 #include "core/crypto/hash.h"
-#include "core/roles/doctor/doctor_accesses.h"
 #include "core/roles/doctor/doctor_cases.h"
-#include "core/roles/doctor/doctor_written.h"
-#include "fhir_service/written_copies.h"
+#include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/doctor_grants.h"
+#include "fhir_service/agent_resources.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -146,6 +147,26 @@ class Shelf {
 };
 
 }  // namespace
+
+std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder) {
+  std::map<std::string, std::filesystem::path> all;
+  std::error_code error;
+  for (auto file = std::filesystem::directory_iterator(folder, error); !error && file != std::filesystem::directory_iterator();
+       file.increment(error)) {
+    all.emplace(file->path().stem().string(), file->path());
+  }
+  return all;
+}
+
+Result<void> keep_copy(const std::filesystem::path& folder, const std::string& htxm, const std::filesystem::path& file) {
+  TRY_VOID(make_folder(folder));
+  const std::filesystem::path to = folder / (htxm + file.extension().string());
+  std::error_code error;
+  if (std::filesystem::exists(to, error)) return {};
+  std::filesystem::create_hard_link(file, to, error);
+  if (error) TRY_VOID(copy_durably(file, to));
+  return sync_folder(folder);
+}
 
 std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,
                       const RecordPlace& place) {

@@ -1,14 +1,41 @@
-// DocumentReference and Provenance of a record.
+// Makes the resources that list a doctor's charts: a Patient for each whose card he was shown, and a record's
+// DocumentReference and Provenance.
+#include <algorithm>
 #include <fstream>
 
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
+#include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_answer.h"
-#include "host/fhir/media_type.h"
+#include "host/fhir/file.h"
 
 namespace caduceus {
 namespace {
+
+// Returns hers in this network, and those by which other systems find her.
+std::vector<FhirJson> identifiers_of(const AgentView& view, const Identity& patient) {
+  std::vector<FhirJson> all{identifier_of(patient)};
+  for (const roles::PatientNumber& one : view.tables.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{}).items) {
+    all.push_back({{"system", one.system.value}, {"value", one.value.value}});
+  }
+  return all;
+}
+
+// Adds identifiers to a Patient that came in a record, whose other members stay as they are written.
+void add_identifiers(ServedResource& patient, const std::vector<FhirJson>& identifiers) {
+  const std::string object = "{" + patient.members.substr(std::min<std::size_t>(patient.members.size(), 1)) + "}";
+  const auto said = nlohmann::json::parse(object, nullptr, false);
+  FhirJson all =
+      said.contains("identifier") && said["identifier"].is_array() ? FhirJson::parse(said["identifier"].dump()) : FhirJson::array();
+  for (const FhirJson& one : identifiers) {
+    const bool is_there = std::ranges::any_of(all, [&](const FhirJson& other) {
+      return other.is_object() && other.value("system", FhirJson()) == one["system"] && other.value("value", FhirJson()) == one["value"];
+    });
+    if (!is_there) all.push_back(one);
+  }
+  patient.members = ",\"identifier\":" + text_of(all) + members_without(object, {"identifier"});
+}
 
 using State = ReadableRecord::State;
 
@@ -17,7 +44,7 @@ std::string_view status_of(State state) {
 }
 
 // "h2:1.3"; a record that waits for its hospital has none.
-std::string place_of(const ReadableRecord& record) {
+std::string place_of_record(const ReadableRecord& record) {
   return record.place ? record.hospital.name.value + ":" + to_text(*record.place) : std::string();
 }
 
@@ -29,7 +56,7 @@ std::optional<Identity> writer_of(const AgentView& view, const ReadableRecord& r
 
 FhirJson attachment_of(const AgentView& view, const ReadableRecord& record) {
   FhirJson attachment = FhirJson::object();
-  const std::string title = record.title.empty() ? place_of(record) : record.title;
+  const std::string title = record.title.empty() ? place_of_record(record) : record.title;
   const std::string media_type = record.file.empty() ? std::string() : media_type_of_record(record.file);
   if (!media_type.empty()) attachment["contentType"] = media_type;
   if (!record.file.empty() || record.fetch_by) {
@@ -50,6 +77,28 @@ FhirJson part_of_proof(std::string_view name, std::string_view value_name, FhirJ
 
 }  // namespace
 
+std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found) {
+  std::vector<ServedResource> all;
+  view.tables.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
+    if (!view.token.is_for(patient)) return true;
+    const std::string id = patient_id(patient);
+    const ServedResource* newest = nullptr;
+    for (const ServedResource& one : found) {
+      if (one.type == "Patient" && one.id == id && (newest == nullptr || one.since >= newest->since)) newest = &one;
+    }
+    const std::vector<FhirJson> identifiers = identifiers_of(view, patient);
+    if (newest != nullptr) {
+      add_identifiers(all.emplace_back(*newest), identifiers);
+      return true;
+    }
+    FhirJson made{{"resourceType", "Patient"}, {"id", id}, {"identifier", identifiers}};
+    if (const auto name = view.tables.get(roles::patient_names, patient)) made["name"] = list_of({{"text", name->value}});
+    all.push_back(served(std::move(made), id, Time(0)));
+    return true;
+  });
+  return all;
+}
+
 std::string media_type_of_record(const std::filesystem::path& file) {
   std::string beginning(4096, '\0');
   std::ifstream in(file, std::ios::binary);
@@ -63,7 +112,7 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
   const std::string patient = patient_id(record.patient);
   FhirJson made{{"resourceType", "DocumentReference"}, {"id", record.id}};
   if (record.htxm) made["masterIdentifier"] = {{"system", "caduceus:record"}, {"value", to_hex(*record.htxm)}};
-  if (record.place) made["identifier"] = list_of({{"system", "caduceus:place"}, {"value", place_of(record)}});
+  if (record.place) made["identifier"] = list_of({{"system", "caduceus:place"}, {"value", place_of_record(record)}});
   made["status"] = status_of(record.state);
   made["docStatus"] = record.state == State::withdrawn ? "entered-in-error" : "final";
   made["subject"] = reference_to("Patient", patient);

@@ -1,16 +1,27 @@
 #include "fhir_service/record_resources.h"
 
+#include <algorithm>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 
 #include "core/crypto/hash.h"
-#include "fhir_service/bundle_entries.h"
+#include "fhir_service/fhir_answer.h"
+#include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/references.h"
-#include "host/fhir/tables.h"
+#include "host/fhir/resource.h"
 
 namespace caduceus {
 namespace {
+
+constexpr std::size_t most_members = 1000;
+
+// Returns a member's JSON; empty when there is none.
+std::string_view member_json(std::string_view object, std::string_view name) {
+  const auto members = fhir::members_named(object, {&name, 1});
+  return members && !members->empty() ? members->front().value : std::string_view();
+}
 
 using nlohmann::json;
 
@@ -106,6 +117,63 @@ class RecordBundle {
 };
 
 }  // namespace
+
+std::string ServedResource::version() const { return to_hex(sha256(as_bytes(meta + members))).substr(0, 16); }
+
+std::string ServedResource::text() const {
+  const std::string updated = since == Time(0) ? std::string() : ",\"lastUpdated\":\"" + instant_of(since) + "\"";
+  return R"({"resourceType":")" + type + R"(","id":")" + id + R"(","meta":{"versionId":")" + version() + "\"" + updated + meta + "}" +
+         members + "}";
+}
+
+ServedResource served(FhirJson resource, const std::string& patient, Time since) {
+  ServedResource made;
+  made.type = resource.at("resourceType").get<std::string>();
+  made.id = resource.at("id").get<std::string>();
+  made.patient = patient;
+  made.since = since;
+  if (resource.contains("meta")) made.meta = members_without(text_of(resource["meta"]), {});
+  made.members = members_without(text_of(resource), {"resourceType", "id", "meta"});
+  return made;
+}
+
+std::string members_without(std::string_view object, std::initializer_list<std::string_view> names) {
+  std::string kept;
+  const auto members = fhir::members_of(object, most_members);
+  for (const fhir::Member& one : members ? *members : std::vector<fhir::Member>()) {
+    if (std::ranges::find(names, one.name) == names.end()) kept.append(",\"").append(one.name).append("\":").append(one.value);
+  }
+  return kept;
+}
+
+std::string origin_of(std::string_view full_url, std::string_view text) {
+  const std::string bare = fhir::without_white_space(text);
+  return to_hex(hash({as_bytes("FHIR origin"), as_bytes(full_url), as_bytes(bare)}));
+}
+
+std::string text_member(std::string_view object, std::string_view name) {
+  const std::string_view value = member_json(object, name);
+  if (!value.starts_with('"')) return {};
+  const auto text = nlohmann::json::parse(value, nullptr, false);
+  return text.is_string() ? text.get<std::string>() : std::string();
+}
+
+std::vector<BundleEntry> entries_in(std::string_view bundle) {
+  if (text_member(bundle, "resourceType") != "Bundle") return {};
+  const auto texts = fhir::elements_of(member_json(bundle, "entry"), fhir::most_entries);
+  std::vector<BundleEntry> all;
+  for (const std::string_view text : texts ? *texts : std::vector<std::string_view>()) {
+    BundleEntry& entry = all.emplace_back();
+    entry.full_url = text_member(text, "fullUrl");
+    entry.resource = member_json(text, "resource");
+    entry.type = text_member(entry.resource, "resourceType");
+    entry.id = text_member(entry.resource, "id");
+    const std::string_view request = member_json(text, "request");
+    entry.method = text_member(request, "method");
+    entry.url = text_member(request, "url");
+  }
+  return all;
+}
 
 std::string id_prefix(const std::string& patient) { return to_hex(sha256(as_bytes(patient))).substr(0, 8); }
 

@@ -1,11 +1,52 @@
-// The resources inside a record that is a bundle: each is served by itself, under an id of its own.
+// Takes a record that is a bundle apart into resources: each is served by itself, under an id of its own.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
-#include "fhir_service/served_resource.h"
+#include "core/base/number.h"
+#include "fhir_service/fhir_answer.h"
 
 namespace caduceus {
+
+// A resource as it is served. What came in a record keeps its text, since FHIR's numbers have the precision that they
+// are written with; only its id, its meta and its references are put in anew.
+struct ServedResource {
+  std::string type;
+  std::string id;
+  std::string patient;  // the id of the Patient whom it is about; empty: nobody
+  Time since;  // when the agent got to know of it; 0: nobody knows
+  std::string meta;  // meta's members beside version and time, as JSON with a comma before each
+  std::string members;  // all others, in the same way
+  std::string origin;  // of what came in a record: origin_of() it
+
+  // Returns what changes whenever the resource does.
+  [[nodiscard]] std::string version() const;
+  [[nodiscard]] std::string text() const;
+};
+
+// Takes a resource apart that was made here. It has resourceType and id.
+[[nodiscard]] ServedResource served(FhirJson resource, const std::string& patient, Time since);
+
+// Returns JSON's members in their order, with a comma before each.
+[[nodiscard]] std::string members_without(std::string_view object, std::initializer_list<std::string_view> names);
+
+// Tells a resource of a bundle again: by its address and its text.
+[[nodiscard]] std::string origin_of(std::string_view full_url, std::string_view text);
+
+// An entry of a bundle, as it stands in its text.
+struct BundleEntry {
+  std::string full_url;
+  std::string_view resource;  // empty: it has none
+  std::string type, id;  // the resource's
+  std::string method, url;  // what it asks for, in a batch
+};
+
+// Returns what an object has under this name, if that is a text.
+[[nodiscard]] std::string text_member(std::string_view object, std::string_view name);
+// A text that is no bundle has no entries. REQUIRES: the bundle outlives them.
+[[nodiscard]] std::vector<BundleEntry> entries_in(std::string_view bundle);
 
 // Where a record's resources belong.
 struct RecordOrigin {

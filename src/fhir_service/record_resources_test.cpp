@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "fhir_service/base64.h"
+#include "fhir_service/fhir_answer.h"
 #include "host/fhir/validate.h"
 
 namespace caduceus {
@@ -26,7 +26,7 @@ std::string potassium(const std::string& value, const std::string& more = "") {
   return R"({"resourceType":"Observation","id":"1","status":"final","code":{"text":"Potassium"},"subject":{"reference":"Patient/7"},)" +
          more + R"("valueQuantity":{"value":)" + value + "}}";
 }
-std::vector<ServedResource> read(const std::string& text, const std::string& record = "r1") {
+std::vector<ServedResource> read_record(const std::string& text, const std::string& record = "r1") {
   return resources_in(text, {record, "ann", Time(1'766'300'000'123), "http://a/fhir/R4"});
 }
 json parsed(const ServedResource& one) {
@@ -36,7 +36,7 @@ json parsed(const ServedResource& one) {
 }
 
 TEST(record_resources, are_about_the_record_s_patient_and_keep_their_digits) {
-  const auto all = read(bundle({entry("", her), entry("", potassium("4.10"))}));
+  const auto all = read_record(bundle({entry("", her), entry("", potassium("4.10"))}));
   ASSERT_EQ(all.size(), 2U);
   EXPECT_EQ(all[0].id, "ann");
   const json value = parsed(all[1]);
@@ -50,21 +50,23 @@ TEST(record_resources, are_about_the_record_s_patient_and_keep_their_digits) {
 
 TEST(record_resources, a_record_without_a_patient_is_hers_too) {
   const std::string elsewhere = R"({"resourceType":"Condition","subject":{"reference":"https://h/Patient/7"},"code":{"text":"Asthma"}})";
-  EXPECT_EQ(parsed(read(bundle({entry("", elsewhere)})).front())["subject"]["reference"], "Patient/ann");
+  EXPECT_EQ(parsed(read_record(bundle({entry("", elsewhere)})).front())["subject"]["reference"], "Patient/ann");
 }
 
 // Two hospitals number their results from 1 on. An allergy that is hidden by another one may cost a life.
 TEST(record_resources, of_one_number_are_two_when_they_differ) {
-  const auto one = read(bundle({entry("", potassium("4.1"))}), "r1"), other = read(bundle({entry("", potassium("5.9"))}), "r2");
+  const auto one = read_record(bundle({entry("", potassium("4.1"))}), "r1"),
+             other = read_record(bundle({entry("", potassium("5.9"))}), "r2");
   EXPECT_NE(one.front().id, other.front().id);
-  EXPECT_NE(one.front().id, read(bundle({entry("", potassium("4.1"))}), "r2").front().id) << "an id says something within its bundle alone";
+  EXPECT_NE(one.front().id, read_record(bundle({entry("", potassium("4.1"))}), "r2").front().id)
+      << "an id says something within its bundle alone";
 }
 
 TEST(record_resources, that_are_in_several_records_are_one) {
   const std::string doctor = entry("urn:uuid:d", R"({"resourceType":"Practitioner","id":"d","name":[{"text":"Dr Wu"}]})");
   const std::string by = R"("performer":[{"reference":"urn:uuid:d"}],)";
-  const auto first = read(bundle({doctor, entry("urn:uuid:a", potassium("4.1", by))}), "r1");
-  const auto second = read(bundle({entry("urn:uuid:b", potassium("4.2", by)), doctor}), "r2");
+  const auto first = read_record(bundle({doctor, entry("urn:uuid:a", potassium("4.1", by))}), "r1");
+  const auto second = read_record(bundle({entry("urn:uuid:b", potassium("4.2", by)), doctor}), "r2");
   EXPECT_EQ(first[0].id, second[1].id);
   EXPECT_EQ(parsed(first[1])["performer"][0]["reference"], "Practitioner/" + first[0].id);
   EXPECT_EQ(parsed(second[0])["performer"][0]["reference"], "Practitioner/" + first[0].id);
@@ -73,7 +75,7 @@ TEST(record_resources, that_are_in_several_records_are_one) {
 TEST(record_resources, texts_that_look_like_references_stay) {
   const std::string note =
       R"({"resourceType":"Observation","status":"final","code":{"text":"\"reference\":\"Patient/7\""},)" R"("note":[{"text":"reference"}],"subject":{"reference":"Patient/7"},"valueString":"Patient/7"})";
-  const json value = parsed(read(bundle({entry("", her), entry("", note)}))[1]);
+  const json value = parsed(read_record(bundle({entry("", her), entry("", note)}))[1]);
   EXPECT_EQ(value["code"]["text"], "\"reference\":\"Patient/7\"");
   EXPECT_EQ(value["valueString"], "Patient/7");
   EXPECT_EQ(value["subject"]["reference"], "Patient/ann");
@@ -82,14 +84,14 @@ TEST(record_resources, texts_that_look_like_references_stay) {
 TEST(record_resources, an_attachment_is_where_it_is_served) {
   const std::string letter =
       R"({"resourceType":"DocumentReference","status":"current","subject":{"reference":"Patient/7"},)" R"("content":[{"attachment":{"url":"Binary/b"}}]})";
-  const auto all =
-      read(bundle({entry("", her), entry("", letter), entry("", R"({"resourceType":"Binary","id":"b","contentType":"text/plain"})")}));
+  const auto all = read_record(
+      bundle({entry("", her), entry("", letter), entry("", R"({"resourceType":"Binary","id":"b","contentType":"text/plain"})")}));
   EXPECT_EQ(parsed(all[1])["content"][0]["attachment"]["url"], "http://a/fhir/R4/Binary/" + all[2].id);
 }
 
 TEST(record_resources, what_is_no_bundle_has_none) {
   for (const char* text : {"", "{}", "[]", "{\"resourceType\":\"Bundle\"}", "{\"resourceType\":\"Bundle\",\"entry\":[1,{}]}", "%PDF-1.7"}) {
-    EXPECT_TRUE(read(text).empty()) << text;
+    EXPECT_TRUE(read_record(text).empty()) << text;
   }
 }
 

@@ -15,17 +15,15 @@ set_source_files_properties(assets.S PROPERTIES OBJECT_DEPENDS ${pages} COMPILE_
 
 # Boost.Beast is seen by http_server.cpp and http_stream.h only.
 caduceus_library(http
-  HEADERS api_description.h content_response.h house_address.h house_people.h house_server.h house_sign_in.h http_message.h http_place.h
-          http_server.h http_stream.h http_tls.h page_assets.h page_events.h page_files.h page_login.h page_responses.h page_server.h
-          page_service.h security_keys.h session_work.h sign_in_limits.h signed_in.h web_authn.h
-  SOURCES api_description.cpp assets.S content_response.cpp house_address.cpp house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp
-          http_server.cpp http_tls.cpp page_assets.cpp page_events.cpp page_files.cpp page_login.cpp page_responses.cpp page_server.cpp
-          page_service.cpp security_keys.cpp session_work.cpp sign_in_limits.cpp signed_in.cpp web_authn.cpp
+  HEADERS api_description.h house_people.h house_server.h house_sign_in.h http_message.h http_server.h http_stream.h http_tls.h
+          page_responses.h page_server.h page_service.h security_keys.h session_work.h
+  SOURCES api_description.cpp assets.S house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp http_server.cpp http_tls.cpp
+          page_responses.cpp page_server.cpp page_service.cpp security_keys.cpp session_work.cpp
   USES operation runtime
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto nlohmann_json::nlohmann_json)
 target_compile_definitions(http PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 
 caduceus_test(http
-  TOGETHER api_test.cpp http_server_test.cpp page_server_test.cpp session_work_test.cpp sign_in_limits_test.cpp web_authn_test.cpp
-  SOURCES house_server_test.cpp
+  SOURCES api_test.cpp house_people_test.cpp house_server_test.cpp http_server_test.cpp page_server_test.cpp security_keys_test.cpp
+          session_work_test.cpp
   USES http nlohmann_json::nlohmann_json)

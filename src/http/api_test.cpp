@@ -3,9 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 #include "http/api_description.h"
-#include "http/page_files.h"
+#include "http/page_service.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {

@@ -11,7 +11,6 @@
 #include "http/security_keys.h"
 #include "http/test_browser.h"
 #include "http/test_diary.h"
-#include "http/test_security_key.h"
 #include "test/temporary_folder.h"
 #include "test/web_certificate.h"
 

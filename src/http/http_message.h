@@ -14,7 +14,7 @@
 
 namespace caduceus {
 
-// A file that somebody sends here (page_files.h).
+// A file that somebody sends here (page_service.h).
 struct SentFile {
   std::string id;  // by which an operation's input names it
   std::ofstream bytes;

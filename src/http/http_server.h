@@ -1,15 +1,32 @@
-// Serves HTTP. One thread has all sockets, and waits for nothing else: what takes time is answered from
-// other threads. Boost.Beast parses.
+// Serves HTTP. One thread has all sockets, and waits for nothing else: what takes time is answered from other threads.
+// Boost.Beast parses.
 #pragma once
 
 #include <chrono>
+#include <cstdint>
+#include <filesystem>
 #include <functional>
+#include <optional>
+#include <string>
 
 #include "core/base/result.h"
 #include "http/http_message.h"
-#include "http/http_place.h"
 
 namespace caduceus {
+
+// Two PEM files, as a certificate authority gives them. Both are read again when they change: who renews a certificate
+// starts nothing anew.
+struct HttpCertificate {
+  std::filesystem::path chain;  // the server's own first
+  std::filesystem::path key;
+};
+
+// Where HTTP is served, and by which certificate.
+struct HttpPlace {
+  std::string address = "127.0.0.1";  // an IP address of this computer; "0.0.0.0" and "::" are all of them
+  std::uint16_t port = 0;  // 0: any that is free
+  std::optional<HttpCertificate> certificate;  // nothing: no TLS, which loopback and a proxy before it do without
+};
 
 // HttpService decides what a request gets. All of it runs on the sockets' thread, and may wait neither for the network
 // nor for another thread.

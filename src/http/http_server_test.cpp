@@ -5,7 +5,7 @@
 
 #include <thread>
 
-#include "http/test_client.h"
+#include "http/test_browser.h"
 
 namespace caduceus {
 namespace {

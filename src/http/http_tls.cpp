@@ -5,7 +5,7 @@ namespace {
 
 namespace ssl = boost::asio::ssl;
 
-Result<std::unique_ptr<ssl::context>> read(const HttpCertificate& files) {
+Result<std::unique_ptr<ssl::context>> read_certificate(const HttpCertificate& files) {
   auto context = std::make_unique<ssl::context>(ssl::context::tls_server);
   SSL_CTX_set_min_proto_version(context->native_handle(), TLS1_2_VERSION);
   // What comes may be a passphrase: OpenSSL's own copy of it is wiped.
@@ -24,7 +24,7 @@ Result<std::unique_ptr<ssl::context>> read(const HttpCertificate& files) {
 Result<std::unique_ptr<HttpTls>> HttpTls::open(HttpCertificate files) {
   std::unique_ptr<HttpTls> made(new HttpTls(std::move(files)));
   made->read_ = made->changed();
-  TRY(made->context_, read(made->files_));
+  TRY(made->context_, read_certificate(made->files_));
   return made;
 }
 
@@ -35,7 +35,7 @@ HttpTls::Changed HttpTls::changed() const {
 
 ssl::context& HttpTls::context() {
   if (const Changed now = changed(); now != read_) {
-    if (auto context = read(files_)) {
+    if (auto context = read_certificate(files_)) {
       context_ = *std::move(context);
       read_ = now;
     }

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "core/base/result.h"
-#include "http/http_place.h"
+#include "http/http_server.h"
 
 namespace caduceus {
 

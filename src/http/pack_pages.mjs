@@ -1,5 +1,5 @@
 // node pack_pages.mjs WEB MODULE OUTDIR OUT: builds the pages of WEB into OUTDIR, and writes them to OUT for the program:
-// a line of JSON that says where each asset begins (page_assets.cpp reads it), then the assets, compressed one by one.
+// a line of JSON that says where each asset begins (page_responses.cpp reads it), then the assets, compressed one by one.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

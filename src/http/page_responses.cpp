@@ -1,13 +1,42 @@
 #include "http/page_responses.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "client/operation/report.h"
-#include "http/page_assets.h"
+#include "http/page_service.h"
+
+extern "C" const char caduceus_pages[], caduceus_pages_end[];
 
 namespace caduceus {
 namespace {
+
+struct Assets {
+  nlohmann::json index;
+  std::map<std::pair<std::string_view, std::string_view>, PageAsset> by_place;
+  std::string_view module_hash;
+};
+
+// Reads what pack_pages.mjs wrote: a line of JSON, and the bytes that it points into.
+Assets read_assets() {
+  const std::string_view all(caduceus_pages, static_cast<std::size_t>(caduceus_pages_end - caduceus_pages));
+  const std::size_t line = all.find('\n');
+  Assets assets{nlohmann::json::parse(all.substr(0, line)), {}, {}};
+  for (const nlohmann::json& one : assets.index) {
+    const auto text = [&](const char* key) -> std::string_view { return one.at(key).get_ref<const std::string&>(); };
+    const auto bytes = [&](const char* key) { return all.substr(line + 1 + one.at(key)[0].get<std::size_t>(), one.at(key)[1]); };
+    if (text("type") == "application/wasm") assets.module_hash = text("tag");
+    assets.by_place.emplace(std::pair(text("face"), text("path")), PageAsset{text("type"), text("tag"), bytes("gzip"), bytes("brotli")});
+  }
+  return assets;
+}
+
+const Assets& all_assets() {
+  static const Assets assets = read_assets();
+  return assets;
+}
 
 // Returns a page of a title and lines in both languages, which needs no script and no style. The texts are ours.
 HttpResponse plain_page(unsigned status, Phrase title, std::initializer_list<Phrase> lines, const std::string& head = "") {
@@ -26,7 +55,38 @@ HttpResponse plain_page(unsigned status, Phrase title, std::initializer_list<Phr
   return HttpResponse::of(status, "text/html; charset=utf-8", std::move(page));
 }
 
+constexpr std::array<std::string_view, 7> shown_in_place{"image/png",       "image/jpeg", "image/gif", "image/webp",
+                                                         "application/pdf", "text/plain", "audio/mpeg"};
+// Pages read these themselves.
+constexpr std::array<std::string_view, 3> read_by_pages{"application/json", "application/fhir+json", "text/csv"};
+
+std::string bare_media_type(std::string_view media_type) {
+  std::string type(media_type.substr(0, media_type.find(';')));
+  type.erase(std::min(type.size(), type.find_last_not_of(' ') + 1));
+  std::ranges::transform(type, type.begin(), [](char one) { return one >= 'A' && one <= 'Z' ? static_cast<char>(one + 32) : one; });
+  return type;
+}
+
+// Returns the name for browsers of today, and one in ASCII for others.
+std::string disposition_of(std::string_view how, std::string_view name) {
+  const std::string plain = plain_name(name);
+  std::string ascii;
+  for (const char one : plain) {
+    const bool is_usual = one >= ' ' && one <= '~' && one != '"' && one != '%';
+    ascii += is_usual ? one : '_';
+  }
+  return std::string(how) + "; filename=\"" + ascii + "\"; filename*=UTF-8''" + percent_encoded(plain);
+}
+
 }  // namespace
+
+std::string_view wallet_module_hash() { return all_assets().module_hash; }
+
+const PageAsset* find_asset(std::string_view face, std::string_view path) {
+  const Assets& assets = all_assets();
+  const auto found = assets.by_place.find({face, path});
+  return found == assets.by_place.end() ? nullptr : &found->second;
+}
 
 Language asked_language(const HttpRequest& request, Language otherwise) {
   const std::string_view asked = request.header("accept-language");
@@ -84,6 +144,21 @@ HttpResponse secured(HttpResponse response) {
   add("Permissions-Policy", "camera=(self), microphone=(), geolocation=()");
   add("Referrer-Policy", "no-referrer");
   add("X-Content-Type-Options", "nosniff");
+  return response;
+}
+
+HttpResponse content_response(RecordContent content, bool is_download) {
+  std::string type = bare_media_type(content.media_type);
+  const bool is_shown = std::ranges::find(shown_in_place, type) != shown_in_place.end();
+  if (!is_shown && std::ranges::find(read_by_pages, type) == read_by_pages.end()) type = "application/octet-stream";
+  if (type.starts_with("text/")) type += "; charset=utf-8";
+  // Older browsers show no PDF in a sandbox. Their viewers are one: nothing of the file runs in the page's name.
+  const std::string sandbox = type == "application/pdf" ? "" : "; sandbox";
+  HttpResponse response = HttpResponse::of(200, type, std::move(content.bytes));
+  response.headers.emplace_back("Content-Disposition",
+                                disposition_of(is_shown && !is_download ? "inline" : "attachment", content.file_name));
+  response.headers.emplace_back("Content-Security-Policy",
+                                "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'" + sandbox);
   return response;
 }
 

@@ -1,12 +1,28 @@
-// Makes the answers of a page server that are no operation's.
+// Makes the answers of a page server that are no operation's: the pages themselves, problems, and a record's bytes.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <string_view>
 
+#include "client/operation/report.h"
 #include "client/words/phrases.h"
 #include "http/http_message.h"
 
 namespace caduceus {
+
+// The pages that are in the program (assets.S), compressed as they are sent.
+struct PageAsset {
+  std::string_view type;  // "text/html; charset=utf-8"
+  std::string_view tag;  // changes with the bytes
+  std::string_view gzip;
+  std::string_view brotli;  // empty: there is only gzip
+};
+
+// Returns what a face ("patient", "doctor", "desk") has under a path. Null: nothing.
+[[nodiscard]] const PageAsset* find_asset(std::string_view face, std::string_view path);
+
+// Returns the SHA-256 of the module that is the wallet in a browser, in hexadecimal.
+[[nodiscard]] std::string_view wallet_module_hash();
 
 // Returns the language that a request asks for by Accept-Language, or the other one given.
 [[nodiscard]] Language asked_language(const HttpRequest& request, Language otherwise);
@@ -19,5 +35,9 @@ namespace caduceus {
 [[nodiscard]] HttpResponse how_to_get_in(const HttpRequest& request);
 // Adds what keeps a browser from running, showing and storing more of an answer than is meant.
 [[nodiscard]] HttpResponse secured(HttpResponse response);
+
+// Returns a record's bytes, which somebody else wrote, so that a browser can show them and nothing in them can act for
+// the page. Pictures, PDF and plain text open in place; everything else is a download, and of a type that no page runs.
+[[nodiscard]] HttpResponse content_response(RecordContent content, bool is_download);
 
 }  // namespace caduceus

@@ -1,12 +1,34 @@
 #include "http/page_service.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "http/content_response.h"
+#include "client/operation/report.h"
+#include "core/base/shown_text.h"
+#include "host/runtime/system.h"
+#include "host/store/durable_file.h"
 #include "http/page_responses.h"
 
 namespace caduceus {
 namespace {
+
+std::string event(std::string_view name, const nlohmann::json& data) {
+  return "event: " + std::string(name) + "\ndata: " + json_line(data) + "\n\n";
+}
+
+std::string news_of(std::uint64_t number) { return "id: " + std::to_string(number) + "\n" + event("news", {{"number", number}}); }
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t longest_name = 200;  // bytes; file systems take 255, and an operation may add an ending
+
+void remove_old(const fs::path& folder) {
+  std::error_code ignored;
+  const auto old = fs::file_time_type::clock::now() - std::chrono::hours(1);
+  for (const fs::directory_entry& one : fs::directory_iterator(folder, ignored)) {
+    if (one.last_write_time(ignored) < old) fs::remove_all(one.path(), ignored);
+  }
+}
 
 using nlohmann::json;
 
@@ -36,6 +58,66 @@ std::uint64_t next_channel() {
 }
 
 }  // namespace
+
+PageEvents::PageEvents() : number_(wall_clock().value()) {}
+
+std::string PageEvents::greeting(std::string_view last_heard) const {
+  const std::scoped_lock lock(mutex_);
+  // An event without data sets the number, and is not heard.
+  const std::string number = std::to_string(number_);
+  return "retry: 2000\n\n" + (last_heard.empty() || last_heard == number ? "id: " + number + "\n\n" : news_of(number_));
+}
+
+std::string PageEvents::news() {
+  const std::scoped_lock lock(mutex_);
+  return news_of(++number_);
+}
+
+std::string PageEvents::progress(const std::string& text) { return event("progress", {{"text", text}}); }
+
+PageFiles::PageFiles(fs::path folder) : sent_(folder / "sent-files"), received_(std::move(folder) / "received") {
+  remove_old(sent_);
+  // Only its owner may look into it. Without it, begin() fails.
+  static_cast<void>(make_folder(sent_));
+}
+
+PageFiles::~PageFiles() {
+  std::error_code ignored;
+  for (const fs::path& one : begun_) fs::remove_all(one, ignored);
+  fs::remove(sent_, ignored);  // unless another program has files there
+}
+
+std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng) {
+  remove_old(sent_);
+  auto file = std::make_shared<SentFile>();
+  file->id = to_hex(rng.bytes<16>());
+  std::error_code error;
+  const fs::path& folder = begun_.emplace_back(sent_ / file->id);
+  if (!fs::create_directory(folder, error)) return nullptr;
+  file->bytes.open(folder / plain_name(name), std::ios::binary);
+  return file->bytes ? file : nullptr;
+}
+
+std::optional<fs::path> PageFiles::sent(std::string_view id) const {
+  const auto bytes = from_hex(id);
+  if (!bytes || bytes->size() != 16) return std::nullopt;
+  std::error_code error;
+  const fs::directory_iterator found(sent_ / to_hex(*bytes), error);
+  if (error || found == fs::directory_iterator()) return std::nullopt;
+  return found->path();
+}
+
+std::optional<fs::path> PageFiles::made(std::string_view name) const {
+  if (name.empty() || plain_name(name) != name || !make_folder(received_)) return std::nullopt;
+  return received_ / name;
+}
+
+std::string plain_name(std::string_view name) {
+  std::string plain = shown_text(name, longest_name);
+  std::ranges::replace_if(plain, [](char one) { return one == '/' || one == '\\'; }, '_');
+  plain.erase(0, plain.find_first_not_of(". "));
+  return plain.empty() ? "file" : plain;
+}
 
 PageService::PageService(Served served, PageSettings settings, HttpServer& server)
     : served_(std::move(served)),

@@ -1,18 +1,66 @@
-// Serves the pages of whoever has a folder open, and their API: /api/v1/… is made of the same table of operations as the
-// command line. Who may ask at all is decided before (page_server.h, house_server.h). open() knows the session's type;
-// all else does not.
+// Serves the pages of whoever has a folder open, and their API: /api/v1/… is made of the same table of operations as
+// the command line. Who may ask at all is decided before (page_server.h, house_server.h). open() knows the session's
+// type; all else does not.
 #pragma once
 
-#include "client/operation/record_content.h"
+#include <filesystem>
+#include <mutex>
+#include <string>
+#include <string_view>
+
+#include "client/operation/command.h"
+#include "client/operation/report.h"
 #include "core/base/identity.h"
-#include "host/runtime/system_random.h"
+#include "core/base/rng.h"
+#include "host/runtime/system.h"
 #include "http/api_description.h"
+#include "http/http_message.h"
 #include "http/http_server.h"
-#include "http/page_events.h"
-#include "http/page_files.h"
 #include "http/session_work.h"
 
 namespace caduceus {
+
+// Writes what pages are told without being asked, as server-sent events. A page that lost the stream says which event
+// it heard last, and learns whether there was another one.
+class PageEvents {
+ public:
+  PageEvents();
+
+  // Returns the beginning of a stream. `last_heard` is the header Last-Event-ID, or empty.
+  [[nodiscard]] std::string greeting(std::string_view last_heard) const;
+  // Returns the event that something came or changed.
+  [[nodiscard]] std::string news();
+  // Returns the event that long work has come so far. It is not repeated to who missed it.
+  [[nodiscard]] static std::string progress(const std::string& text);
+
+ private:
+  mutable std::mutex mutex_;
+  std::uint64_t number_;  // no other run of the program had it
+};
+
+// Files of a page's requests. A path never comes from a browser: it sends a file first, and names it by an id; what an
+// operation makes lands in FOLDER/received.
+class PageFiles final : public InputFiles {
+ public:
+  explicit PageFiles(std::filesystem::path folder);
+  PageFiles(const PageFiles&) = delete;
+  PageFiles& operator=(const PageFiles&) = delete;
+  ~PageFiles() override;  // removes the files that were sent to it
+
+  // Begins a file that a browser sends. Of its name stays what is plain. Files that were sent more than an hour ago go.
+  // Returns nothing if the disk takes none.
+  [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng);
+  [[nodiscard]] std::optional<std::filesystem::path> sent(std::string_view id) const override;
+  [[nodiscard]] std::optional<std::filesystem::path> made(std::string_view name) const override;
+
+ private:
+  std::filesystem::path sent_, received_;
+  std::vector<std::filesystem::path> begun_;
+};
+
+// Returns of a file's name what stands in one line, leads to no other folder, and hides nothing: "file" of what has no
+// such thing.
+[[nodiscard]] std::string plain_name(std::string_view name);
 
 // What a party's pages can ask its session for.
 template <class S>

@@ -1,4 +1,4 @@
-// Works on an open session (client/operation/session.h) for several who ask at once. One thread does what may wait for
+// Works on an open session (client/operation/operation.h) for several who ask at once. One thread does what may wait for
 // the network, in order; another one what asks nobody. The folder is left to other programs when nobody asked for a
 // moment, and taken again when it is needed.
 #pragma once
@@ -10,7 +10,7 @@
 #include <mutex>
 #include <thread>
 
-#include "client/operation/session.h"
+#include "client/operation/operation.h"
 
 namespace caduceus {
 

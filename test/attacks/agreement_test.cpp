@@ -4,7 +4,7 @@
 namespace caduceus {
 namespace {
 
-struct Agreement : testing::Test {
+struct AttackedVisit : testing::Test {
   Sharing s;
   const VerificationKey patient_key = s.patient.signing.verification_key();
   const VerificationKey hospital_key = s.hospital.signing.verification_key();
@@ -33,7 +33,7 @@ struct Agreement : testing::Test {
   }
 };
 
-using agreement_attack = Agreement;
+using agreement_attack = AttackedVisit;
 
 // The published MAC did not cover all T's. Here each one, the attacker's own e·P1 or another's in its place: the signature covers tr.
 TEST_F(agreement_attack, ts_swapped_on_the_way_to_the_patient_are_refused) {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/crypto/aggregate_signature.h"
-#include "core/crypto/licence.h"
+#include "core/crypto/registration.h"
 
 namespace caduceus {
 

@@ -1,13 +1,19 @@
-// §2: a sender that registers what it does not know, and a PKG that answers with other keys than it should (R3, as far as it is
-// the signature's matter: the account on SUP comes with its own issue).
+// Attacks how keys are registered: nobody may get, or claim, a key that is not his own.
 #include <gtest/gtest.h>
 
+#include "core/crypto/hash.h"
+#include "core/crypto/multi_signature.h"
 #include "test/attacks/chosen_nonce.h"
 #include "test/attacks/consortium.h"
 #include "test/attacks/fields.h"
+#include "test/attacks/refusal.h"
+#include "test/published/signatures.h"
 
 namespace caduceus {
 namespace {
+
+// ---- §2: a sender that registers what it does not know, and a PKG that answers with other keys than it should (R3, as
+// far as it is the signature's matter: the account on SUP comes with its own issue).
 
 struct registration : testing::Test {
   Consortium consortium;
@@ -172,5 +178,122 @@ TEST(registered_key, a_pkg_that_invents_another_signs_under_that_one_only) {
   EXPECT_THAT(verify(ppub, registered, "request", as_bytes("open"), relabelled), refused_as(Reject::signature_invalid));
 }
 
+// ---- R2: with ID‖0 and ID‖1 under one tag, "v0" and "v1" enrol for the two halves of v's signing key (test/published
+// shows it work).
+
+struct identity_hash : testing::Test {
+  Consortium consortium;
+  IdentityKeys v = consortium.enrol(doctor("v"));
+  IdentityKeys v0 = consortium.enrol(doctor("v0"));
+  IdentityKeys v1 = consortium.enrol(doctor("v1"));
+
+  // What a forger could take for v's K0 and K1: all that v0 and v1 were given, and v's own key of the other scheme.
+  std::vector<std::pair<G1, G1>> stolen_keys() {
+    return {
+        {v0.agreement.g1.expose(), v1.agreement.g1.expose()},
+        {v0.aggregate.k0.expose(), v1.aggregate.k0.expose()},
+        {v0.aggregate.k0.expose(), v1.aggregate.k1.expose()},
+        {v.agreement.g1.expose(), v.agreement.g1.expose()},
+    };
+  }
+};
+
+TEST_F(identity_hash, what_v0_and_v1_are_given_does_not_sign_for_v) {
+  const SignedMessage chosen = Consortium::message_of(doctor("v"), "take arsenic", w_of("w"));
+  for (const auto& [k0, k1] : stolen_keys()) {
+    const AggregateKey stolen{doctor("v"), Secret<G1>(k0), Secret<G1>(k1)};
+    EXPECT_THAT(consortium.verify(chosen, consortium.sign_text(stolen, "take arsenic", chosen.w)), refused_as(Reject::aggregate_invalid));
+  }
+  EXPECT_THAT(consortium.verify(chosen, consortium.sign_text(v.aggregate, "take arsenic", chosen.w)), accepted());
+}
+
+TEST_F(identity_hash, v_does_not_take_them_for_its_own) {
+  const PendingRegistration pending = begin_registration(consortium.parameters.signing, doctor("v"), consortium.rng);
+  for (const auto& [k0, k1] : stolen_keys()) {
+    auto issued = issue_keys(consortium.secrets, consortium.parameters, pending.request, consortium.rng);
+    ASSERT_THAT(issued, accepted());
+    issued->aggregate_k0 = Secret<G1>(k0);
+    issued->aggregate_k1 = Secret<G1>(k1);
+    EXPECT_THAT(accept_keys(consortium.parameters, pending, *issued), refused_as(Reject::issued_aggregate_key));
+  }
+}
+
+// Every use has a tag of its own, so that no two of an identity's points are the same, under the same bytes.
+TEST_F(identity_hash, one_identity_has_another_point_for_each_use) {
+  const Bytes id = encode(doctor("v"));
+  std::vector<G1> points;
+  for (const PointHash use : {PointHash::key_agreement, PointHash::signature0, PointHash::signature1, PointHash::one_time_string,
+                              PointHash::bls_message, PointHash::bls_possession}) {
+    points.push_back(hash_to_g1(use, {id}));
+  }
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    for (std::size_t j = 0; j < i; ++j) EXPECT_NE(points[i], points[j]) << i << " " << j;
+  }
+}
+
+// Lengths stand before what is hashed: no two identities run together into the same bytes.
+TEST_F(identity_hash, a_name_does_not_run_over_into_what_follows) {
+  EXPECT_NE(hash_to_g1(PointHash::signature0, {as_bytes("v"), as_bytes("0")}),
+            hash_to_g1(PointHash::signature0, {as_bytes("v0"), as_bytes("")}));
+  EXPECT_NE(hash_to_g1(PointHash::signature0, {as_bytes("v0")}), hash_to_g1(PointHash::signature0, {as_bytes("v"), as_bytes("0")}));
+  Identity version_48 = doctor("v");
+  version_48.version = '0';
+  EXPECT_NE(encode(version_48), encode(doctor("v0")));
+}
+
+// ---- BLS multi-signatures: a key made of the others' keys signs in their name (test/published). Ours accepts no key
+// into genesis whose holder does not prove that it possesses it.
+
+struct rogue_key : testing::Test {
+  SeededRng rng{1};
+  std::array<BlsKey, 3> honest{BlsKey::random(rng), BlsKey::random(rng), BlsKey::random(rng)};
+  Scalar beta = Scalar::random(rng);
+  G2 rogue = published::rogue_key(beta, std::vector{honest[0].public_key, honest[1].public_key, honest[2].public_key});
+};
+
+TEST_F(rogue_key, would_sign_in_the_name_of_all) {
+  const std::vector public_keys{AffineG2(honest[0].public_key), AffineG2(honest[1].public_key), AffineG2(honest[2].public_key),
+                                AffineG2(rogue)};
+  MultiSignature forged{SignerSet(4), beta * hash_to_g1(PointHash::bls_message, {as_bytes("commit block 8")})};
+  for (std::size_t i = 0; i < 4; ++i) forged.signers.insert(i);
+  EXPECT_THAT(verify(public_keys, as_bytes("commit block 8"), forged, 4), accepted());
+}
+
+TEST_F(rogue_key, is_refused_whatever_its_maker_shows_as_proof) {
+  const G1 of_rogue = hash_to_g1(PointHash::bls_possession, {rogue.encode()});
+  G1 others_proofs;
+  G1 beta_less_the_others = beta * of_rogue;
+  G1 votes;
+  for (const BlsKey& key : honest) {
+    others_proofs += prove_possession(key);
+    beta_less_the_others -= prove_possession(key);
+    votes += sign_part(key, rogue.encode());
+  }
+  const std::vector<std::pair<const char*, G1>> attempts{
+      {"β·H(rogue key)", beta * of_rogue},
+      {"another's proof", prove_possession(honest[0])},
+      {"all others' proofs", others_proofs},
+      {"β·H(rogue key) − the others' proofs", beta_less_the_others},
+      // What would be right, had votes and proofs one tag: hospitals sign what they are asked to vote for.
+      {"β·H(rogue key) − the others' votes for it", beta * of_rogue - votes},
+      {"the same, hashed as a vote", beta * hash_to_g1(PointHash::bls_message, {rogue.encode()}) - votes},
+      {"the identity", G1()},
+  };
+  for (const auto& [what, proof] : attempts) EXPECT_THAT(verify_possession(rogue, proof), refused_as(Reject::possession_invalid)) << what;
+  for (const BlsKey& key : honest) EXPECT_THAT(verify_possession(key.public_key, prove_possession(key)), accepted());
+}
+
+TEST_F(rogue_key, a_proof_is_of_one_key_and_no_vote) {
+  const G1 proof = prove_possession(honest[0]);
+  EXPECT_THAT(verify_possession(honest[1].public_key, proof), refused_as(Reject::possession_invalid));
+  EXPECT_THAT(verify_possession(honest[0].public_key + G2::generator(), proof), refused_as(Reject::possession_invalid));
+  EXPECT_THAT(verify_possession(honest[0].public_key, proof + G1::generator()), refused_as(Reject::possession_invalid));
+  EXPECT_THAT(verify_possession(honest[0].public_key, sign_part(honest[0], honest[0].public_key.encode())),
+              refused_as(Reject::possession_invalid));
+  EXPECT_THAT(verify_part(AffineG2(honest[0].public_key), honest[0].public_key.encode(), proof),
+              refused_as(Reject::multi_signature_invalid));
+}
+
 }  // namespace
+
 }  // namespace caduceus

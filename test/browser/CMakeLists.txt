@@ -15,10 +15,12 @@ target_link_options(tests PRIVATE LINKER:${few_inlined},--unresolved-symbols=ign
 # Tests derive classes that the optimiser of the whole program does not see.
 target_link_options(tests PRIVATE LINKER:-mllvm=-wholeprogramdevirt-skip=*,-mllvm=-enable-vfe=false)
 
-wallet_sources(tests core/crypto group_test keccak_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
-  vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_index_key_test vectors_registration_test vectors_sealing_test)
-wallet_sources(tests core base/identity_test base/rng_test crypto/record_body_test door/session_test door/own_certificate_test chain/bls_committee_test
-  chain/list_committee_test)
-wallet_sources(tests core/trie merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test)
-wallet_sources(tests core/roles access_log_test letter_test recovery_code_test sealed_backup_test patient/patient_access_list_test
-  patient/patient_index_keywords_test patient/patient_letters_test patient/patient_test)
+wallet_unit(tests tests
+  core/crypto/ answer_test group_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
+    vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_registration_test
+  core/base/ identity_test rng_test
+  core/door/ session_test x509_test
+  core/chain/ committee_test
+  core/trie/ merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test
+  core/roles/ access_log_test letter_test sealed_backup_test
+  core/roles/patient/ patient_access_list_test patient_letters_test patient_records_test patient_test)

@@ -1,7 +1,7 @@
 # On a real Ceph cluster, which tools/ceph/cluster.sh starts for it. Skipped where Debian's packages of it are not installed: ./dev test --ceph does.
 if(NOT CMAKE_CXX_CLANG_TIDY)
-  caduceus_units(units ceph_test cluster.cpp lost_osd_test.cpp records_test.cpp s3_blob_store_test.cpp)
-  add_executable(ceph_test ${units} ../node/record_store_cases.cpp ../store/blob_store_cases.cpp)
+  caduceus_unit(sources ceph_test records_test.cpp s3_blob_store_test.cpp ../node/record_store_cases.cpp ../store/blob_store_cases.cpp)
+  add_executable(ceph_test ${sources})
   target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk caduceus_flags GTest::gtest_main)
   target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
   target_compile_definitions(ceph_test PRIVATE CADUCEUS_CEPH_SCRIPT="${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh")

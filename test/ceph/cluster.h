@@ -1,15 +1,45 @@
-// The Ceph cluster that tools/ceph/cluster.sh started for these tests.
+// Reaches the Ceph cluster that tools/ceph/cluster.sh started for these tests.
 #pragma once
 
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <fstream>
+
 #include "host/store/s3_blob_store.h"
-#include "test/store/blob_place.h"
+#include "test/process.h"
+#include "test/store/blob_store_world.h"
 
 namespace caduceus::ceph {
 
+inline std::filesystem::path folder() {
+  const char* const set = std::getenv("CADUCEUS_CEPH");
+  if (set == nullptr) {
+    std::cerr << "these tests take a cluster: tools/ceph/cluster.sh run -- ceph_test\n";
+    std::exit(2);
+  }
+  return set;
+}
+
 // What cluster.sh COMMAND prints; fails the test when it fails.
-void cluster(const std::string& command);
+inline void cluster(const std::string& command) {
+  const auto space = command.find(' ');
+  const std::string rest = space == std::string::npos ? "" : command.substr(space);
+  const Outcome outcome = run(CADUCEUS_CEPH_SCRIPT " " + command.substr(0, space) + " " + folder().string() + rest);
+  ASSERT_EQ(outcome.status, 0) << command << ": " << outcome.output;
+}
+
 // A bucket of its own.
-[[nodiscard]] store::S3Service new_bucket();
+[[nodiscard]] inline store::S3Service new_bucket() {
+  static int number = 0;
+  store::S3Service service;
+  std::getline(std::ifstream(folder() / "endpoint"), service.endpoint);
+  service.bucket = "test-" + std::to_string(::getpid()) + "-" + std::to_string(++number);
+  service.credentials = folder() / "credentials";
+  service.ca = folder() / "ca.pem";
+  cluster("bucket " + service.bucket);
+  return service;
+}
 
 class BucketOfBlobs final : public store::BlobPlace {
  public:

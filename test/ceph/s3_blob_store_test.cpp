@@ -1,11 +1,16 @@
-// Blobs on a real Ceph cluster: what an S3 service can do to them, and what a crash leaves.
+// Tests blobs on a real Ceph cluster, also while it loses OSDs.
 #include "host/store/s3_blob_store.h"
 
+#include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <csignal>
 #include <fstream>
+#include <map>
+#include <mutex>
+#include <thread>
 
 #include "host/store/s3_answer.h"
 #include "host/store/s3_client.h"
@@ -13,12 +18,139 @@
 #include "test/store/blob_store_world.h"
 
 namespace caduceus::store {
+namespace {
+
+// ---- Ceph keeps three copies and works with two: an OSD that is killed under load costs nothing. With one copy it
+// waits, and so do we, for as long as we said.
+
+// Threads that put blobs of 1 KB to 6 MB, and read some of what was acknowledged.
+class Load {
+ public:
+  explicit Load(BlobStore& blobs) : blobs_(blobs) {
+    for (Byte thread = 0; thread < 4; ++thread) threads_.emplace_back([this, thread] { work(thread); });
+  }
+  ~Load() { stop(); }
+  void stop() {
+    stops_ = true;
+    threads_.clear();
+  }
+
+  [[nodiscard]] std::size_t acknowledged() const {
+    const std::lock_guard lock(mutex_);
+    return sizes_.size();
+  }
+  // While it fails nothing.
+  void wait_for(std::size_t count) const {
+    while (acknowledged() < count && failures_ == 0) std::this_thread::yield();
+  }
+  [[nodiscard]] std::size_t failures() const { return failures_; }
+  // Of what was acknowledged.
+  [[nodiscard]] std::map<BlobId, std::size_t> sizes() const {
+    const std::lock_guard lock(mutex_);
+    return sizes_;
+  }
+
+ private:
+  void work(Byte thread) {
+    SeededRng rng(thread);
+    while (!stops_) {
+      const auto id = rng.bytes<sizeof(BlobId)>();
+      const std::size_t size = id[0] < 16 ? 6'000'000 : std::size_t{1'000} * (1 + id[1]);
+      if (const auto done = put(blobs_, id, content(size)); !done) {
+        ADD_FAILURE() << done.error().message;
+        ++failures_;
+        return;
+      }
+      EXPECT_EQ(get(blobs_, id), content(size));
+      const std::lock_guard lock(mutex_);
+      sizes_.emplace(id, size);
+    }
+  }
+
+  BlobStore& blobs_;
+  std::atomic<bool> stops_ = false;
+  std::atomic<std::size_t> failures_ = 0;
+  mutable std::mutex mutex_;
+  std::map<BlobId, std::size_t> sizes_;
+  std::vector<std::jthread> threads_;
+};
+
+void expect_all(const BlobStore& blobs, const std::map<BlobId, std::size_t>& sizes) {
+  const BlobIds found = ids_of(blobs);
+  for (const auto& [id, size] : sizes) {
+    EXPECT_TRUE(found.contains(id));
+    EXPECT_EQ(get(blobs, id), content(size));
+  }
+}
+
+TEST(lost_osd, under_load_costs_nothing) {
+  const S3Service service = ceph::new_bucket();
+  const auto blobs = open_s3_blob_store(service).value();
+  Load load(*blobs);
+  load.wait_for(50);
+  ceph::cluster("kill osd.1");
+  const std::size_t before = load.acknowledged();
+  load.wait_for(before + 100);
+  EXPECT_GE(load.acknowledged(), before + 100) << "it goes on with two copies";
+  expect_all(*blobs, load.sizes());
+  ceph::cluster("start");
+  load.wait_for(load.acknowledged() + 50);
+  load.stop();
+  EXPECT_EQ(load.failures(), 0U);
+  ceph::cluster("healthy");
+  // What has its third copy again does not need the first.
+  ceph::cluster("kill osd.0");
+  expect_all(*open_s3_blob_store(service).value(), load.sizes());
+  ceph::cluster("start");
+  ceph::cluster("healthy");
+  std::cout << load.sizes().size() << " blobs acknowledged\n";
+}
+
+TEST(lost_osd, and_another_is_waited_for_as_long_as_we_said) {
+  S3Service service = ceph::new_bucket();
+  const auto patient = open_s3_blob_store(service).value();
+  service.patience = std::chrono::milliseconds(3'000);
+  const auto blobs = open_s3_blob_store(service).value();
+  constexpr BlobId one{1}, other{2};
+  ASSERT_TRUE(put(*blobs, one, content(10'000)));
+  ceph::cluster("kill osd.1");
+  ceph::cluster("kill osd.2");
+  const auto failed = put(*blobs, other, content(10'000));
+  ASSERT_FALSE(failed);
+  EXPECT_TRUE(failed.error().message.starts_with("blobs: cannot reach " + service.endpoint)) << failed.error().message;
+  std::jthread waits([&] { EXPECT_TRUE(put(*patient, {3}, content(20'000))); });
+  ceph::cluster("start");
+  waits.join();
+  ceph::cluster("healthy");
+  EXPECT_EQ(get(*patient, one), content(10'000));
+  EXPECT_EQ(get(*patient, {3}), content(20'000));
+  // Whether what failed is there is known by looking; and then it is whole.
+  const auto found = get(*patient, other);
+  EXPECT_TRUE(!found || *found == content(10'000));
+}
+
+TEST(lost_gateway, is_waited_for) {
+  const auto blobs = open_s3_blob_store(ceph::new_bucket()).value();
+  ASSERT_TRUE(put(*blobs, {1}, content(8'000'000)));
+  Load load(*blobs);
+  load.wait_for(10);
+  ceph::cluster("kill rgw");
+  ceph::cluster("start");
+  load.wait_for(load.acknowledged() + 20);
+  load.stop();
+  EXPECT_EQ(load.failures(), 0U);
+  expect_all(*blobs, load.sizes());
+}
+
+}  // namespace
+
+// ---- What an S3 service can do to blobs, and what a crash leaves
 
 INSTANTIATE_TEST_SUITE_P(ceph, blob_store, testing::Values(&ceph::BucketOfBlobs::make));
 
 namespace {
 
-constexpr BlobId one{0x3f, 1}, other{0x3f, 2};
+constexpr BlobId this_blob{0x3f, 1}, that_blob{0x3f, 2};
 
 class s3_blob_store : public testing::Test {
  protected:
@@ -89,8 +221,8 @@ TEST_F(s3_blob_store, gives_up_on_a_service_that_is_not_there_when_its_patience_
 TEST_F(s3_blob_store, leaves_other_objects_alone) {
   ASSERT_TRUE(ask({.method = S3Method::put, .key = "note", .body = as_bytes("by hand")}).is_well());
   ASSERT_TRUE(ask({.method = S3Method::post, .key = "long", .query = "uploads="}).is_well());
-  ASSERT_TRUE(put(*blobs, one, content(10)));
-  EXPECT_EQ(ids_of(*blobs), BlobIds{one});
+  ASSERT_TRUE(put(*blobs, this_blob, content(10)));
+  EXPECT_EQ(ids_of(*blobs), BlobIds{this_blob});
   open();
   EXPECT_EQ(as_text(ask({.key = "note"}).body), "by hand");
   EXPECT_EQ(unfinished(), 1U);
@@ -103,22 +235,22 @@ TEST_F(s3_blob_store, lists_more_than_one_page) {
 }
 
 TEST_F(s3_blob_store, an_upload_that_was_given_up_goes_with_the_next) {
-  auto writer = blobs->create(one).value();
+  auto writer = blobs->create(this_blob).value();
   ASSERT_TRUE(writer->append(content(6 << 20)));
   EXPECT_EQ(unfinished(), 1U);
   writer.reset();
-  ASSERT_TRUE(put(*blobs, other, content(1)));
+  ASSERT_TRUE(put(*blobs, that_blob, content(1)));
   EXPECT_EQ(unfinished(), 0U);
 }
 
 TEST_F(s3_blob_store, who_reads_is_told_that_it_was_erased_or_changed) {
-  const std::string place = "blobs: s3://" + service.bucket + "/" + to_hex(one);
+  const std::string place = "blobs: s3://" + service.bucket + "/" + to_hex(this_blob);
   Bytes bytes(1 << 20);
-  ASSERT_TRUE(put(*blobs, one, content(1 << 20)));
-  const auto reader = blobs->open(one).value(), later = blobs->open(one).value();
-  ASSERT_TRUE(ask({.method = S3Method::put, .key = to_hex(one), .body = content((1 << 20) + 1)}).is_well());
+  ASSERT_TRUE(put(*blobs, this_blob, content(1 << 20)));
+  const auto reader = blobs->open(this_blob).value(), later = blobs->open(this_blob).value();
+  ASSERT_TRUE(ask({.method = S3Method::put, .key = to_hex(this_blob), .body = content((1 << 20) + 1)}).is_well());
   EXPECT_EQ(reader->read(bytes).error().message, place + " was changed while it was read");
-  ASSERT_TRUE(blobs->erase(one));
+  ASSERT_TRUE(blobs->erase(this_blob));
   EXPECT_EQ(later->read(bytes).error().message, place + " was erased while it was read");
 }
 
@@ -156,4 +288,5 @@ TEST_F(s3_blob_store, a_process_killed_in_mid_upload_leaves_what_it_said_and_not
 }
 
 }  // namespace
+
 }  // namespace caduceus::store

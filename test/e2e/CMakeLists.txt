@@ -1,5 +1,5 @@
 # What is shown with real processes.
-caduceus_units(e2e_units e2e asker.cpp bad_network.cpp sup_check.cpp sup_kill.cpp)
+caduceus_unit(e2e_units e2e bad_network.cpp sup_check.cpp sup_kill.cpp)
 add_library(e2e STATIC ${e2e_units})
 target_link_libraries(e2e PUBLIC caduceus_flags store PRIVATE bench hospital consortium)
 target_include_directories(e2e PUBLIC ${CMAKE_SOURCE_DIR})
@@ -7,7 +7,7 @@ caduceus_test(bad_network SOURCES bad_network_test.cpp USES e2e RUN_SERIAL)
 
 # As a user has it: MED's nodes, both chains verified.
 if(NOT CMAKE_CXX_CLANG_TIDY)
-  caduceus_units(of_med med_e2e_test med_network_test.cpp med_test.cpp verify_test.cpp)
+  caduceus_unit(of_med med_e2e_test med_test.cpp verify_test.cpp)
   add_executable(med_e2e_test ${of_med})
   target_link_libraries(med_e2e_test PRIVATE commands e2e GTest::gtest_main)
   target_include_directories(med_e2e_test PRIVATE ${CMAKE_SOURCE_DIR})

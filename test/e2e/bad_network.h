@@ -13,7 +13,7 @@
 
 #include "core/base/result.h"
 #include "core/base/rng.h"
-#include "host/store/file_descriptor.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus::e2e {
 

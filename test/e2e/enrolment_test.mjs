@@ -8,7 +8,7 @@ import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { DevnetWithNewcomers, until } from './newcomers.mjs';
-import { openPhone, Tab } from './wallet/tab.mjs';
+import { openPhone, Tab } from './wallet/town.mjs';
 
 // Only the hospitals and one miner begin here. The hospital h1 serves the wallet.
 class Founders extends DevnetWithNewcomers {

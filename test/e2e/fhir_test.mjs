@@ -10,11 +10,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
+import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { clients } from './fhir/clients.mjs';
-import { emergency } from './fhir/emergency.mjs';
-import { silence } from './fhir/silence.mjs';
+import { Agent, clients, resourcesOf } from './fhir/agent.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'fhir-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const fixtures = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4');
@@ -159,6 +157,60 @@ async function elsewhere() {
   expect(agent.base.startsWith('https://127.0.0.1:'), agent.base);
   const status = await new Promise((done, fail) => request(`${agent.base}/metadata`, { ca: readFileSync(chain) }, (answer) => done(answer.statusCode)).on('error', fail).end());
   expect(status === 200, `${status}`);
+}
+
+// What a doctor reads of a patient who cannot consent is there for his hospital's software, and shows as what it was.
+async function emergency(net, agent) {
+  const scan = net.path('scan'), card = net.path('pat-a', 'card');
+  const records = async () => (await net.of('pat-a', 'patient', 'records', '--verify')).records;
+  const until = async (holds, what) => {
+    for (const end = Date.now() + 180_000; !(await records()).every(holds); await sleep(500)) {
+      expect(Date.now() < end, `in vain: ${what}`);
+      await net.of('pat-a', 'patient', 'sync');
+    }
+  };
+  expect((await run(net.lab, ['scan', '--new', '--out', scan])).status === 0, 'no scan');
+  await until(({ state }) => state === 'anchored', 'her records are anchored');
+  await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h3');
+  await net.of('pat-a', 'patient', 'publish');
+  await until(({ indexed }) => indexed, 'her index is whole');
+  const opened = await net.of(agent.doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious');
+  const newest = opened.entries.find(({ title }) => title.includes('kit') || title.includes('Observation')) ?? opened.entries[0];
+  await net.of(agent.doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${newest.hospital}:${newest.place}`, '--out', net.path('urgent'));
+  const token = await agent.token('the emergency room', 'read');
+  const { body } = await agent.must(200, 'AuditEvent?purpose=BTG', { token });
+  const [first, second] = resourcesOf(body);
+  expect(resourcesOf(body).length === 2 && first.outcomeDesc === 'unconscious', JSON.stringify(body));
+  const { reference } = second.entity[1].what;
+  const { body: record } = await agent.must(200, reference, { token });
+  expect(record.description === newest.title, JSON.stringify([record, newest]));
+  await agent.must(200, record.content[0].attachment.url, { token });
+}
+
+// While a hospital does not answer, what is written is kept, what is missing is named, and neither costs anything.
+async function silence(net, writer, reader, token, patient) {
+  await share(net, { patient: 'pat-b', hospital: 'h1', records: ['1.1', '2.1'], who: writer.doctor, uses: 1 });
+  const body = { resourceType: 'Observation', status: 'final', code: { text: 'Pulse' }, subject: { reference: `Patient/${patient}` }, valueString: '72' };
+  const post = { method: 'POST', token, body };
+  const documents = async () => resourcesOf((await writer.must(200, `DocumentReference?patient=${patient}`, { token })).body);
+  const granted = (await documents()).find(({ description }) => description.startsWith('pat-b'));
+
+  await net.daemon('h1').stop();
+  const { headers } = await writer.must(202, 'Observation', post);
+  expect((await writer.must(202, 'Observation', post)).headers.get('location') === headers.get('location'), 'it was signed twice');
+  const { body: batch } = await writer.must(200, '', { ...post, body: { resourceType: 'Bundle', type: 'batch', entry: [
+    { resource: body, request: { method: 'POST', url: 'Observation' } }, { request: { method: 'GET', url: `Patient/${patient}` } }] } });
+  const [kept, read] = batch.entry;
+  expect(kept.response.outcome.issue[0].diagnostics.includes('Do not send it again') && read.resource.id === patient, JSON.stringify(batch));
+  await writer.refused(503, 'no node answered', `Binary/${granted.id}`, { token });
+  const { body: part } = await writer.must(200, `Patient/${patient}/$everything`, { token });
+  const issues = part.entry.filter(({ search }) => search.mode === 'outcome').flatMap(({ resource }) => resource.issue);
+  expect(issues.some(({ expression }) => expression?.[0] === `DocumentReference/${granted.id}`), JSON.stringify(issues));
+
+  await net.start('h1');
+  await net.of(writer.doctor, 'doctor', 'sync');
+  expect((await writer.must(200, 'Observation', post)).headers.get('location') === headers.get('location'), 'it was written twice');
+  await writer.must(200, `Binary/${granted.id}`, { token });
 }
 
 async function step(title, work) {

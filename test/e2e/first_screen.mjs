@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { share } from '../../tools/demo/consent.mjs';
-import { DevnetWithPages, doctor, patient } from '../../tools/devnet/pages.mjs';
-import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { DevnetWithPages, doctor, patient, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 
 const [records = 1000, readings = 200, build = 'build/release'] = process.argv.slice(2);
 const net = new DevnetWithPages({ dir: mkdtempSync(join(tmpdir(), 'screen-')), build: resolve(build), port: portsOfMyOwn() });

@@ -7,8 +7,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'index-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const scan = net.path('scan'), backup = net.path('pat-a.backup');

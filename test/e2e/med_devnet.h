@@ -4,12 +4,11 @@
 
 #include <fstream>
 
-#include "client/network/med_peers.h"
+#include "client/network/node_peers.h"
 #include "client/operation/report.h"
-#include "core/crypto/slot_ledger.h"
+#include "core/crypto/one_time_string.h"
 #include "core/med/signing.h"
-#include "host/runtime/system_random.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "host/store/public_file.h"
 #include "test/app_world.h"
 #include "test/e2e/bad_network.h"

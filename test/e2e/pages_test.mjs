@@ -6,11 +6,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
-import { consent } from './pages/consent.mjs';
+import { consent, filmOfCard, handOver } from './pages/consent.mjs';
 import { atTheDesk } from './pages/desk.mjs';
 import { emergency } from './pages/emergency.mjs';
-import { filmOfCard, handOver } from './pages/handed_over.mjs';
-import { otherwise } from './pages/otherwise.mjs';
 import { Person } from './pages/person.mjs';
 import { desk, doctor, patient, Town } from './pages/town.mjs';
 
@@ -45,6 +43,29 @@ async function openPages() {
   const stranger = await Person.open(browser, link, wrong);
   await stranger.page.getByText('This page opens by a link that works once').waitFor();
   await stranger.page.context().close();
+}
+
+const pagesOf = (her) => ({
+  [patient]: [['accesses'], ['records'], ['records', 'h1:1.1'], ['records', 'summary'], ['sharing'], ['sharing', 'give'], ['emergency'], ['safety']],
+  [doctor]: [['patients'], ['patients', her], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
+  [desk]: [
+    ['today'], ['patients'], ['patients', her], ['patients', 'invite'], ['patients', 'readmit', her], ['doctors'], ['doctors', 'invite'], ['records'], ['log'],
+    ['today', 'members'],
+  ],
+});
+
+// Every page as other people have it: in another language or at another width, dark.
+async function otherwise(browser, net, wrong, screen) {
+  const { identity } = await net.of(patient, 'patient', 'status', '--offline');
+  await Promise.all(Object.entries(pagesOf(identity)).map(async ([name, pages]) => {
+    const person = await Person.open(browser, net.linkOf(name), wrong, { ...screen, colorScheme: 'dark' });
+    for (const path of pages) {
+      await person.go(...path);
+      await person.look();
+    }
+    if (/\p{Script=Han}/u.test(await person.page.title()) !== (screen.locale === 'zh-CN')) person.note('it is in the wrong language');
+    await person.page.context().close();
+  }));
 }
 
 async function main() {

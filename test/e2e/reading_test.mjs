@@ -7,8 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'reading-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const doctor = 'dr-okafor', card = net.path('pat-a', 'card'), scan = net.path('scan');

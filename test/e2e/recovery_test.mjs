@@ -7,8 +7,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, doctors, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, doctors, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'recovery-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const patient = (...args) => net.of('pat-a', 'patient', ...args);

@@ -8,8 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'start-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const about = (value) => JSON.stringify(value).slice(0, 800);

@@ -7,8 +7,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const build = resolve(process.argv[2]);
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn() });

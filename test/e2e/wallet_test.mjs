@@ -4,12 +4,10 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { killedAtBackup, kills } from './wallet/kills.mjs';
 import { curious, lying, meddling } from './wallet/lies.mjs';
-import { noMemory, noRoom, offline, secondTab, update, wiped } from './wallet/mishaps.mjs';
+import { killedAtBackup, kills, noMemory, noRoom, offline, secondTab, update, wiped } from './wallet/mishaps.mjs';
 import { begin, consent, emergency, records } from './wallet/story.mjs';
-import { openPhone } from './wallet/tab.mjs';
-import { TownWithWallets } from './wallet/town.mjs';
+import { openPhone, TownWithWallets } from './wallet/town.mjs';
 
 const net = new TownWithWallets({ dir: mkdtempSync(join(tmpdir(), 'wallet-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const her = { wrong: [], figures: {} }; // gets her phone, her tab, her card and her code

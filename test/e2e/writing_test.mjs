@@ -6,8 +6,7 @@ import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { runAndReset } from './ending.mjs';
+import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'writing-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const luna = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');

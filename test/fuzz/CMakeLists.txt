@@ -2,14 +2,17 @@
 # Preset asan links libFuzzer. In every other build replay.cpp takes its place, and each target is a ctest.
 add_compile_options(${test_optimisation})
 
-caduceus_units(fuzz_world_units fuzz_world med_chain.cpp med_light_world.cpp sharing_world.cpp snapshot_world.cpp sup_chain.cpp world.cpp)
+caduceus_unit(fuzz_world_units fuzz_world chains.cpp sharing_world.cpp world.cpp)
 add_library(fuzz_world STATIC ${fuzz_world_units})
 target_link_libraries(fuzz_world PUBLIC med roles sup sup_world threshold_world caduceus_flags)
 target_include_directories(fuzz_world PUBLIC ${CMAKE_SOURCE_DIR})
 
-add_library(fuzz_core_targets OBJECT target.cpp)
+caduceus_unit(core_target_units core_targets base_targets.cpp med_targets.cpp roles_targets.cpp sealing_targets.cpp sharing_targets.cpp
+  signature_targets.cpp sup_targets.cpp threshold_targets.cpp trie_targets.cpp)
+add_library(fuzz_core_targets OBJECT target.cpp ${core_target_units})
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
-add_executable(fuzz)
+caduceus_unit(other_target_units other_targets app_targets.cpp host_targets.cpp)
+add_executable(fuzz ${other_target_units})
 target_link_libraries(fuzz PRIVATE fuzz_core_targets commands)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
 target_link_libraries(fuzz_core PRIVATE fuzz_core_targets)
@@ -22,9 +25,8 @@ endif()
 
 # The seeds, a folder a target: what make_corpus writes, beside what corpus.tar.xz keeps.
 set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
-caduceus_units(seeds seeds make_corpus.cpp app_seeds.cpp fhir_seeds.cpp med_seeds.cpp sharing_seeds.cpp store_seeds.cpp sup_seeds.cpp
-  threshold_seeds.cpp)
-add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds} hospital_seeds.cpp roles_seeds.cpp)
+caduceus_unit(seeds seeds app_seeds.cpp make_corpus.cpp med_seeds.cpp roles_seeds.cpp sharing_seeds.cpp sup_seeds.cpp threshold_seeds.cpp)
+add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds})
 target_link_libraries(make_corpus PRIVATE fuzz_world hospital)
 add_custom_command(OUTPUT ${corpus}.made
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${corpus}
@@ -34,11 +36,8 @@ add_custom_command(OUTPUT ${corpus}.made
   DEPENDS corpus.tar.xz make_corpus VERBATIM)
 add_custom_target(fuzz_corpus DEPENDS ${corpus}.made)
 
-# The target NAME of each NAME.cpp, in PROGRAM; and the ctest fuzz.NAME: its seeds and mutants of them, RUNS in all.
-function(caduceus_fuzz_targets program runs)
-  list(TRANSFORM ARGN APPEND .cpp OUTPUT_VARIABLE sources)
-  caduceus_units(units ${program}_${runs} ${sources})
-  target_sources(${program} PRIVATE ${units})
+# The ctest fuzz.NAME of each target NAME: its seeds and mutants of them, RUNS in all.
+function(caduceus_fuzz_targets runs)
   foreach(name ${ARGN})
     if(NOT CADUCEUS_FUZZ)
       add_test(NAME fuzz.${name} COMMAND fuzz -runs=${runs} ${corpus}/${name})
@@ -48,17 +47,16 @@ function(caduceus_fuzz_targets program runs)
 endfunction()
 
 # These judge an input in microseconds.
-caduceus_fuzz_targets(fuzz_core_targets 2200
+caduceus_fuzz_targets(2200
   account ack body_opener codec dispute_record emergency_page emergency_record hex identity index_entry
   index_operation index_record licence mblock_header med_question med_reply med_request med_response merkle_proof
   patient_account policy record_head record_proof revocation_entry rlp safety_state scalar sealed sealed_entry
   signer_set slot slot_ledger slot_mark snapshot_part stream_edits sup_block sup_question trie_edits trie_node
-  trie_proof used_slots)
-caduceus_fuzz_targets(fuzz 2200
+  trie_proof used_slots
   address backup_manifest certificate certificate_name fhir_bundle frame kept_record network_file receipt s3_answer s3_headers
   start_invitation sup_client_answer sup_client_request wallet_entry)
 # These multiply points, pair, seal 64 KiB, or verify blocks.
-caduceus_fuzz_targets(fuzz_core_targets 300
+caduceus_fuzz_targets(300
   access_request aggregate answer backup_request bls_key card confirm emergency_memory emergency_request
   emergency_requester envelope
   g1 g2 genesis grant grant_content grant_memory grant_request grant_requester held_record hello helper hospital_visit
@@ -66,6 +64,5 @@ caduceus_fuzz_targets(fuzz_core_targets 300
   med_message multi_signature notice open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
-  timeout_certificate vault_request verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message)
-caduceus_fuzz_targets(fuzz 300
+  timeout_certificate vault_request verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message
   authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)

@@ -1,7 +1,7 @@
-// The seeds of enrolment and of a hospital's records (docs/formats.md). Those of "member" hold certificates, which hold fresh keys: corpus.tar.xz keeps them.
+// Writes the seeds of what commands and hosts read from outside.
 #include <map>
 
-#include "client/consortium/invitation.h"
+#include "client/consortium/enrolment.h"
 #include "core/door/session.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_records.h"
@@ -11,7 +11,6 @@
 #include "test/fuzz/world.h"
 
 namespace caduceus::fuzz {
-
 namespace {
 
 void add_addresses(const Corpus& corpus) {
@@ -33,7 +32,7 @@ void add_addresses(const Corpus& corpus) {
   network("deep", std::string(1000, '['));
 }
 
-// As wallet_entry.cpp has them: the table, the key's length, the key, the value.
+// As the target wallet_entry has them: the table, the key's length, the key, the value.
 template <class K, class V>
 void add_entry(const Corpus& corpus, std::string_view name, const roles::Table<K, V>& table, const K& key, const V& value) {
   const Bytes encoded = encode(key);
@@ -87,6 +86,8 @@ void add_invitations(const Corpus& corpus) {
 
 }  // namespace
 
+// The seeds of enrolment and of a hospital's records (docs/formats.md). Those of "member" hold certificates, which hold
+// fresh keys: corpus.tar.xz keeps them.
 void add_app(const Corpus& corpus) {
   add_addresses(corpus);
   add_wallet(corpus);
@@ -123,7 +124,7 @@ void add_app(const Corpus& corpus) {
   corpus.add_value("authority_answer", AuthorityAnswer(Invitation{secret.copy(), {4}, w.doctor.signing.identity, Time(5)}),
                    "valid_invitation");
 
-  // As backup_manifest.cpp reads it: nobody signed it.
+  // As the target backup_manifest reads it: nobody signed it.
   const auto manifest = [&](std::string_view name, const std::string& text) { corpus.add("backup_manifest", name, as_bytes(text)); };
   const std::string first = "# caduceus hospital backup 1", hash(64, 'a'), signature = "# signature 00ff\n";
   const std::string lines = "# hospital " + to_hex(encode(hospital)) + " " + to_string(hospital) + "\n# network " + hash +
@@ -148,6 +149,72 @@ void add_app(const Corpus& corpus) {
   corpus.add_value("kept_record", kept(std::string(255, '~')), "valid_longest");
   corpus.add_value("kept_record", kept("text/plain\r\n"), "line_end");
   corpus.add_value("kept_record", kept(""), "no_media_type");
+}
+
+// The seeds of import (docs/commands.md).
+void add_fhir(const Corpus& corpus) {
+  const std::string patient =
+      R"({"fullUrl":"urn:uuid:1","resource":{"resourceType":"Patient","id":"1","name":[{"given":["Lu",null],"family":"Li"}]}})";
+  const std::string encounters = R"({"resource":{"resourceType":"Encounter","id":"e1","status":"finished","class":{"code":"AMB"},
+    "period":{"start":"2011-01-01"}}},{"resource":{"resourceType":"Encounter","id":"e2","status":"finished","class":{"code":"IMP"},"period":{"start":"2012-03-01T10:00:00+08:00"},
+    "serviceProvider":{"reference":"Organization/o"}}},{"resource":{"resourceType":"Organization","id":"o","name":"St. Mary"}})";
+  const std::string conditions = R"({"resource":{"resourceType":"Condition","subject":{"reference":"urn:uuid:1"},"recordedDate":"2011-06",
+    "code":{"coding":[{"display":"Gout"}]}}},{"resource":{"resourceType":"MedicationRequest","status":"active","subject":{"reference":"Patient/1"},
+    "encounter":{"reference":"Encounter/e2"},"medicationReference":{"reference":"Medication/m"},"dosageInstruction":[{"maxDosePerLifetime":
+    {"value":1.50}}]}},{"resource":{"resourceType":"Medication","id":"m","code":{"text":"Colchicine"}}})";
+  const auto bundle = [&](const std::string& entries) {
+    return R"({"resourceType":"Bundle","type":"collection","entry":[)" + entries + "]}";
+  };
+  const auto add = [&](std::string_view name, const std::string& text) { corpus.add("fhir_bundle", name, as_bytes(text)); };
+  add("valid", bundle(patient + "," + encounters + "," + conditions));
+  add("valid_without_encounter", bundle(patient + "," + conditions));
+  add("valid_patient", patient.substr(patient.find("{\"resourceType"), patient.size() - patient.find("{\"resourceType") - 1));
+  add("valid_contained", R"({"resourceType":"List","status":"current","mode":"working","contained":[{"resourceType":"Device","id":"d"}]})");
+  add("two_patients", bundle(R"({"resource":{"resourceType":"Patient"}},{"resource":{"resourceType":"Patient"}})"));
+  add("other_patient", bundle(patient + R"(,{"resource":{"resourceType":"Condition","subject":{"reference":"Patient/2"}}})"));
+  add("category_is_no_array", bundle(R"({"resource":{"resourceType":"Condition","subject":{},"category":{"text":"\ud83e\ude7a"}}})"));
+  add("duplicate_member", R"({"resourceType":"Patient","id":"1","id":"2"})");
+  add("huge_number", bundle(R"({"resource":{"resourceType":"Observation","code":{},"valueQuantity":{"value":1e999}}})"));
+  add("not_utf8", bundle("{\"resource\":{\"resourceType\":\"Patient\",\"id\":\"\xff\"}}"));
+  add("deep", bundle(std::string(70, '[') + std::string(70, ']')));
+  add("cut", bundle(patient).substr(0, 100));
+}
+
+// The seeds of what an S3 service answers: as Ceph does.
+void add_store(const Corpus& corpus) {
+  const std::string head = R"(<?xml version="1.0" encoding="UTF-8"?>)", space = R"( xmlns="http://s3.amazonaws.com/doc/2006-03-01/")";
+  const auto add = [&](std::string_view name, const std::string& text) { corpus.add("s3_answer", name, as_bytes(head + text)); };
+  const std::string object =
+      "<Contents><Key>3f01</Key><LastModified>2026-11-30T12:00:00.000Z</LastModified><ETag>&quot;0cc1&quot;</ETag></Contents>";
+  add("valid_objects", "<ListBucketResult" + space + "><Name>b</Name><IsTruncated>true</IsTruncated>" + object + object +
+                           "<NextContinuationToken>3f01</NextContinuationToken></ListBucketResult>");
+  add("valid_no_objects", "<ListBucketResult" + space + "><IsTruncated>false</IsTruncated></ListBucketResult>");
+  add("objects_without_end", "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>");
+  add("object_without_key", "<ListBucketResult><Contents><Key></Key></Contents></ListBucketResult>");
+  add("valid_uploads",
+      "<ListMultipartUploadsResult" + space + "><NextKeyMarker>3f</NextKeyMarker><NextUploadIdMarker>2~a</NextUploadIdMarker>" +
+          "<IsTruncated>true</IsTruncated><Upload><Key>3f</Key><UploadId>2~a</UploadId></Upload></ListMultipartUploadsResult>");
+  add("upload_without_id", "<ListMultipartUploadsResult><Upload><Key>3f</Key></Upload></ListMultipartUploadsResult>");
+  add("valid_upload_id", "<InitiateMultipartUploadResult><UploadId>2~Xy</UploadId></InitiateMultipartUploadResult>");
+  add("long_upload_id",
+      "<InitiateMultipartUploadResult><UploadId>" + std::string(1025, 'x') + "</UploadId></InitiateMultipartUploadResult>");
+  add("valid_complete", "<CompleteMultipartUploadResult><ETag>0cc1-2</ETag></CompleteMultipartUploadResult>");
+  add("valid_error", "<Error><Code>NoSuchBucket</Code><Message>none\xff</Message></Error>");
+  add("entities", "<!DOCTYPE a [<!ENTITY b \"&c;&c;\">]><ListBucketResult2>&b;</ListBucketResult2>");
+  add("deep", [] {
+    std::string nested;
+    for (int i = 0; i < 1000; ++i) nested += "<a>";
+    return nested;
+  }());
+  add("cut", "<ListBucketResult><Contents><Key>3f");
+
+  const auto headers = [&](std::string_view name, const std::string& text) { corpus.add("s3_headers", name, as_bytes(text)); };
+  headers("valid_whole", "\"0cc1-2\"\n\n1234");
+  headers("valid_part", "\"0cc1\"\nbytes 0-9/1234\n10");
+  headers("empty", "\"0cc1\"\nbytes */0\n0");
+  headers("size_unknown", "\"0cc1\"\nbytes 0-9/*\n10");
+  headers("size_beyond", "\"0cc1\"\n\n18446744073709551616");
+  headers("line_end_in_etag", "\"0cc1\"\r\n\n1234");
 }
 
 }  // namespace caduceus::fuzz

@@ -4,7 +4,7 @@
 #include "core/base/check.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/keystore.h"
-#include "core/crypto/slot_ledger.h"
+#include "core/crypto/one_time_string.h"
 #include "core/trie/merkle_tree.h"
 #include "core/trie/patricia_trie.h"
 #include "test/fuzz/corpus.h"
@@ -143,7 +143,7 @@ void add_sealed(const Corpus& corpus) {
   corpus.add("keystore", "valid_empty", seal_keystore(SecretBytes(), passphrase, {32, 1, 2}, rng));
   corpus.add("keystore", "wrong_passphrase", seal_keystore(SecretBytes(content), SecretBytes(content), {8, 1, 1}, rng));
 
-  // Which stream, then (operation, chunk, operand): stream_edits.cpp.
+  // Which stream, then (operation, chunk, operand): the target stream_edits.
   corpus.add("stream_edits", "valid_untouched", Bytes{4});
   corpus.add("stream_edits", "valid_swapped_back", Bytes{4, 3, 0, 1, 3, 1, 0});
   corpus.add("stream_edits", "last_dropped", Bytes{4, 2, 2, 0});
@@ -159,7 +159,7 @@ void add_slots(const Corpus& corpus) {
   corpus.add_value("slot_mark", SlotMark{Epoch(2'900'000), 16, Epoch(3)});
   corpus.add_value("slot_mark", SlotMark{Epoch(1), Slot::per_epoch, Epoch()}, "valid_exhausted");
   corpus.add_value("slot_mark", SlotMark{Epoch(1), Slot::per_epoch + 1, Epoch()}, "next_k_too_large");
-  // The rules, then (operation, operand): slot_ledger.cpp.
+  // The rules, then (operation, operand): the target slot_ledger.
   corpus.add("slot_ledger", "valid_a_day", Bytes{0, 0, 0, 6, 0, 0, 0, 0, 0, 11, 1, 6, 0, 13, 0, 7, 0, 6, 0});
   corpus.add("slot_ledger", "valid_clock_back", Bytes{1, 6, 0, 6, 0, 12, 200, 6, 0, 10, 15, 6, 0});
   corpus.add("slot_ledger", "valid_restored", Bytes{2, 6, 0, 8, 0, 11, 3, 6, 0, 6, 0, 9, 0, 6, 0, 7, 0, 6, 0, 11, 9, 6, 0, 6, 0});
@@ -215,7 +215,7 @@ void add_tries(const Corpus& corpus) {
   std::ranges::copy(Bytes{0xd3, 0xc2, 0x20, 1}, branch.begin());
   corpus.add("trie_node", "branch_of_one", branch);
 
-  // (operation, key of 3 bytes, value): trie_edits.cpp.
+  // (operation, key of 3 bytes, value): the target trie_edits.
   Bytes edits;
   for (Byte i = 0; i < 40; ++i) {
     const auto operation = static_cast<Byte>((i % 8 == 7 ? 0x80 : 0) | (16 * (i % 4)) | (i * 7 % 5));

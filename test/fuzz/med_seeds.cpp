@@ -1,8 +1,7 @@
 // The seeds of MED: docs/protocol.md §5, §9.
-#include "core/med/request.h"
+#include "core/med/query.h"
+#include "test/fuzz/chains.h"
 #include "test/fuzz/corpus.h"
-#include "test/fuzz/med_chain.h"
-#include "test/fuzz/med_light_world.h"
 
 namespace caduceus::fuzz {
 

@@ -1,15 +1,17 @@
-// Changes a value by its structure: another valid point, scalar or name in place of the one that was there. Bytes changed at random
-// practically never are in the group of order r, so that without this nothing behind a point's decoding would ever be reached.
+// Makes fuzz targets of decoders, which change a value by its structure: another valid point, scalar or name in place of the one that
+// was there. Bytes changed at random practically never are in the group of order r, so that without this nothing behind a point's
+// decoding would ever be reached.
 #pragma once
 
 #include <algorithm>
 #include <cstring>
 #include <variant>
 
+#include "core/base/check.h"
+#include "core/base/codec.h"
 #include "core/base/identity.h"
-#include "core/base/tail.h"
-#include "core/chain/commit.h"
-#include "core/chain/consensus_key.h"
+#include "core/chain/committee.h"
+#include "core/chain/sup_block.h"
 #include "core/crypto/group.h"
 #include "core/crypto/multi_signature.h"
 #include "test/fuzz/target.h"
@@ -207,3 +209,26 @@ std::size_t mutate_encoded(std::uint8_t* data, std::size_t size, std::size_t mos
 }
 
 }  // namespace caduceus::fuzz
+
+// The fuzz target of a decoder: what decodes must encode to the very same bytes, and whatever takes the value must not crash on it.
+//
+//   FUZZ_DECODER(licence, Licence) { CHECK(value.check()); }      // `value` was decoded
+namespace caduceus::fuzz {
+
+template <class T>
+void round_trip(ByteView input, void (*take)(const T& value)) {
+  const Checked<T> value = decode<T>(input);
+  accepted = value.has_value();
+  if (!accepted) return;
+  // encode_secret() takes every type, and writes what encode() writes.
+  CHECK(std::ranges::equal(encode_secret(*value).expose(), input));
+  take(*value);
+}
+
+}  // namespace caduceus::fuzz
+
+#define FUZZ_DECODER(name, Type)                                                              \
+  static void take_##name(const Type& value);                                                 \
+  FUZZ_TARGET(name) { caduceus::fuzz::round_trip<Type>(input, take_##name); }                 \
+  FUZZ_MUTATOR(name) { return caduceus::fuzz::mutate_encoded<Type>(data, size, most, seed); } \
+  static void take_##name([[maybe_unused]] const Type& value)

@@ -1,5 +1,5 @@
 // The seeds of sharing: docs/protocol.md §4 to §7.
-#include "core/crypto/stream_pieces.h"
+#include "core/crypto/aead.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sharing_world.h"
 
@@ -83,7 +83,7 @@ void add_grants(const Corpus& corpus) {
   corpus.add_value("record_head", s.bodies[0].head);
 }
 
-// As body_opener.cpp reads them.
+// As the target body_opener reads them.
 void add_bodies(const Corpus& corpus) {
   using Begin = std::variant<RecordHead, Blob<0, 4096>>;
   const RecordHead& head = sharing_world().bodies[0].head;

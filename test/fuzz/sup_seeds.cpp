@@ -4,11 +4,10 @@
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 #include "host/sup/sup_service.h"
-#include "test/epochs.h"
+#include "test/fuzz/chains.h"
 #include "test/fuzz/corpus.h"
-#include "test/fuzz/snapshot_world.h"
-#include "test/fuzz/sup_chain.h"
 #include "test/fuzz/world.h"
+#include "test/sup_world.h"
 
 namespace caduceus::fuzz {
 

@@ -1,6 +1,9 @@
-// One honest run of docs/protocol.md §12 and §13: seeds are made of it, and decoded messages are verified against it.
+// Makes honest runs of docs/protocol.md §12 and §13: seeds are made of them, and decoded messages are verified against
+// them.
 #pragma once
 
+#include "core/roles/newcomer.h"
+#include "test/custody_steps.h"
 #include "test/threshold_world.h"
 
 namespace caduceus::threshold {
@@ -18,3 +21,51 @@ struct HonestRun {
 };
 
 }  // namespace caduceus::threshold
+
+namespace caduceus::fuzz {
+
+using IssuingMessage = std::variant<roles::NewcomerRequest, roles::NewcomerAnswer, roles::IssuerRequest>;
+
+// One honest enrolment by two of three holders.
+struct IssuingRun {
+  SeededRng rng{1};
+  threshold::HandedOver holders{2, 3, rng};
+  threshold::Newcomer lee{holders, threshold::the_doctor, threshold::hospital_at(1), {1, 3}, rng};
+  threshold::MemberKeys keys = lee.finish(holders, rng);
+
+  [[nodiscard]] roles::IssuingNetwork network() const {
+    return {holders.issuers.net, {holders.issuers.parameters, holders.issuers.accounts_key, {}, {}}};
+  }
+  [[nodiscard]] roles::IssuedParts issued() const { return {holders.issuers.secrets, lee.quorum, {lee.parts}}; }
+};
+
+}  // namespace caduceus::fuzz
+
+namespace caduceus::sup {
+
+// One honest hand-over (§12): its words are seeds, and decoded words are said in their place.
+struct HonestHandOver : CustodySteps {
+  struct Moment {
+    Steps before;
+    int hospital = 1;
+    EncodedG2 key;
+    CustodyWord word;
+  };
+  std::vector<Moment> moments;  // of the authority's words, and of h4's, which end their phases
+
+  HonestHandOver() {
+    const auto authority = [&](const CustodyWord& word) {
+      moments.push_back({steps, 1, EncodedG2::of(accounts.public_key), word});
+      CHECK(authority_says(word).has_value());
+      speak();
+    };
+    tamper = [&](int hospital, const CustodyWord& word) {
+      if (hospital == 4) moments.push_back({steps, hospital, key_of(hospital), word});
+    };
+    authority(beginning());
+    authority(authoritys_deals());
+    moments.push_back({steps, 2, key_of(2), Admit{{Role::doctor, {"dr-new"}, 1}, {1}}});
+  }
+};
+
+}  // namespace caduceus::sup

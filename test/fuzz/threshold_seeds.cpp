@@ -1,7 +1,5 @@
-#include "core/roles/comparison_request.h"
+#include "core/roles/vault_request.h"
 #include "test/fuzz/corpus.h"
-#include "test/fuzz/custody_run.h"
-#include "test/fuzz/issuing_run.h"
 #include "test/fuzz/sharing_world.h"
 #include "test/fuzz/threshold_run.h"
 

@@ -5,7 +5,6 @@
 
 #include "core/base/check.h"
 #include "core/crypto/aggregate_signature.h"
-#include "core/crypto/licence.h"
 #include "core/crypto/multi_signature.h"
 #include "core/crypto/registration.h"
 

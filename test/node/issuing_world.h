@@ -6,13 +6,12 @@
 
 #include "core/roles/hospital/hospital_shares.h"
 #include "core/roles/newcomer.h"
-#include "core/roles/token_name.h"
-#include "core/sup/admission.h"
+#include "core/sup/custody.h"
 #include "host/net/loopback.h"
 #include "host/records/enrolment_front.h"
 #include "host/store/memory_store.h"
 #include "test/node/consortium.h"
-#include "test/store/blob_place.h"
+#include "test/store/blob_store_world.h"
 #include "test/threshold_world.h"
 
 namespace caduceus {

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "host/records/record_store.h"
-#include "host/runtime/system_random.h"
-#include "test/store/blob_place.h"
+#include "host/runtime/system.h"
+#include "test/store/blob_store_world.h"
 #include "test/store/faulty_disk.h"
 
 namespace caduceus {

@@ -13,18 +13,17 @@
 
 #include "core/med/emr_index.h"
 #include "host/hospital/hospital_node.h"
-#include "host/hospital/local_chains.h"
 #include "host/net/client.h"
 #include "host/net/loopback.h"
 #include "host/net/tls_transport.h"
 #include "host/records/record_server.h"
-#include "host/runtime/asio_runtime.h"
 #include "host/runtime/node_clock.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/runtime.h"
+#include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/node/consortium.h"
-#include "test/store/blob_place.h"
-#include "test/store/watched.h"
+#include "test/store/blob_store_world.h"
+#include "test/store/faulty_disk.h"
 
 namespace caduceus {
 

@@ -4,14 +4,14 @@
 
 #include <gtest/gtest.h>
 
-#include "core/crypto/index_key.h"
+#include "core/crypto/vault.h"
 #include "core/roles/doctor/vault_opening.h"
 #include "core/roles/hospital/hospital_shares.h"
 #include "core/sup/transition.h"
 #include "host/records/record_vault.h"
 #include "host/store/memory_store.h"
 #include "test/node/consortium.h"
-#include "test/store/blob_place.h"
+#include "test/store/blob_store_world.h"
 #include "test/threshold_world.h"
 
 namespace caduceus {

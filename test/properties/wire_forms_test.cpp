@@ -4,7 +4,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/crypto/multi_signature.h"
-#include "core/crypto/slot_ledger.h"
+#include "core/crypto/one_time_string.h"
 #include "test/attacks/consortium.h"
 
 namespace caduceus {

@@ -1,10 +1,11 @@
-# The job that follows secrets through our code: docs/testing.md, "Secrets". Only where blst is a library apart (preset `secrets`).
-if(NOT CADUCEUS_SHARED_BLST)
+# The job that follows secrets through our code: docs/testing.md, "Secrets". It links the very objects that are shipped.
+if(NOT CMAKE_BUILD_TYPE STREQUAL Release)
   return()
 endif()
 
 find_program(VALGRIND valgrind REQUIRED)
-add_executable(secret_flow secret_flow.cpp primitives_flow.cpp sharing_flow.cpp threshold_flow.cpp vault_flow.cpp)
+caduceus_unit(flows secret_flow primitives_flow.cpp sharing_flow.cpp vault_flow.cpp secret_flow.cpp)
+add_executable(secret_flow ${flows})
 target_link_libraries(secret_flow PRIVATE crypto hospital_roles threshold_world caduceus_flags)
 target_include_directories(secret_flow PRIVATE ${CMAKE_SOURCE_DIR})
 

@@ -1,10 +1,9 @@
 // Hashes and key derivation, sealing and streams, scalars, points, pairings.
 #include "core/crypto/aead.h"
+#include "core/crypto/answer.h"
 #include "core/crypto/ed25519.h"
 #include "core/crypto/hash.h"
-#include "core/crypto/record_body.h"
-#include "test/secrets/marks.h"
-#include "test/secrets/sections.h"
+#include "test/secrets/secret_flow.h"
 
 namespace caduceus {
 namespace {

@@ -4,16 +4,16 @@
 // on it, or an address, is reported as one that depends on uninitialised memory: the time that takes, or the cache line, would tell
 // something about the secret. What goes on the wire is marked as defined here (publish) when it leaves the function that made it.
 // What our code learns about a secret inside such a function is said by declassify() in the code; this is the one used here.
+#include "test/secrets/secret_flow.h"
+
 #include <array>
 #include <cstdio>
 #include <string_view>
 
 #include "core/crypto/aggregate_signature.h"
 #include "core/crypto/keystore.h"
-#include "core/crypto/licence.h"
 #include "core/crypto/multi_signature.h"
-#include "test/secrets/marks.h"
-#include "test/secrets/sections.h"
+#include "core/crypto/registration.h"
 
 namespace caduceus {
 
@@ -26,8 +26,8 @@ void declassify(ByteView bytes) { static_cast<void>(VALGRIND_MAKE_MEM_DEFINED(by
 
 namespace {
 
-const Identity hospital{Role::hospital, {"h1"}, 1};
-const Identity doctor{Role::doctor, {"dr-lee"}, 1};
+const Identity first_hospital{Role::hospital, {"h1"}, 1};
+const Identity its_doctor{Role::doctor, {"dr-lee"}, 1};
 
 void publish_request(const PendingRegistration& pending) {
   publish(pending.request.commitment);
@@ -41,7 +41,7 @@ Enrolled registration(Rng& rng) {
   made.parameters = SystemParameters::of(made.master);
   publish(made.parameters);
   CHECK(made.parameters.check());
-  made.keys = enrol(made, hospital, rng);
+  made.keys = enrol(made, first_hospital, rng);
   still_secret(made.keys.signing.partial);
   still_secret(made.keys.signing.secret_value);
   still_secret(made.keys.agreement.g1);
@@ -53,7 +53,7 @@ Enrolled registration(Rng& rng) {
 
 // Keys that do not fit: only that they do not may show.
 void wrong_keys(const Enrolled& made, Rng& rng) {
-  const PendingRegistration pending = begin_registration(made.parameters.signing, hospital, rng);
+  const PendingRegistration pending = begin_registration(made.parameters.signing, first_hospital, rng);
   publish_request(pending);
   IssuedKeys issued = must(issue_keys(made.master, made.parameters, pending.request, rng));
   publish(issued.public_point);
@@ -71,14 +71,14 @@ void certificateless_signature(const Enrolled& user, Rng& rng) {
   CHECK(verify(user.parameters.signing, user.keys.signing.verification_key(), "test", as_bytes("message"), signature));
 
   const SignedLicence licence =
-      must(issue_licence(user.parameters.signing, user.keys.signing, {hospital, doctor, 1, Time(1), Time(9)}, rng));
+      must(issue_licence(user.parameters.signing, user.keys.signing, {first_hospital, its_doctor, 1, Time(1), Time(9)}, rng));
   publish(licence.signature.challenge);
   publish(licence.signature.response);
   CHECK(verify_licence(user.parameters.signing, user.keys.signing.verification_key(), licence, Time(2)));
 }
 
 void aggregate_signature(const Enrolled& user, Rng& rng) {
-  const SignedMessage message{hospital, {1, 2, 3}, slot_string({}, {Epoch(1), 2})};
+  const SignedMessage message{first_hospital, {1, 2, 3}, slot_string({}, {Epoch(1), 2})};
   const IndividualSignature signature = sign(user.keys.aggregate, message.message, UnusedString::assume_unused(message.w), rng);
   publish(signature);
   SeededRng weights(1);
@@ -88,8 +88,8 @@ void aggregate_signature(const Enrolled& user, Rng& rng) {
   // The nonce of a w is public once it is in one.
   OwnNonce nonce = OwnNonce::draw(rng);
   publish(nonce.value());
-  const NonceTerms terms{{}, "SUP", "test", {hospital}, {nonce.value()}};
-  static_cast<void>(must(std::move(nonce).claim(terms, hospital)));
+  const NonceTerms terms{{}, "SUP", "test", {first_hospital}, {nonce.value()}};
+  static_cast<void>(must(std::move(nonce).claim(terms, first_hospital)));
 }
 
 void multi_signature(Rng& rng) {
@@ -120,7 +120,7 @@ void keystore(const Enrolled& user, Rng& rng) {
   SecretBytes opened = must(open_keystore(file, passphrase));
   ByteSpan left = opened.expose();
   CHECK(is_poisoned(left));
-  const std::size_t identity = encode(hospital).size();
+  const std::size_t identity = encode(first_hospital).size();
   const auto take = [&left](std::size_t size, bool secret) {
     CHECK(is_poisoned(left.first(size)));
     if (!secret) publish(left.first(size));

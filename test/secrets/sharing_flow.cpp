@@ -2,14 +2,13 @@
 #include "core/crypto/emergency.h"
 #include "core/crypto/grant.h"
 #include "core/crypto/sealing_key.h"
-#include "test/secrets/marks.h"
-#include "test/secrets/sections.h"
+#include "test/secrets/secret_flow.h"
 
 namespace caduceus {
 namespace {
 
-const Time now(1'800'000'000'000);
-const std::vector<RecordPlace> places{{1, 1}, {1, 3}};
+const Time visit_time(1'800'000'000'000);
+const std::vector<RecordPlace> shared_places{{1, 1}, {1, 3}};
 
 template <class T>
 std::vector<const T*> pointers(const std::vector<T>& values) {
@@ -75,7 +74,7 @@ T stored(const T& value) {
 
 std::vector<RecordBody> bodies(Rng& rng) {
   std::vector<RecordBody> made;
-  for (std::size_t i = 0; i < places.size(); ++i) {
+  for (std::size_t i = 0; i < shared_places.size(); ++i) {
     RecordBody& body = made.emplace_back();
     rng.fill(body.head.salt);
     body.head.proof.value = {1, 2, 3};
@@ -96,7 +95,7 @@ void publish_proof(const RequestProof& proof) {
 }
 
 void expect_records(const Checked<std::vector<RecordBody>>& opened) {
-  CHECK(opened.has_value() && opened->size() == places.size());
+  CHECK(opened.has_value() && opened->size() == shared_places.size());
   for (const auto& body : *opened) CHECK(is_poisoned(body.emr.expose()) && is_poisoned(body.head.salt));
 }
 
@@ -108,7 +107,7 @@ struct Parties {
   IdentityKeys doctor;
   SignedLicence licence;
   Agreed visit;
-  std::vector<Secret<Scalar>> factors;  // of `places`
+  std::vector<Secret<Scalar>> factors;  // of `shared_places`
 
   Parties(const Enrolled& made, Rng& rng)
       : ppub(made.parameters.signing),
@@ -116,17 +115,17 @@ struct Parties {
         patient(enrol(made, {Role::patient, {"p4t13nt"}, 1}, rng)),
         doctor(enrol(made, {Role::doctor, {"dr-lee"}, 1}, rng)),
         licence(must(issue_licence(ppub, hospital.signing,
-                                   {hospital.signing.identity, doctor.signing.identity, 1, Time(1), Time(now.value() * 2)}, rng))),
+                                   {hospital.signing.identity, doctor.signing.identity, 1, Time(1), Time(visit_time.value() * 2)}, rng))),
         visit(agree(ppub, patient, hospital, rng)) {
     publish_signature(licence.signature);
     static_cast<void>(agree(ppub, doctor, patient, rng));
     auto all = must(encryption_factors(visit.initiator.factors(), 1, 3));
-    for (const auto& place : places) factors.push_back(std::move(all[place.index - 1]));
+    for (const auto& place : shared_places) factors.push_back(std::move(all[place.index - 1]));
     for (const auto& factor : factors) still_secret(factor);
   }
 
   [[nodiscard]] HospitalView view() const {
-    return {now, now, doctor.signing.verification_key(), hospital.signing.verification_key(), false};
+    return {visit_time, visit_time, doctor.signing.verification_key(), hospital.signing.verification_key(), false};
   }
 };
 
@@ -136,9 +135,9 @@ Grant grant(const Parties& p) {
                       p.patient.signing.identity,
                       p.doctor.signing.identity,
                       p.hospital.signing.identity,
-                      {places},
-                      now,
-                      Time(now.value() + 1000),
+                      {shared_places},
+                      visit_time,
+                      Time(visit_time.value() + 1000),
                       {"treatment"},
                       1};
   const Grant made = must(make_grant(policy, p.visit.initiator, pointers(p.factors)));
@@ -149,7 +148,8 @@ Grant grant(const Parties& p) {
 
 void consented(const Parties& p, Rng& rng) {
   const Grant granted = grant(p);
-  GrantRequester requester = must(GrantRequester::begin(p.ppub, p.doctor.signing, p.licence, granted, granted.policy.records, now, rng));
+  GrantRequester requester =
+      must(GrantRequester::begin(p.ppub, p.doctor.signing, p.licence, granted, granted.policy.records, visit_time, rng));
   const GrantRequest& request = requester.request();
   publish(request.t_b);
   publish(request.alpha_cb);
@@ -174,24 +174,25 @@ void consented(const Parties& p, Rng& rng) {
 
 void unconscious(const Parties& p, EmergencyKind kind, Rng& rng) {
   const bool reading = kind == EmergencyKind::read;
-  const EmergencyScope scope{p.patient.signing.identity, p.hospital.signing.identity, {reading ? places : std::vector<RecordPlace>{}}, {7}};
+  const EmergencyScope scope{
+      p.patient.signing.identity, p.hospital.signing.identity, {reading ? shared_places : std::vector<RecordPlace>{}}, {7}};
   std::vector<SecretKey> tokens;
   if (reading) {
     for (const auto& factor : p.factors) still_secret(tokens.emplace_back(emergency_token(factor)));
   }
   const Identity& self = p.doctor.signing.identity;
-  CommittedEmergency committed{kind, self, p.hospital.signing.identity, emergency_hash(kind, scope), {}, now, now};
-  for (const auto& token : tokens) publish(committed.marks.emplace_back(emergency_mark(token, self, now)));
+  CommittedEmergency committed{kind, self, p.hospital.signing.identity, emergency_hash(kind, scope), {}, visit_time, visit_time};
+  for (const auto& token : tokens) publish(committed.marks.emplace_back(emergency_mark(token, self, visit_time)));
 
   const EmergencyRequester requester =
-      must(EmergencyRequester::begin(p.ppub, p.doctor, p.licence, kind, scope, {9}, pointers(tokens), now, rng));
+      must(EmergencyRequester::begin(p.ppub, p.doctor, p.licence, kind, scope, {9}, pointers(tokens), visit_time, rng));
   const EmergencyRequest& request = requester.request();
   publish(request.t_b);
   for (const auto& proof : request.proofs.items) publish(proof);
   publish_proof(request.proof);
 
   const HospitalView known = p.view();
-  EmergencyView view{now, now, committed, known.doctor, known.licence_issuer, false};
+  EmergencyView view{visit_time, visit_time, committed, known.doctor, known.licence_issuer, false};
   auto accepted = must(AcceptedEmergency::check(p.ppub, p.hospital, request, pointers(tokens), view, {}, rng));
   still_secret(accepted.to_persist().answered.items.front().a);
   accepted.persisted();

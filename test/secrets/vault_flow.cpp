@@ -1,7 +1,8 @@
-// Enrolment of a scan, the keyslot under it, an index entry, and all of them opened again.
+// Follows the secrets of a vault: under a scan, and under keys that the hospitals share.
 #include "core/crypto/vault.h"
-#include "test/secrets/marks.h"
-#include "test/secrets/sections.h"
+#include "test/custody_steps.h"
+#include "test/secrets/secret_flow.h"
+#include "test/threshold_world.h"
 
 namespace caduceus {
 namespace {
@@ -53,6 +54,7 @@ void index(const VaultKey& key, Rng& rng) {
 
 }  // namespace
 
+// Enrols a scan, makes the keyslot under it and an index entry, and opens all of them again.
 void vault(const Enrolled& hospital, Rng& rng) {
   const G1& ppub = hospital.parameters.signing;
   const IdentityKeys patient = enrol(hospital, {Role::patient, {"p4t13nt"}, 1}, rng);
@@ -72,6 +74,31 @@ void vault(const Enrolled& hospital, Rng& rng) {
   std::swap(values[0], values[1]);
   CHECK(open_keyslot(slot, values).error() == Reject::keyslot_key);
   index(key, rng);
+}
+
+// Deals, enrols by two holders, makes a slot of version 3, deals anew, and opens the slot. Then hospitals take their
+// part in a round over SUP, whose rules would branch on any secret that a word had.
+void shared_secrets(Rng& rng) {
+  const threshold::Vaulted ann(1, Template::least_usable, rng);
+  still_secret(ann.patient.keys.signing.partial);
+  still_secret(ann.patient.account_key->k0);
+  still_secret(ann.templates[0].value);
+  const threshold::Newcomer& newcomer = ann.newcomer;
+  CHECK(check_key_part(ann.world.issuers, newcomer.admission, newcomer.pending, newcomer.quorum, newcomer.parts[0]));
+
+  const threshold::Dealt anew(&ann.holders, {2, 3}, 2, 3, rng);
+  still_secret(anew.of(1).value);
+  CHECK(!is_poisoned(encode(make_complaint(anew.deals[0], anew.keys[0], rng))));
+  CHECK(!is_poisoned(encode(make_receipt(anew.terms, anew.of(1), rng))));
+
+  const threshold::PendingGuess pending = ann.guess(100, rng);
+  CHECK(is_poisoned(memory_of(pending.signs[0])));
+  still_secret(threshold::Compared(anew, {1, 3}, ann.loaded, pending, rng).outcome.value());
+
+  sup::CustodySteps hospitals;
+  hospitals.hospitals_rng = &rng;
+  hospitals.hand_over();
+  still_secret(hospitals.held(1).value().vault.value);
 }
 
 }  // namespace caduceus

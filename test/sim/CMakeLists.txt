@@ -1,15 +1,9 @@
 # The simulator: whole clusters on simulated time, network and disks. caduceus-lab runs it; nothing of it is in `caduceus`.
-# A unit a simulator: each has names of its own for the same things.
-caduceus_units(simulators sim_sup counting_ledger.cpp real_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
-  sup_cluster_changes.cpp sup_measure.cpp sup_members.cpp sup_node.cpp sup_node_epochs.cpp sup_node_lies.cpp sup_setup.cpp twins.cpp)
-caduceus_units(simulators sim_med med_client.cpp med_cluster.cpp med_disk.cpp med_node.cpp med_setup.cpp selfish_miner.cpp)
-caduceus_units(simulators sim_both both_cluster.cpp both_contest.cpp both_flood.cpp both_node.cpp both_setup.cpp)
-caduceus_units(simulators sim_people roles_cheats.cpp roles_disk.cpp roles_doctor.cpp roles_doctor_emergency.cpp roles_node.cpp
-  roles_patient.cpp roles_patient_watch.cpp roles_person.cpp roles_setup.cpp)
-caduceus_units(simulators sim_roles roles_checker.cpp roles_cluster.cpp roles_hospital.cpp roles_hospital_chains.cpp roles_hospital_disk.cpp
-  roles_hospital_runtime.cpp roles_ledger.cpp roles_world.cpp)
-caduceus_units(simulators sim_custody roles_authority.cpp roles_custody.cpp roles_custody_answers.cpp roles_custody_checker.cpp
-  roles_errand.cpp roles_liar.cpp roles_newcomer.cpp roles_opener.cpp roles_share_disk.cpp roles_slot_owner.cpp)
+caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp med_cluster.cpp med_node.cpp roles_cheats.cpp
+  roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
+  roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
+  roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
+  sup_members.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
 add_library(sim STATIC ${simulators})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})

@@ -6,21 +6,8 @@
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t second = 1000;
-constexpr std::uint64_t minute = 60 * second;
-constexpr std::uint64_t patience = 60 * minute;  // simulated ms, after healing
-
-const MedParameters parameters{10 * second, 120 * second, MedWorld::epoch_length, {0x10}};
 // The difficulty stands still in a contest.
-const MedParameters contest_parameters{60 * second, 365 * 24 * 60 * minute, MedWorld::epoch_length, {0x10}};
-constexpr Time began{1'800'000'000'000};
-
-// Returns how many times harder than the easiest target this one is.
-double difficulty(const Bytes32& target) {
-  double number = 0;
-  for (std::size_t i = 0; i < 8; ++i) number = number * 256 + target[i];
-  return std::ldexp(0x10, 56) / std::max(number, 1.0);
-}
+const MedParameters contest_parameters{60 * second_ms, 365 * 24 * 60 * minute_ms, MedWorld::epoch_length, {0x10}};
 
 }  // namespace
 
@@ -33,8 +20,8 @@ BothCluster::BothCluster(const BothSetup& setup)
       med_network_(kernel_),
       world_(setup.seed, 1, 1, 1),
       net_(world_.keys().net),
-      parameters_(setup.contest ? contest_parameters : parameters),
-      genesis_(med_genesis(net_, parameters_, began)),
+      parameters_(setup.contest ? contest_parameters : quick_med),
+      genesis_(med_genesis(net_, parameters_, med_began)),
       anchoring_(setup.contest ? setup.contest->rules : sup::AnchorRules{}),
       timing_(setup.contest ? sup::Timing{.idle = setup.contest->sup_idle} : sup::Timing{200, 1000, 5, 2000, 500}),
       committee_(std::make_unique<StandInCommittee>(setup.hospitals)),
@@ -77,10 +64,10 @@ BothReport BothCluster::run() {
     med_network_.partition(groups);
   } else {
     disturb();
-    if (setup_.faults.crash) kernel_.after(kernel_.between(1, minute), [this] { crash_one(); });
+    if (setup_.faults.crash) kernel_.after(kernel_.between(1, minute_ms), [this] { crash_one(); });
   }
 
-  const Tick healing(setup_.minutes * minute);
+  const Tick healing(setup_.minutes * minute_ms);
   const auto goes_on = [&] { return setup_.cut_off > 0 ? !was_cut_off() : kernel_.now() < healing; };
   while (report_.why.empty() && goes_on() && kernel_.step()) {
   }
@@ -89,9 +76,9 @@ BothReport BothCluster::run() {
     if (node->is_running() && node->is_honest()) anchored_then_ = std::max(anchored_then_, node->chain().anchor().height());
   }
   // By then all have caught up, and go on.
-  if (flood_) kernel_.after(minute, [this] { begin_flood(); });
-  kernel_.after(5 * minute, [this] { is_mined_ = false; });
-  const Tick end = kernel_.now() + patience;
+  if (flood_) kernel_.after(minute_ms, [this] { begin_flood(); });
+  kernel_.after(5 * minute_ms, [this] { is_mined_ = false; });
+  const Tick end = kernel_.now() + med_patience;
   while (report_.why.empty() && (is_mined_ || !is_done()) && kernel_.now() < end && kernel_.step()) {
   }
   if (!report_.why.empty()) {
@@ -132,7 +119,7 @@ void BothCluster::disturb() {
   }
   is_sup_silent_ = faults.outage && (is_sup_silent_ ? !kernel_.happens(4) : kernel_.happens(3));
   is_eclipse_on_ = faults.eclipse && (is_eclipse_on_ ? !kernel_.happens(4) : kernel_.happens(2));
-  kernel_.after(kernel_.between(20 * second, 90 * second), [this] { disturb(); });
+  kernel_.after(kernel_.between(20 * second_ms, 90 * second_ms), [this] { disturb(); });
 }
 
 // Crashes any node except the selfish miner, whose withheld blocks are on no disk.
@@ -142,13 +129,13 @@ void BothCluster::crash_one() {
   if (nodes_[which]->is_running()) {
     nodes_[which]->crash();
     ++report_.crashes;
-    kernel_.after(kernel_.between(1, 40 * second), [this, which] {
+    kernel_.after(kernel_.between(1, 40 * second_ms), [this, which] {
       if (is_healed_) return;
       nodes_[which]->start();
       links_.connect();
     });
   }
-  kernel_.after(kernel_.between(1, 40 * second), [this] { crash_one(); });
+  kernel_.after(kernel_.between(1, 40 * second_ms), [this] { crash_one(); });
 }
 
 void BothCluster::heal() {
@@ -188,7 +175,7 @@ bool BothCluster::is_eclipsed(std::size_t from, std::size_t to) const {
 // Connects two nodes again of which one gave the other up.
 void BothCluster::reconnect(med::Peer peer) {
   links_.hang_up(peer);
-  kernel_.after(5 * second, [this] { links_.connect(); });
+  kernel_.after(5 * second_ms, [this] { links_.connect(); });
 }
 
 void BothCluster::send(std::size_t from, med::Peer to, const med::Message& message) {

@@ -8,11 +8,11 @@
 
 #include "core/med/signing.h"
 #include "test/med_world.h"
-#include "test/sim/both_flood.h"
+#include "test/sim/both_attackers.h"
 #include "test/sim/both_node.h"
-#include "test/sim/both_setup.h"
-#include "test/sim/med_links.h"
-#include "test/sim/network.h"
+#include "test/sim/kernel.h"
+#include "test/sim/med_node.h"
+#include "test/sim/setup.h"
 #include "test/sim/stand_in_committee.h"
 
 namespace caduceus::sim {

@@ -4,8 +4,8 @@
 
 #include <memory>
 
-#include "test/sim/med_disk.h"
-#include "test/sim/selfish_miner.h"
+#include "test/sim/both_attackers.h"
+#include "test/sim/med_node.h"
 #include "test/sim/sup_node.h"
 
 namespace caduceus::sim {

@@ -7,23 +7,6 @@
 #include "test/sim/stand_in_committee.h"
 
 namespace caduceus::sim {
-namespace {
-
-constexpr std::uint64_t second = 1000;
-constexpr std::uint64_t minute = 60 * second;
-constexpr std::uint64_t patience = 60 * minute;  // simulated ms, after healing
-
-const MedParameters parameters{10 * second, 120 * second, MedWorld::epoch_length, {0x10}};
-constexpr Time began{1'800'000'000'000};
-
-// Returns how many times harder than the easiest target this one is.
-double difficulty(const Bytes32& target) {
-  double number = 0;
-  for (std::size_t i = 0; i < 8; ++i) number = number * 256 + target[i];
-  return std::ldexp(0x10, 56) / std::max(number, 1.0);
-}
-
-}  // namespace
 
 MedReport simulate(const MedSetup& setup) { return MedCluster(setup).run(); }
 
@@ -32,9 +15,9 @@ MedCluster::MedCluster(const MedSetup& setup)
       kernel_(setup.seed),
       network_(kernel_),
       world_(setup.seed, setup.hospitals, 2, 2),
-      parameters_(parameters),
-      genesis_(med_genesis(world_.keys().net, parameters_, began, setup.rules)),
-      start_(began),
+      parameters_(quick_med),
+      genesis_(med_genesis(world_.keys().net, parameters_, med_began, setup.rules)),
+      start_(med_began),
       verifier_(std::make_unique<med::SignatureVerifier>(world_.keys().net, world_.keys().parameters, 256)),
       hospitals_(setup.seed),
       committees_(lasting_committee(world_.keys().net, hospitals_.committee())),
@@ -57,27 +40,27 @@ MedReport MedCluster::run() {
   Network::Faults on_the_way;
   if (faults.loss) on_the_way.lost_one_in = kernel_.between(10, 100);
   if (faults.delay) on_the_way.slow_one_in = kernel_.between(5, 50);
-  if (faults.delay) on_the_way.slow_delay = 15 * second;
+  if (faults.delay) on_the_way.slow_delay = 15 * second_ms;
   network_.set(on_the_way);
   for (auto& node : nodes_) node->start();
   links_.connect();
   for (auto& client : clients_) {
     client->start();
-    every(second, [&client = *client] { client.tick(); });
+    every(second_ms, [&client = *client] { client.tick(); });
   }
   mine_next();
-  every(20 * second, [this] { disturb(); });
-  every(15 * second, [this] { publish(); });
-  every(20 * second, [this] { call(); });
-  every(30 * second, [this] { repeat(); });
-  every(20 * second, [this] { anchor(); });
-  every(10 * second, [this] { links_.connect(); });
+  every(20 * second_ms, [this] { disturb(); });
+  every(15 * second_ms, [this] { publish(); });
+  every(20 * second_ms, [this] { call(); });
+  every(30 * second_ms, [this] { repeat(); });
+  every(20 * second_ms, [this] { anchor(); });
+  every(10 * second_ms, [this] { links_.connect(); });
 
-  const Tick healing(setup_.minutes * minute);
+  const Tick healing(setup_.minutes * minute_ms);
   while (report_.why.empty() && kernel_.now() < healing && kernel_.step()) {
   }
   heal();
-  const Tick end = kernel_.now() + patience;
+  const Tick end = kernel_.now() + med_patience;
   while (report_.why.empty() && !is_done() && kernel_.now() < end && kernel_.step()) {
   }
   if (!report_.why.empty()) {
@@ -107,7 +90,7 @@ void MedCluster::ask_all() {
   const auto has_answers = [&] {
     return std::ranges::all_of(clients_, [&](const auto& client) { return client->is_done(anchor_.first); });
   };
-  const Tick end = kernel_.now() + patience;
+  const Tick end = kernel_.now() + med_patience;
   while (report_.why.empty() && !has_answers() && kernel_.now() < end && kernel_.step()) {
   }
   if (!report_.why.empty()) {
@@ -272,7 +255,7 @@ void MedCluster::anchor() {
   anchor_ = {chain.best().hash, chain.best().height()};
   proof_ = hospitals_.anchor(world_.keys().net, chain.best().header, proof_ ? proof_->block.height + 3 : Height(1));
   for (auto& one : nodes_) {
-    kernel_.after(kernel_.between(1, 5 * second), [&one = *one, proof = *proof_] { one.set_anchor(proof); });
+    kernel_.after(kernel_.between(1, 5 * second_ms), [&one = *one, proof = *proof_] { one.set_anchor(proof); });
   }
 }
 

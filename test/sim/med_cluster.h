@@ -12,11 +12,9 @@
 
 #include "test/med_light.h"
 #include "test/med_world.h"
-#include "test/sim/med_client.h"
-#include "test/sim/med_links.h"
+#include "test/sim/kernel.h"
 #include "test/sim/med_node.h"
-#include "test/sim/med_setup.h"
-#include "test/sim/network.h"
+#include "test/sim/setup.h"
 
 namespace caduceus::sim {
 

@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/hospital_comparisons.h"
-#include "core/roles/hospital/hospital_disputes.h"
-#include "core/roles/hospital/hospital_patient_names.h"
-#include "core/roles/hospital/hospital_visits.h"
+#include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_patients.h"
 #include "test/sim/roles_cluster.h"
 
 namespace caduceus::sim {

@@ -17,7 +17,7 @@
 
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/patient/patient_access_list.h"
-#include "test/sim/roles_ledger.h"
+#include "test/sim/roles_world.h"
 
 namespace caduceus::sim {
 

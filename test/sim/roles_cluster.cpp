@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/hospital_counts.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "test/sim/roles_custody.h"
 
 namespace caduceus::sim {
 namespace {
 
-constexpr std::uint64_t patience = 1'200'000;  // simulated ms, after healing
+constexpr std::uint64_t roles_patience = 1'200'000;  // simulated ms, after healing
 
 }  // namespace
 
@@ -77,7 +77,7 @@ RolesReport RolesCluster::run() {
 }
 
 bool RolesCluster::run_until(const std::function<bool()>& is_over) {
-  const Tick end = kernel_.now() + patience;
+  const Tick end = kernel_.now() + roles_patience;
   Tick look = kernel_.now();
   while (checker_.broken().empty() && kernel_.now() < end) {
     if (kernel_.now() >= look) {

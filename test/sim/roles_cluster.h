@@ -1,11 +1,11 @@
 // Simulates patients, doctors and hospitals in one process: the product's roles, with real cryptography, on simulated
-// time, network and disks, over a ledger in place of both chains (roles_ledger.h). They do what people do at random,
+// time, network and disks, over a ledger in place of both chains (roles_world.h). They do what people do at random,
 // until all is healed. Then what was begun has to come to its end.
 #pragma once
 
 #include <memory>
 
-#include "test/sim/network.h"
+#include "test/sim/kernel.h"
 #include "test/sim/roles_checker.h"
 #include "test/sim/roles_doctor.h"
 #include "test/sim/roles_hospital.h"

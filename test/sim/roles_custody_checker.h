@@ -15,7 +15,7 @@
 
 #include "core/roles/doctor/vault_opening.h"
 #include "core/roles/hospital/hospital_shares.h"
-#include "core/roles/issuing_request.h"
+#include "core/roles/newcomer.h"
 
 namespace caduceus::sim {
 

@@ -8,7 +8,7 @@
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
-#include "test/sim/roles_person.h"
+#include "test/sim/roles_node.h"
 #include "test/sim/roles_world.h"
 
 namespace caduceus::sim {

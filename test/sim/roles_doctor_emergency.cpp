@@ -1,7 +1,7 @@
 // Does what a doctor does for a patient who cannot consent, as client/doctor/doctor_emergency.cpp does it.
 #include <algorithm>
 
-#include "core/roles/index_entry_id.h"
+#include "core/roles/vault_request.h"
 #include "test/sim/roles_cluster.h"
 #include "test/sim/roles_doctor.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/hospital_counts.h"
-#include "core/roles/hospital/hospital_disputes.h"
+#include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "test/sim/roles_cluster.h"
 #include "test/sim/roles_custody.h"
 

@@ -6,11 +6,9 @@
 #include <set>
 
 #include "host/records/record_server.h"
-#include "test/sim/roles_hospital_chains.h"
 #include "test/sim/roles_hospital_disk.h"
 #include "test/sim/roles_hospital_runtime.h"
 #include "test/sim/roles_node.h"
-#include "test/sim/roles_share_disk.h"
 #include "test/sup_world.h"
 
 namespace caduceus::sim {

@@ -7,6 +7,8 @@ namespace {
 
 constexpr std::uint64_t most_skew = 3'000;  // ms
 
+Bytes bytes_of(ByteView view) { return {view.begin(), view.end()}; }
+
 }  // namespace
 
 RolesNode::RolesNode(RolesCluster& cluster, std::size_t number)
@@ -108,6 +110,118 @@ void RolesNode::hear(std::uint64_t number, const roles::RecordResponse* response
   const Then then = std::move(found->second);
   waiting_.erase(found);
   then(response);
+}
+
+std::optional<SecretBytes> RolesDisk::SimTables::get(roles::TableId table, ByteView key) const {
+  const auto found = entries_.find({table, bytes_of(key)});
+  if (found == entries_.end()) return std::nullopt;
+  return SecretBytes(found->second);
+}
+
+void RolesDisk::SimTables::for_each_from(roles::TableId table, ByteView first, const Visit& visit) const {
+  for (auto at = entries_.lower_bound({table, bytes_of(first)}); at != entries_.end() && at->first.first == table; ++at) {
+    if (!visit(at->first.second, at->second)) return;
+  }
+}
+
+void RolesDisk::SimTables::apply(const std::map<std::pair<roles::TableId, Bytes>, std::optional<Bytes>>& writes) {
+  for (const auto& [key, value] : writes) {
+    if (value) {
+      entries_.insert_or_assign(key, *value);
+    } else {
+      entries_.erase(key);
+    }
+  }
+}
+
+void RolesDisk::write(const roles::WriteSet& step, std::function<void()> then) {
+  Waiting one{{}, std::move(then)};
+  for (const auto& [key, value] : step.writes()) {
+    one.writes.emplace(key, value ? std::optional(bytes_of(value->expose())) : std::nullopt);
+  }
+  seen_.apply(one.writes);
+  waiting_.push_back(std::move(one));
+}
+
+void RolesDisk::sync() {
+  std::deque<Waiting> synced;
+  std::swap(synced, waiting_);
+  for (const Waiting& one : synced) durable_.apply(one.writes);
+  for (const Waiting& one : synced) one.then();
+}
+
+void RolesDisk::crash(std::size_t survivors) {
+  for (std::size_t i = 0; i < survivors && i < waiting_.size(); ++i) durable_.apply(waiting_[i].writes);
+  waiting_.clear();
+  seen_.copy(durable_);
+}
+
+using namespace roles;
+
+void PersonNode::act() {
+  if (begin()) wish();
+}
+
+void PersonNode::tend() {
+  if (begin()) sync();
+}
+
+void PersonNode::started() {
+  every(15'000, [this] { tend(); });
+}
+
+void PersonNode::stopped() {
+  disk_.crash(survivors_of(disk_.waiting()));
+  will_sync_ = is_busy_ = false;
+}
+
+void PersonNode::write(const WriteSet& step, std::function<void()> then) {
+  disk_.write(step, std::move(then));
+  if (std::exchange(will_sync_, true)) return;
+  after(cluster_.kernel().between(2, 10), [this] {
+    will_sync_ = false;
+    disk_.sync();
+  });
+  risk_a_crash(1);  // before the write is on disk
+}
+
+void PersonNode::ask(const Identity& hospital, RecordRequest request, Then then) {
+  RolesNode::ask(cluster_.number_of(hospital), identity(), std::move(request), std::move(then));
+}
+
+void PersonNode::back(const DoctorSelf& self, const EmergencyTerms& terms, Backed backed) {
+  const auto draft = std::make_shared<BackingDraft>(self, terms, cluster_.kernel().rng());
+  ask(self.hospital(), draft->request(), [this, &self, draft, backed = std::move(backed)](const RecordResponse* response) {
+    const auto* const backing = response == nullptr ? nullptr : std::get_if<Backing>(response);
+    if (backing == nullptr) return backed(false);
+    const auto completed = std::move(*draft).complete(self, *backing, cluster_.kernel().rng());
+    CHECK(completed.has_value());
+    ask(self.hospital(), *completed,
+        [backed](const RecordResponse* committed) { backed(committed != nullptr && std::holds_alternative<sup::Committed>(*committed)); });
+  });
+}
+
+void PersonNode::collect(const Identity& relay, Next next) {
+  ask(relay, Collect{0}, [this, relay, next = std::move(next)](const RecordResponse* response) {
+    const auto* const mail = response == nullptr ? nullptr : std::get_if<MailList>(response);
+    if (mail == nullptr || mail->envelopes.items.empty()) return next();
+    for (const NumberedEnvelope& one : mail->envelopes.items) read(one.envelope);
+    const std::uint64_t last = mail->envelopes.items.back().number;
+    write(step(), [this, relay, last, next] {  // behind all of these letters
+      ask(relay, Discard{last}, [next](const RecordResponse* /*done*/) { next(); });
+    });
+  });
+}
+
+void PersonNode::post(std::vector<Outgoing> letters, std::function<void(std::uint64_t)> sent, Next next) {
+  if (letters.empty()) return next();
+  const Outgoing first = std::move(letters.front());
+  letters.erase(letters.begin());
+  if (has(RolesPlant::drop_letter_on_crash)) sent(first.number);
+  ask(first.relay, Deposit{first.envelope}, [this, number = first.number, letters, sent, next](const RecordResponse* response) {
+    if (response != nullptr && std::holds_alternative<Done>(*response)) sent(number);
+    post(letters, sent, next);
+  });
 }
 
 }  // namespace caduceus::sim

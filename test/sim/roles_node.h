@@ -1,12 +1,14 @@
-// Simulates one of the parties: its clock, and how it asks others. It crashes at any moment. What it was about to do is
-// lost then.
+// Simulates a party of the roles' simulation, and what a person has beyond that: a disk, and one thing to do at a time.
 #pragma once
 
+#include <deque>
 #include <map>
 
 #include "core/chain/sup_transaction.h"
+#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/record_request.h"
-#include "test/sim/roles_setup.h"
+#include "core/roles/tables.h"
+#include "test/sim/setup.h"
 
 namespace caduceus::sim {
 
@@ -22,6 +24,8 @@ inline bool is_refused(const roles::RecordResponse* response, Reject reason) {
   return refusal != nullptr && refusal->reason.value == name(reason);
 }
 
+// RolesNode is one of the parties: its clock, and how it asks others. It crashes at any moment. What it was about to do
+// is lost then.
 class RolesNode {
  public:
   // Sends a response back to the asker.
@@ -80,6 +84,96 @@ class RolesNode {
   std::uint64_t life_ = 0;
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, Then> waiting_;  // calls that wait for responses
+};
+
+// RolesDisk is a disk under a role's tables. What was written is seen at once. It survives a crash from its sync on,
+// each step whole or not at all, and none without those before it.
+class RolesDisk {
+ public:
+  // Begins a step that sees all that was written, on disk or not.
+  [[nodiscard]] roles::WriteSet step() const { return roles::WriteSet(seen_); }
+  // Returns the tables as a crash of this moment would leave them.
+  [[nodiscard]] roles::WriteSet durable() const { return roles::WriteSet(durable_); }
+
+  // Writes a step. `then` is called when this step and all before it are on disk.
+  void write(const roles::WriteSet& step, std::function<void()> then);
+  [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
+  void sync();
+  // Crashes. Of the steps that wait, the first `survivors` were on disk already, but nobody is told so any more.
+  void crash(std::size_t survivors);
+
+ private:
+  class SimTables final : public roles::Tables {
+   public:
+    [[nodiscard]] std::optional<SecretBytes> get(roles::TableId table, ByteView key) const override;
+    void for_each_from(roles::TableId table, ByteView first, const Visit& visit) const override;
+    void apply(const std::map<std::pair<roles::TableId, Bytes>, std::optional<Bytes>>& writes);
+    void copy(const SimTables& other) { entries_ = other.entries_; }
+
+   private:
+    std::map<std::pair<roles::TableId, Bytes>, Bytes> entries_;
+  };
+  struct Waiting {
+    std::map<std::pair<roles::TableId, Bytes>, std::optional<Bytes>> writes;
+    std::function<void()> then;
+  };
+
+  SimTables seen_;
+  SimTables durable_;
+  std::deque<Waiting> waiting_;
+};
+
+// PersonNode does what a simulated doctor and a simulated patient have in common. Like their commands, they do one
+// thing at a time, each step of it on disk before the next. Whoever is stopped goes on later, or begins again, from
+// what his disk had synced.
+class PersonNode : public RolesNode {
+ public:
+  using RolesNode::RolesNode;
+
+  [[nodiscard]] virtual const Identity& identity() const = 0;
+  [[nodiscard]] const RolesDisk& disk() const { return disk_; }
+  // Begins something, unless something is under way: anything that one may wish, or what was begun before.
+  void act();
+  void tend();
+  // Returns what was begun and has not come to its end, or "" if nothing has.
+  [[nodiscard]] std::string unfinished() const { return !is_running() || is_busy_ ? "busy" : what_waits(); }
+
+ protected:
+  using Next = std::function<void()>;
+  using Backed = std::function<void(bool)>;
+
+  virtual void wish() = 0;  // ends with end()
+  virtual void sync() = 0;
+  [[nodiscard]] virtual std::string what_waits() const = 0;
+  virtual void read(const roles::Envelope& envelope) = 0;
+
+  // Begins something if it may begin. Returns false if it may not.
+  [[nodiscard]] bool begin() { return is_running() && !std::exchange(is_busy_, true); }
+  void end() { is_busy_ = false; }
+  void started() override;
+  void stopped() override;
+
+  [[nodiscard]] roles::WriteSet step() const { return disk_.step(); }
+  // Writes a step. `then` is called when the step is on disk, unless the person's machine crashes before.
+  void write(const roles::WriteSet& step, std::function<void()> then = [] {});
+
+  void ask(const Identity& hospital, roles::RecordRequest request, Then then);
+  // Has a doctor's request signed by him and his hospital, and committed on SUP. REQUIRES: `self` lives on.
+  void back(const roles::DoctorSelf& self, const EmergencyTerms& terms, Backed backed);
+  // Reads the mail that waits at the relay.
+  void collect(const Identity& relay, Next next);
+  // Outgoing is a letter on its way to its relay. `sent` is called when the relay has it.
+  struct Outgoing {
+    std::uint64_t number = 0;
+    Identity relay;
+    roles::Envelope envelope;
+  };
+  void post(std::vector<Outgoing> letters, std::function<void(std::uint64_t number)> sent, Next next);
+
+ private:
+  RolesDisk disk_;
+  bool will_sync_ = false;
+  bool is_busy_ = false;
 };
 
 }  // namespace caduceus::sim

@@ -7,7 +7,7 @@
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_index.h"
-#include "test/sim/roles_person.h"
+#include "test/sim/roles_node.h"
 #include "test/sim/roles_world.h"
 
 namespace caduceus::sim {

@@ -1,4 +1,4 @@
-// Watches a patient's accesses, and does her disputes and index, as client/patient/patient_access_report.cpp and
+// Watches a patient's accesses, and does her disputes and index, as client/patient/access_report.cpp and
 // client/patient/patient_biometrics.cpp do.
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/sup/epoch_gossip.h"
+#include "core/sup/catching_up.h"
 
 namespace caduceus::sim {
 

@@ -9,7 +9,7 @@ namespace caduceus::sim {
 namespace {
 
 constexpr std::uint64_t disturbance = 300;          // ms between two changes, about
-constexpr std::uint64_t patience = 30 * 1000;      // simulated ms, for each replica, after healing
+constexpr std::uint64_t replica_patience = 30 * 1000;      // simulated ms, for each replica, after healing
 constexpr std::uint64_t new_heights = 4;            // heights that everybody has to commit after healing
 
 sup::Rules planted_rules(const SupSetup& setup, const Roster& roster) {
@@ -151,7 +151,7 @@ SupReport SupCluster::run() {
   while (kernel_.events() < setup_.steps && checker_.broken().empty() && kernel_.step()) {
   }
   heal();
-  const Tick end = kernel_.now() + patience * setup_.replicas;
+  const Tick end = kernel_.now() + replica_patience * setup_.replicas;
   while (checker_.broken().empty() && !has_progressed() && kernel_.now() < end && kernel_.step()) {
   }
 

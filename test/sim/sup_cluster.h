@@ -6,9 +6,8 @@
 #include <string>
 
 #include "core/sup/verifier.h"
-#include "test/sim/counting_ledger.h"
-#include "test/sim/network.h"
-#include "test/sim/real_ledger.h"
+#include "test/sim/kernel.h"
+#include "test/sim/sim_ledger.h"
 #include "test/sim/sup_checker.h"
 #include "test/sim/sup_members.h"
 

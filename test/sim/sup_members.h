@@ -6,7 +6,7 @@
 
 #include "core/base/rng.h"
 #include "core/chain/committee_chain.h"
-#include "test/sim/sup_setup.h"
+#include "test/sim/setup.h"
 
 namespace caduceus::sim {
 

@@ -3,8 +3,8 @@
 
 #include <deque>
 
-#include "core/sup/epoch_gossip.h"
-#include "core/sup/unverified_votes.h"
+#include "core/sup/catching_up.h"
+#include "core/sup/quorum.h"
 #include "test/sim/sup_cluster.h"
 
 namespace caduceus::sim {

@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "host/store/s3_service.h"
+#include "host/store/s3_blob_store.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::store {

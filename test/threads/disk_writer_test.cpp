@@ -1,5 +1,3 @@
-#include "host/runtime/disk_writer.h"
-
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -9,6 +7,7 @@
 #include <boost/asio/post.hpp>
 #include <thread>
 
+#include "host/runtime/runtime.h"
 #include "host/store/memory_store.h"
 
 namespace caduceus {

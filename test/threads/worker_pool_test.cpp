@@ -1,11 +1,11 @@
-#include "host/runtime/worker_pool.h"
-
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <set>
+
+#include "host/runtime/runtime.h"
 
 namespace caduceus {
 namespace {

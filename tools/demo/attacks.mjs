@@ -1,9 +1,39 @@
-// Who cheats is refused, each for his reason; and what is killed comes back.
+// The demo's chapters in which something goes wrong: a doctor loses his licence, somebody cheats, a hospital fails.
 import { cpSync } from 'node:fs';
-import { hospitals } from '../devnet/world.mjs';
-import { doctor, fetch, share, verified } from './consent.mjs';
+import { hospitals, patients } from '../devnet/world.mjs';
+import { doctor, fetch, share, shareAll, verified } from './consent.mjs';
 import { expect, expectRefusal } from './story.mjs';
 
+// A doctor's licence is revoked, and given back.
+export async function trust(story, net) {
+  story.chapter('trust');
+  const asked = [['pat-a', 'h1'], ['pat-a', 'h2'], ['pat-a', 'h3'], ['pat-b', 'h4']];
+  let grants;
+  await story.step('grants', async () => {
+    const records = {};
+    for (const name of patients) records[name] = (await net.of(name, 'patient', 'records')).records;
+    grants = await shareAll(net, asked.map(([patient, hospital]) => (
+      { patient, hospital, records: [records[patient].find((one) => one.hospital.includes(hospital)).place] })));
+    return { grants: grants.length };
+  });
+  const nodes = Object.entries(net.network.hospitals).flatMap(([name, { sup }]) => ['--node', `${name}=${sup}`]);
+  const licence = ['--licence', net.path(`${doctor}.licence`), ...nodes];
+  await story.step('licence', async () => {
+    await net.of('h4', 'hospital', 'revoke', ...licence);
+    for (const grant of grants) await story.until(() => fetch(net, grant), (outcome) => outcome.status !== 0, { patience: 10_000 });
+    for (const grant of grants) expectRefusal(await fetch(net, grant), 'doctor_revoked');
+    return { hospitals: grants.length };
+  });
+  await story.step('reinstated', async () => {
+    await net.of('h4', 'hospital', 'reinstate', ...licence);
+    for (const grant of grants) {
+      verified(await story.until(() => fetch(net, grant), (outcome) => outcome.status === 0, { show: (outcome) => outcome.err, patience: 20_000 }), 1);
+    }
+    return { hospitals: grants.length };
+  });
+}
+
+// Who cheats is refused, each for his reason; and what is killed comes back.
 export async function attacks(story, net) {
   story.chapter('attacks');
   const { records } = await net.of('pat-a', 'patient', 'records');

@@ -2,15 +2,13 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { desk, DevnetWithPages, doctor, patient } from '../devnet/pages.mjs';
-import { Devnet, hospitals, patients } from '../devnet/world.mjs';
+import { desk, Devnet, DevnetWithPages, doctor, hospitals, patient, patients } from '../devnet/world.mjs';
 import { run } from '../devnet/process.mjs';
-import { attacks } from './attacks.mjs';
+import { attacks, trust } from './attacks.mjs';
 import { consent } from './consent.mjs';
 import { emergency } from './emergency.mjs';
 import { Story, expect } from './story.mjs';
 import { texts } from './texts.mjs';
-import { trust } from './trust.mjs';
 
 const tools = join(dirname(fileURLToPath(import.meta.url)), '..');
 const fixtures = join(tools, 'node_modules/cql-exec-fhir/test/fixtures/r4');

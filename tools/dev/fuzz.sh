@@ -29,7 +29,7 @@ run_fuzzers() {
     shift
   done
   for name in "${names[@]}"; do
-    grep -qE "^FUZZ_(DECODER|TARGET)\($name[,)]" test/fuzz/*.cpp || die "no fuzz target $name: test/fuzz has one in each NAME.cpp"
+    grep -qE "^FUZZ_(DECODER|TARGET)\($name[,)]" test/fuzz/*.cpp || die "no fuzz target $name: test/fuzz has them in its …_targets.cpp"
   done
   setup
   configure asan

@@ -144,8 +144,12 @@ is_released() {
 # Tests between real processes run one at a time, and mostly wait. What only computes, and so has no clock to miss, gets
 # the processor meanwhile.
 computing='^(sim|fuzz|browser)\.'
-computing_tests() { ctests 'test simulators, seeds of fuzzers, WebAssembly' release './dev test' -R "$computing"; }
-waiting_tests() { ctests 'test units, real processes' release './dev test' -E "$computing"; }
+pure='base|crypto|trie|door|chain|threshold|med|sup|roles|fhir|published|attacks|properties|selfish'  # labels
+computing_tests() {
+  ctests 'test pure units' release './dev test' -L "^($pure)\$"
+  ctests 'test simulators, seeds of fuzzers, WebAssembly' release './dev test' -R "$computing"
+}
+waiting_tests() { ctests 'test other units, real processes' release './dev test' -E "$computing" -LE "^($pure|secrets)\$"; }
 vectors() { check vectors ./dev vectors; }
 
 # all_tests [FUNCTION…]: these run beside the tests, too.
@@ -198,15 +202,10 @@ build_ceph_test() {
   ninja -C build/release ceph_test
 }
 
-# What follows secrets through valgrind has a preset, a target and a ctest label of its own.
+# Follows secrets through the objects that are shipped, with valgrind.
 secrets() {
-  build_for_tests secrets './dev test --secrets' build_secret_flow
-  if ((step_status == 0)); then ctests 'test secrets' secrets './dev test --secrets' -L secrets "$@"; fi
-}
-build_secret_flow() {
-  configure secrets
-  ninja -C build/secrets -t targets all | grep '^secret_flow:' >/dev/null || not_built_yet 'the target secret_flow, which follows secrets'
-  ninja -C build/secrets secret_flow
+  build_for_tests secrets './dev test --secrets' build_targets release secret_flow
+  if ((step_status == 0)); then ctests 'test secrets' release './dev test --secrets' -L '^secrets$' "$@"; fi
 }
 
 # Sanitizers, fuzzers and secrets, each over what tells most.

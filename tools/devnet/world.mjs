@@ -5,7 +5,7 @@
 //   DIR/genesis, DIR/network.json, DIR/passphrase
 //   DIR/done/STEP       what is done once, and need not be done again
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Daemon, inParallel, run } from './process.mjs';
 
@@ -171,3 +171,38 @@ export class Devnet {
   }
 }
 
+export const patient = 'pat-a', doctor = 'dr-okafor', desk = 'h4';
+const withPages = [patient, doctor, desk];
+
+// A devnet in which a patient, a doctor and his hospital's desk can have their pages open.
+export class DevnetWithPages extends Devnet {
+  // A page that is open finds its server at the same port again. The devnet's own ports end before these.
+  pagesPort(name) { return String(this.port + 44 + withPages.indexOf(name)); }
+  get servers() { return [...super.servers, ...[patient, doctor].filter((name) => this.daemon(name).isStarted)]; }
+
+  // The desk's hospital, or anybody without a page.
+  start(name, more) {
+    if (name !== desk) return super.start(name, more);
+    const args = ['hospital', 'serve', '--dir', this.path(name), '--pages', this.pagesPort(name), '--json', ...this.words];
+    return this.daemon(name).start(this.program, args, more);
+  }
+  startPages(name) {
+    const how = [name === doctor ? 'doctor' : 'patient', 'serve', '--dir', this.path(name), '--every', '1', '--port', this.pagesPort(name)];
+    return this.daemon(name).start(this.program, [...how, '--json', ...this.words]);
+  }
+  // The link that works now: each one works once.
+  linkOf(name) { return readFileSync(this.path(name, 'page-link'), 'utf8').trim(); }
+}
+
+// Runs a test on a devnet, says how it has ended, and removes the devnet.
+export async function runAndReset(net, test) {
+  try {
+    await test();
+    console.log('ok');
+  } catch (error) {
+    for (const name of net.servers) console.error(`${name}: ${net.daemon(name).errors.split('\n').slice(-2).join(' | ')}`);
+    console.error(`FAILED: ${error.stack}`);
+    process.exitCode = 1;
+  }
+  await net.reset();
+}

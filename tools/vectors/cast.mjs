@@ -1,13 +1,11 @@
 // Who appears in the vectors. Nothing is random: every secret is derived from a label, and stands in the JSON as well.
 
 import { createHash } from 'node:crypto';
-import { licence, signLicence } from './protocol/certificateless.mjs';
+import { issueKeys, licence, registrationRequest, signLicence, systemParameters } from './protocol/certificateless.mjs';
 import { decoded, identity, refusalOf, toInteger } from './protocol/encoding.mjs';
-import { factors } from './protocol/encryption_factors.mjs';
+import { ack, confirm, confirmChecks, factors, hello, helloIsSound, initiatorChecks, reply }
+  from './protocol/first_visit.mjs';
 import { P1, modR, mul } from './protocol/group.mjs';
-import { ack, confirm, confirmChecks, hello, helloIsSound, initiatorChecks, reply }
-  from './protocol/key_agreement.mjs';
-import { issueKeys, registrationRequest, systemParameters } from './protocol/registration.mjs';
 
 /** 32 bytes of a label, in the place of a random device */
 export const bytesOf = (label) => createHash('sha256').update(`Caduceus test vectors: ${label}`).digest();

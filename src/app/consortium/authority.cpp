@@ -5,8 +5,8 @@
 
 #include "client/consortium/member.h"
 #include "core/crypto/aead.h"
-#include "core/crypto/index_key.h"
-#include "host/runtime/wall_clock.h"
+#include "core/crypto/vault.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -45,7 +45,7 @@ struct Issued {
   }
 };
 
-Bytes32 hash_of(const EnrolmentRequest& request) {
+Bytes32 hash_of_request(const EnrolmentRequest& request) {
   return hash({as_bytes("enrolment"), encode(request.registration), request.certificate_request.value});
 }
 
@@ -184,7 +184,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
 
   TRY(const auto before, load_if_there<Issued>(folder_.issued(identity), "a record of what was issued"));
   if (before) {
-    if (before->request != hash_of(request)) {
+    if (before->request != hash_of_request(request)) {
       return reject(before->token == token_name(request.token) ? Reject::token_used : Reject::identity_enrolled);
     }
     const auto answer = open(secrets_.answers, encode(identity), before->answer.value);
@@ -205,7 +205,7 @@ Result<Checked<Enrolled>> EnrolmentAuthority::enrol(const EnrolmentRequest& requ
   Enrolled enrolled{*std::move(keys), {*std::move(certificate)}};
 
   const Bytes answer = seal(secrets_.answers, encode(identity), encode_secret(enrolled).expose(), random);
-  const Issued issued{identity, token->hospital, token_name(request.token), hash_of(request), public_point, {answer}};
+  const Issued issued{identity, token->hospital, token_name(request.token), hash_of_request(request), public_point, {answer}};
   TRY_VOID(write_durably(folder_.issued(identity), encode(issued), IfExists::fail));
   return enrolled;
 }

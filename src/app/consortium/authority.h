@@ -12,10 +12,11 @@
 #pragma once
 
 #include "client/consortium/enrolment.h"
-#include "client/consortium/sealed_file.h"
+#include "client/consortium/member.h"
+#include "client/operation/command.h"
 #include "client/words/phrases.h"
 #include "host/net/certificate.h"
-#include "host/store/file_descriptor.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 
@@ -118,5 +119,10 @@ class EnrolmentAuthority {
   AuthorityFolder folder_;
   AuthoritySecrets secrets_;
 };
+
+// Add the subcommands of `caduceus pkg` that set an authority to work.
+void add_pkg_token(const Command& pkg);
+void add_pkg_serve(const Command& pkg);
+void add_pkg_hand_over(const Command& pkg);
 
 }  // namespace caduceus

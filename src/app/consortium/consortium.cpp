@@ -3,11 +3,10 @@
 #include <nlohmann/json.hpp>
 
 #include "app/commands.h"
-#include "app/language_option.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/consortium/member.h"
 #include "core/base/shown_text.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {

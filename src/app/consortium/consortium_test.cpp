@@ -2,7 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/hospital_folder.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "test/app_world.h"
 
 namespace caduceus {

@@ -1,6 +1,6 @@
 // The enrolment authority's server, and those who enrol there, as processes.
 #include "app/consortium/authority.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "test/app_world.h"
 
 namespace caduceus {

@@ -1,12 +1,11 @@
 // Runs `caduceus pkg`: the enrolment authority, which makes the system's parameters and every identity's keys
 // (docs/protocol.md §2).
-#include "app/consortium/pkg.h"
-
 #include "app/commands.h"
 #include "app/consortium/authority.h"
-#include "app/language_option.h"
-#include "app/passphrase_options.h"
-#include "app/show.h"
+#include "app/terminal.h"
+#include "client/consortium/member.h"
+#include "host/net/address.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -34,7 +33,7 @@ void show_parameters(const PkgOptions& options, const AuthoritySecrets& secrets)
                       {"server", options.say(Phrase::its_servers_certificate), to_hex(fingerprint(secrets.server_certificate.value))}});
 }
 
-Result<void> init(const PkgOptions& options) {
+Result<void> init_authority(const PkgOptions& options) {
   const AuthorityFolder folder(options.directory);
   if (folder.exists()) {
     TRY_VOID(folder.check(language_of(options.language)));
@@ -56,17 +55,111 @@ Result<void> parameters(const PkgOptions& options) {
   return {};
 }
 
+constexpr std::uint64_t token_day = 86'400'000;
+
+struct TokenOptions : LanguageOption {
+  std::filesystem::path directory;
+  std::string role;
+  std::string name;
+  std::uint32_t version = 1;
+  std::string hospital;
+  std::uint32_t hospital_version = 1;
+  std::string address;
+  std::uint64_t days = 7;
+  std::filesystem::path out;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command.add_option("--dir", directory, "the authority's folder").required();
+    command.add_option("--role", role, "hospital, doctor, patient or miner").required().one_of({"hospital", "doctor", "patient", "miner"});
+    command.add_option("--name", name, "of a-z 0-9 . - ; a patient's is drawn at random, and may not be given");
+    command.add_option("--version", version, "the version of its keys: one more than before, when it enrols again").positive();
+    command.add_option("--hospital", hospital, "a doctor's: the hospital's name");
+    command.add_option("--hospital-version", hospital_version, "the version of the hospital's keys").positive();
+    command.add_option("--address", address, "HOST:PORT at which newcomers reach caduceus pkg serve").required();
+    command.add_option("--days", days, "for how long it can be used").range(std::uint64_t{1}, std::uint64_t{366});
+    command.add_option("--out", out, "the token's file, which the newcomer gets by a safe way").required();
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+};
+
+Role role_of(const TokenOptions& options) {
+  for (const Role role : {Role::hospital, Role::doctor, Role::patient}) {
+    if (options.role == name(role)) return role;
+  }
+  return Role::miner;
+}
+
+Result<Identity> checked(const TokenOptions& options, const Identity& identity) {
+  if (identity.name.value.empty()) return options.fail(Phrase::no_name);
+  if (const auto known = decode<Identity>(encode(identity)); !known)
+    return options.refuse("\"" + identity.name.value + "\"", known.error());
+  return identity;
+}
+
+Result<Identity> identity_of(const TokenOptions& options, Rng& random) {
+  const Role role = role_of(options);
+  if (role != Role::patient) return checked(options, {role, {options.name}, options.version});
+  // A patient's name does not say who she is: it has 80 random bits (docs/protocol.md §1). Who enrols again keeps it.
+  if (options.name.empty()) return Identity{Role::patient, {to_hex(random.bytes<10>())}, options.version};
+  if (options.version == 1) return options.fail(Phrase::name_is_drawn);
+  return checked(options, {Role::patient, {options.name}, options.version});
+}
+
+Result<Identity> hospital_of(const TokenOptions& options, const Identity& identity) {
+  const bool is_doctor = role_of(options) == Role::doctor;
+  if (is_doctor && options.hospital.empty()) return options.fail(Phrase::which_hospital);
+  if (!is_doctor && !options.hospital.empty()) return options.fail(Phrase::only_doctors_have_one);
+  if (options.hospital.empty()) return identity;
+  return checked(options, {Role::hospital, {options.hospital}, options.hospital_version});
+}
+
+// Runs `caduceus pkg token`: lets one newcomer enrol, once. The authority keeps the secret's hash only.
+Result<void> give_token(const TokenOptions& options) {
+  using Certificate = Blob<1, 4096>;
+  SystemRandom random;
+  const AuthorityFolder folder(options.directory);
+  TRY_VOID(folder.check(language_of(options.language)));
+  if (!parse_address(options.address) || options.address.size() > 255) {
+    return options.fail(Phrase::no_address, {options.address});
+  }
+  EnrolmentToken token;
+  TRY(token.identity, identity_of(options, random));
+  TRY(token.hospital, hospital_of(options, token.identity));
+  TRY(const auto server, load<Certificate>(folder.server(), "the certificate of the authority's server"));
+  token.address.value = options.address;
+  token.server = fingerprint(server.value);
+  random.fill(token.secret.expose());
+
+  const IssuedToken issued{token.identity, token.hospital, wall_clock() + options.days * token_day};
+  // The authority's file comes first: a token that the authority does not know is of no use to anybody.
+  TRY_VOID(write_durably(folder.token(token.secret), encode(issued), IfExists::fail));
+  TRY_VOID(write_durably(options.out, encode_secret(token).expose(), IfExists::fail));
+  show(options.json, {{"token", options.say(Phrase::token), options.out.string()},
+                      {"identity", options.say(Phrase::token_is_for), to_string(token.identity)},
+                      {"server", options.say(Phrase::the_authoritys_server), to_hex(token.server)},
+                      {"days", options.say(Phrase::days), options.days}});
+  return {};
+}
+
 }  // namespace
 
 void add_pkg(const Command& app) {
   const Command pkg = app.add_group("pkg", "the enrolment authority: system parameters and identity keys");
   add_command<PkgOptions>(pkg, "init", "make the master secrets, in an encrypted keystore, and the public file of the authority",
-                          "pkg init --dir authority --passphrase-file passphrase --json", init);
+                          "pkg init --dir authority --passphrase-file passphrase --json", init_authority);
   add_command<PkgOptions>(pkg, "parameters", "print the system parameters again",
                           "pkg parameters --dir authority --passphrase-file passphrase", parameters);
   add_pkg_token(pkg);
   add_pkg_serve(pkg);
   add_pkg_hand_over(pkg);
+}
+
+void add_pkg_token(const Command& pkg) {
+  add_command<TokenOptions>(
+      pkg, "token", "let one newcomer enrol, once",
+      "pkg token --dir authority --role doctor --name dr-lee --hospital h1 --address pkg.example:7000 --out dr-lee.token", give_token);
 }
 
 }  // namespace caduceus

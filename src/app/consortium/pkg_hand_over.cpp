@@ -4,13 +4,10 @@
 #include <thread>
 
 #include "app/consortium/authority.h"
-#include "app/consortium/pkg.h"
-#include "app/language_option.h"
-#include "app/passphrase_options.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/network/custody_reader.h"
-#include "core/sup/custody_round.h"
-#include "host/runtime/wall_clock.h"
+#include "core/sup/custody.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {

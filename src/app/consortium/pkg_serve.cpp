@@ -6,14 +6,11 @@
 #include <map>
 
 #include "app/consortium/authority.h"
-#include "app/consortium/pkg.h"
-#include "app/language_option.h"
-#include "app/passphrase_options.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "host/net/address.h"
-#include "host/net/logged_name.h"
+#include "host/net/callers.h"
 #include "host/runtime/door_sessions.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -138,7 +135,7 @@ class AuthorityServer final : public TransportEvents {
   std::map<PeerId, Connection> callers_;
 };
 
-Result<void> serve(const PkgServeOptions& options) {
+Result<void> serve_authority(const PkgServeOptions& options) {
   const auto address = parse_address(options.listen);
   if (!address) return options.fail(Phrase::no_address, {options.listen});
   const AuthorityFolder folder(options.directory);
@@ -181,7 +178,7 @@ Result<void> serve(const PkgServeOptions& options) {
 
 void add_pkg_serve(const Command& pkg) {
   add_command<PkgServeOptions>(pkg, "serve", "enrol newcomers, and sign members' accounts, until SIGTERM",
-                               "pkg serve --dir authority --listen 0.0.0.0:7000 --passphrase-file passphrase", serve);
+                               "pkg serve --dir authority --listen 0.0.0.0:7000 --passphrase-file passphrase", serve_authority);
 }
 
 }  // namespace caduceus

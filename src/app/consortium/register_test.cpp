@@ -5,11 +5,11 @@
 #include "client/network/chain_reader.h"
 #include "client/network/sup_client.h"
 #include "core/chain/revocation.h"
-#include "core/crypto/index_key.h"
-#include "core/roles/card.h"
+#include "core/crypto/vault.h"
+#include "core/roles/letter.h"
 #include "core/sup/state_entries.h"
-#include "host/runtime/wall_clock.h"
-#include "test/registered_world.h"
+#include "host/runtime/system.h"
+#include "test/one_hospital.h"
 
 namespace caduceus {
 namespace {

@@ -1,19 +1,156 @@
-// caduceus doctor: a doctor's agent. It has no node: it reads both chains by proofs, asks hospitals about records, and
-// keeps what it needs, sealed, in its folder.
+// Runs `caduceus doctor`: a doctor's agent. It has no node: it reads both chains by proofs, asks hospitals about
+// records, and keeps what it needs, sealed, in its folder.
 #include "app/doctor/doctor_commands.h"
 
+#include <charconv>
+#include <nlohmann/json.hpp>
+
 #include "app/commands.h"
-#include "app/doctor/doctor_restore.h"
-#include "app/session_options.h"
-#include "app/start.h"
+#include "app/party_commands.h"
+#include "app/serve_pages.h"
+#include "app/terminal.h"
+#include "client/consortium/member.h"
+#include "client/doctor/doctor_folder.h"
 #include "client/doctor/doctor_operations.h"
-#include "host/runtime/wall_clock.h"
+#include "client/doctor/doctor_status.h"
+#include "client/doctor/received_content.h"
+#include "fhir_service/fhir_server.h"
+#include "host/net/address.h"
+#include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
 
-struct InitOptions : SessionOptions<DoctorSession> {
+// Runs `caduceus doctor start` (client/doctor/doctor_folder.h).
+Result<void> run_doctor_start(const StartOptions& options) { return start(options, Role::doctor, start_doctor); }
+
+struct DoctorFolderOptions : LanguageOption {
+  std::filesystem::path directory;
+  PassphraseOptions passphrase;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command.add_option("--dir", directory, "the doctor's folder").required();
+    passphrase.declare(command);
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+};
+struct DoctorRestoreOptions : DoctorFolderOptions {
+  std::filesystem::path from;
+
+  void declare(const Command& command) {
+    DoctorFolderOptions::declare(command);
+    command.add_option("--from", from, "the backup").required();
+  }
+};
+struct DoctorChangeOptions : DoctorFolderOptions {
+  PassphraseOptions replacement;
+
+  void declare(const Command& command) {
+    DoctorFolderOptions::declare(command);
+    replacement.declare_new(command);
+  }
+};
+
+Result<void> restore_doctors_folder(const DoctorRestoreOptions& options) {
+  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::backup_passphrase)));
+  TRY(const BackedUp done, restore_doctor(options.from, words, options.directory, language_of(options.language)));
+  show(options.json,
+       {{"restored", options.say(Phrase::restored), options.directory.string()}, {"entries", options.say(Phrase::entries), done.entries}});
+  return {};
+}
+
+Result<void> change_doctors_passphrase(const DoctorChangeOptions& options) {
+  TRY(const SecretBytes old, options.passphrase.read(options.say(Phrase::your_passphrase)));
+  TRY(const SecretBytes replacement, options.replacement.read(options.say(Phrase::new_passphrase), options.say(Phrase::the_same_again)));
+  TRY_VOID(MemberFolder(options.directory).change_passphrase(old, replacement));
+  show(options.json, {{"changed", "", true}, {"", "", options.say(Phrase::passphrase_changed)}});
+  return {};
+}
+
+struct DoctorServeOptions : ServeOptions<DoctorSession> {
+  std::string fhir = "off";  // an empty address is a mistake, and refused
+  std::filesystem::path certificate;
+  std::filesystem::path key;
+
+  void declare(const Command& command) {
+    ServeOptions::declare(command);
+    const Option place =
+        command.add_option("--fhir", fhir, "let other programs read and write by FHIR R4: a port of this computer, or ADDRESS:PORT");
+    Option chain = command.add_option("--fhir-certificate", certificate, "for other computers: the certificate and those above it, as PEM");
+    Option secret = command.add_option("--fhir-key", key, "the certificate's key, as PEM; both are read again when they change");
+    chain.needs(place).needs(secret);
+    secret.needs(chain);
+  }
+
+  // Returns where FHIR is served.
+  [[nodiscard]] Result<HttpPlace> place() const {
+    HttpPlace read;
+    auto address = parse_address(fhir);
+    if (!address) address = Address{read.address, fhir};
+    const std::string& port = address->port;
+    const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), read.port);
+    if (error != std::errc() || end != port.data() + port.size()) return fail(Phrase::fhir_bad_address, {fhir});
+    if (address->host != "localhost") read.address = address->host;
+    if (!certificate.empty()) read.certificate = HttpCertificate{certificate, key};
+    const bool is_here = read.address.starts_with("127.") || read.address == "::1";
+    if (!is_here && !read.certificate) return fail(Phrase::fhir_needs_certificate, {read.address});
+    return read;
+  }
+};
+
+// Says how a round ended, if that is news: letters came, or it did not end like the one before.
+class Rounds {
+ public:
+  explicit Rounds(bool json) : json_(json) {}
+
+  void operator()(const Result<Report>& done) {
+    const std::string trouble = done ? done->missing : done.error().message;
+    const nlohmann::json report = trouble.empty() ? to_json(done->shown) : nlohmann::json{{"trouble", trouble}};
+    const std::string line = json_line(report);
+    if (std::exchange(last_, line) == line && report.value("letters", 0) == 0) return;
+    if (json_) {
+      std::cout << line << '\n' << std::flush;
+    } else if (!trouble.empty()) {
+      std::cerr << "caduceus: " << trouble << '\n';
+    } else {
+      show(false, done->shown);
+    }
+  }
+
+ private:
+  bool json_;
+  std::string last_;
+};
+
+Result<std::shared_ptr<void>> serve_fhir(const DoctorServeOptions& options, const HttpPlace& place, DoctorSession& session,
+                                         PageServer& pages) {
+  FhirSettings settings;
+  settings.place = place;
+  settings.language = session.language();
+  settings.add_job = [&pages](SessionWork::Needs needs, SessionWork::Job job) { return pages.pages().add(needs, std::move(job)); };
+  settings.tell_news = [&pages] { pages.pages().tell_news(); };
+  TRY(std::shared_ptr<FhirServer> server, FhirServer::open(session, std::move(settings)));
+  show(options.json, {{"fhir", options.say(Phrase::fhir_served), server->address()}});
+  std::cout << std::flush;
+  server->start();
+  return server;
+}
+
+// Runs `caduceus doctor serve`: his pages, a sync every few seconds, and FHIR for other programs.
+Result<void> serve_doctor(const DoctorServeOptions& options) {
+  const Welcome welcome{Role::doctor, "licence", start_doctor, {}};
+  const Pages<DoctorSession> pages = doctor_pages();
+  if (options.fhir == "off") return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json));
+  TRY(const HttpPlace place, options.place());
+  return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json), [&](DoctorSession& session, PageServer& server) {
+    return serve_fhir(options, place, session, server);
+  });
+}
+
+struct DoctorInitOptions : SessionOptions<DoctorSession> {
   std::filesystem::path genesis;
   std::filesystem::path network;
   std::filesystem::path licence;
@@ -27,7 +164,7 @@ struct InitOptions : SessionOptions<DoctorSession> {
 };
 
 // Sets up the agent. Another device's or a newer licence takes the place of the one before.
-Result<void> init(const InitOptions& options) {
+Result<void> init_doctor(const DoctorInitOptions& options) {
   TRY(const Member known, load_member(MemberFolder(options.directory).known()));
   if (known.identity.role != Role::doctor) return options.fail(Phrase::not_a_doctor, {to_string(known.identity)});
   TRY(const SignedLicence licence, load<SignedLicence>(options.licence, "a licence"));
@@ -49,11 +186,39 @@ Result<void> init(const InitOptions& options) {
 
 }  // namespace
 
+void add_doctor_start(const Command& doctor) {
+  add_command<StartOptions>(doctor, "start", "begin with the invitation that your hospital gave you; after an interruption, go on",
+                            "doctor start invitation.txt --dir dr-lee", run_doctor_start);
+}
+
+void add_doctor_restore(const Command& doctor) {
+  add_command<DoctorRestoreOptions>(doctor, "restore", "your folder out of its backup, on another machine",
+                                    "doctor restore --from dr-lee.backup --dir dr-lee", restore_doctors_folder);
+  add_command<DoctorChangeOptions>(doctor, "change-passphrase", "lock your folder by another passphrase",
+                                   "doctor change-passphrase --dir dr-lee", change_doctors_passphrase);
+}
+
+Pages<DoctorSession> doctor_pages() {
+  Pages<DoctorSession> pages;
+  pages.operations = doctor_operations();
+  pages.changes = {"sync",           "write",          "correct", "withdraw", "ask",        "fetch",
+                   "emergency open", "emergency read", "pin",     "backup",   "token make", "token revoke"};
+  pages.content = [](DoctorSession& session, const std::string& what) { return session.said(received_content(session, what)); };
+  pages.is_content_here = true;
+  pages.round = [](DoctorSession& session) { return session.said(sync_round(session)); };
+  return pages;
+}
+
+void add_doctor_serve(const Command& doctor) {
+  add_command<DoctorServeOptions>(doctor, "serve", "show your pages, and sync every few seconds, until SIGTERM",
+                                  "doctor serve --dir dr-lee --every 5", serve_doctor);
+}
+
 void add_doctor(const Command& app) {
   const Command doctor = app.add_group("doctor", "a doctor's agent: writes records, asks patients, reads what they grant");
   add_doctor_start(doctor);
-  add_command<InitOptions>(doctor, "init", "say where hospitals are, and take over your licence",
-                           "doctor init --dir dr-lee --genesis genesis --network network.json --licence dr-lee.licence", init);
+  add_command<DoctorInitOptions>(doctor, "init", "say where hospitals are, and take over your licence",
+                                 "doctor init --dir dr-lee --genesis genesis --network network.json --licence dr-lee.licence", init_doctor);
   add_doctor_restore(doctor);
   add_doctor_serve(doctor);
   static_cast<void>(

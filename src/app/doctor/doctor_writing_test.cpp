@@ -1,6 +1,6 @@
 // What a doctor's agent does with files and patients when no hospital answers (docs/commands.md, "A doctor").
-#include "core/crypto/licence.h"
-#include "test/registered_world.h"
+#include "core/crypto/registration.h"
+#include "test/one_hospital.h"
 
 namespace caduceus {
 namespace {

@@ -4,15 +4,13 @@
 #include <iostream>
 
 #include "app/commands.h"
-#include "app/language_option.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/doctor/emr_import.h"
-#include "client/doctor/import_words.h"
 
 namespace caduceus {
 namespace {
 
-struct ImportOptions : LanguageOption {
+struct EmrImportOptions : LanguageOption {
   std::vector<std::filesystem::path> files;
   std::filesystem::path out;
   EmrWords words;
@@ -43,7 +41,7 @@ class ImportSession final : public Session {
 };
 
 // Imports each file. One that cannot be imported is named, and takes nothing with it.
-Result<void> import(const ImportOptions& options) {
+Result<void> import(const EmrImportOptions& options) {
   const ImportSession session(language_of(options.language));
   TRY(const auto files, files_in(session, options.files));
   TRY_VOID(options.words.check(session, files.size()));
@@ -85,8 +83,8 @@ Result<void> import(const ImportOptions& options) {
 
 void add_emr(const Command& app) {
   const Command emr = app.add_group("emr", "medical records: what is imported from other systems");
-  add_command<ImportOptions>(emr, "import", "make medical records of FHIR bundles (R4, JSON), documents and images",
-                             "emr import patient.json scan.dcm --out records", import);
+  add_command<EmrImportOptions>(emr, "import", "make medical records of FHIR bundles (R4, JSON), documents and images",
+                                "emr import patient.json scan.dcm --out records", import);
 }
 
 }  // namespace caduceus

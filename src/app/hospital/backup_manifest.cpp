@@ -13,7 +13,7 @@ constexpr std::string_view first_line = "# caduceus hospital backup 1\n";
 constexpr std::string_view signature_line = "# signature ";
 constexpr std::size_t most_manifest = std::size_t{1} << 31U;
 
-std::string text_of(const BackupManifest& manifest) {
+std::string manifest_text(const BackupManifest& manifest) {
   std::string text(first_line);
   text += "# hospital " + to_hex(encode(manifest.hospital)) + " " + to_string(manifest.hospital);
   text += "\n# network " + to_hex(manifest.net);
@@ -101,7 +101,7 @@ Result<ReadManifest> parse_manifest(std::string_view all) {
 }
 
 std::string BackupManifest::signed_text(const MemberSecrets& member, Rng& rng) const {
-  const std::string text = text_of(*this);
+  const std::string text = manifest_text(*this);
   const Signature signature = sign(member.known.authority.parameters.signing, member.keys.signing, purpose, as_bytes(text), rng);
   return text + std::string(signature_line) + to_hex(encode(signature)) + "\n";
 }

@@ -1,13 +1,135 @@
-// caduceus hospital: a hospital's node, and its desk.
+// Runs `caduceus hospital`: a hospital's node, and its desk.
 #include "app/hospital/hospital_commands.h"
 
 #include <algorithm>
+#include <iostream>
 
 #include "app/commands.h"
-#include "app/session_options.h"
-#include "client/hospital/desk_operations.h"
+#include "app/node/member_options.h"
+#include "app/party_commands.h"
+#include "app/terminal.h"
+#include "client/hospital/desk.h"
+#include "client/hospital/hospital_folder.h"
+#include "client/hospital/hospital_invite.h"
+#include "client/network/node_peers.h"
+#include "host/runtime/epoch_files.h"
 
 namespace caduceus {
+namespace {
+
+struct HospitalInitOptions : MemberOptions {
+  std::filesystem::path genesis;
+  std::filesystem::path network;
+  bool mines = false, mines_not = false;
+  std::optional<std::uint64_t> publish_seconds;
+  std::string confirm;
+  BlobOptions blobs;
+
+  void declare(const Command& command) {
+    MemberOptions::declare(command, "the hospital's folder, where it enrolled");
+    command.add_option("--genesis", genesis, "the consortium's genesis").required();
+    command.add_option("--network", network, "the network file: where hospitals and miners listen, this one too").required();
+    const auto mine = command.add_flag("--mine", mines, "the hospital mines MED as well");
+    command.add_flag("--no-mine", mines_not, "it does not; so by default").excludes(mine);
+    command
+        .add_option("--publish-seconds", publish_seconds,
+                    "how long new records wait for others, to be one bundle on MED; " + std::to_string(HospitalConfig().publish_seconds) +
+                        " by default")
+        .range(std::uint64_t{1}, HospitalConfig::longest_publish);
+    command
+        .add_option("--confirm-emergencies", confirm,
+                    "yes or no: whether each emergency of its doctors has to be confirmed by the doctor's PIN; yes by default")
+        .one_of({"yes", "no"});
+    blobs.declare(command);
+  }
+};
+
+// What hospital.json has stays where no option says otherwise. A hospital that an earlier release made does not ask for
+// PINs until it is told to.
+Result<HospitalConfig> config_of(const HospitalInitOptions& options, const HospitalFolder& folder) {
+  HospitalConfig config;
+  config.confirms_emergencies = true;
+  if (folder.is_made()) {
+    TRY(config, folder.config(options.spoken()));
+  }
+  if (!options.confirm.empty()) config.confirms_emergencies = options.confirm == "yes";
+  if (options.mines || options.mines_not) config.mines = options.mines;
+  if (options.publish_seconds) config.publish_seconds = *options.publish_seconds;
+  if (!options.blobs.place.empty()) {
+    TRY(config.blobs, options.blobs.service(options.spoken()));
+    TRY_VOID(open_blobs(config.blobs, {}));  // The operator hears here what is wrong with the service.
+  }
+  return config;
+}
+
+// Runs `caduceus hospital init`: makes what a hospital needs beside its keys to serve on both chains, and to doctors,
+// patients and the other hospitals.
+Result<void> init_hospital(const HospitalInitOptions& options) {
+  TRY(const sup::Genesis genesis, options.load_genesis(options.genesis));
+  TRY(const Network network, load_network(options.network, genesis));
+  TRY(const MemberSecrets secrets, options.open_member(Phrase::hospitals_passphrase));
+  TRY_VOID(check_sup_member(secrets, genesis));
+  const Identity& self = secrets.known.identity;
+  const auto own = network.hospitals.find(self.name.value);
+  if (own == network.hospitals.end()) return options.fail(Phrase::listens_nowhere, {options.network.string(), to_string(self)});
+  TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
+  TRY_VOID(sup_peers(genesis, committees, self, network.sup_nodes()));
+  const HospitalFolder folder(options.directory);
+  TRY(const HospitalConfig config, config_of(options, folder));
+  TRY_VOID(folder.make(genesis, network, self, config));
+  const auto yes_or_no = [&](bool is) { return options.say(is ? Phrase::it_is : Phrase::it_is_not); };
+  show(options.json, {{"identity", options.say(Phrase::hospital), to_string(self)},
+                      {"sup", options.say(Phrase::sup_listens), own->second.sup},
+                      {"med", options.say(Phrase::med_listens), own->second.med},
+                      {"records", options.say(Phrase::records_listen), own->second.records},
+                      {"mining", "", config.mines},
+                      {"", options.say(Phrase::mining), yes_or_no(config.mines)},
+                      {"publish_seconds", options.say(Phrase::publishes_every), config.publish_seconds},
+                      {"confirm_emergencies", "", config.confirms_emergencies},
+                      {"", options.say(Phrase::pin_is_wanted), yes_or_no(config.confirms_emergencies)},
+                      {"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())}});
+  if (!options.json && !committees.newest().place_of(self)) std::cout << options.say(Phrase::seat_none) << '\n';
+  return {};
+}
+
+struct InviteOptions : LanguageOption {
+  std::filesystem::path directory;
+  InviteInput input;
+  PassphraseOptions passphrase;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command.add_option("--dir", directory, "the hospital's folder").required();
+    input.declare(command);
+    passphrase.declare(command);
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+};
+
+// Runs `caduceus hospital invite` (client/hospital/hospital_invite.h).
+Result<void> run_invite(const InviteOptions& options) {
+  const Speaker speaker(language_of(options.language));
+  const HospitalFolder folder(options.directory);
+  TRY_VOID(options.input.check(folder, speaker));
+  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
+  TRY(const MemberSecrets hospital, MemberFolder(options.directory).open(words));
+  TRY(const Report report, invite(folder, hospital, options.input, speaker));
+  return show_report(options.json, report);
+}
+
+}  // namespace
+
+void add_hospital_init(const Command& hospital) {
+  add_command<HospitalInitOptions>(hospital, "init", "make a hospital's node; when it is there already, what no option says stays as it is",
+                                   "hospital init --dir h1 --genesis genesis --network network.json --passphrase-file passphrase",
+                                   init_hospital);
+}
+
+void add_hospital_invite(const Command& hospital) {
+  add_command<InviteOptions>(hospital, "invite", "invite a patient or a doctor: one text to hand over",
+                             "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", run_invite);
+}
 
 void add_hospital(const Command& app) {
   const Command hospital = app.add_group("hospital", "a hospital's doctors, records and disputes, and its node");

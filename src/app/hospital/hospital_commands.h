@@ -1,4 +1,4 @@
-// The commands of caduceus hospital that are no operations at its desk, each in a file of its own.
+// The commands of caduceus hospital that are no operations at its desk.
 #pragma once
 
 #include "client/operation/command.h"

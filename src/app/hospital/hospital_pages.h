@@ -2,7 +2,11 @@
 // computer in the house.
 #pragma once
 
+#include <filesystem>
+
 #include "client/hospital/desk.h"
+#include "core/base/result.h"
+#include "core/base/secret.h"
 #include "http/house_server.h"
 #include "http/page_server.h"
 
@@ -32,6 +36,20 @@ class HospitalPages {
   std::unique_ptr<PageServer> server_;
   // In the house:
   std::unique_ptr<HouseServer> house_;
+};
+
+// Clerks who sign in to the desk's pages from other computers. Each has a folder in DIR/clerks:
+//
+//   keystore            opens by his passphrase, and has nothing in it: the desk's keys are the hospital's
+//   security-keys.json  as a doctor's folder has it (http/security_keys.h)
+struct ClerkFolder {
+  ClerkFolder(const std::filesystem::path& hospital, const std::string& name)
+      : path(hospital / "clerks" / name), keystore(path / "keystore") {}
+
+  // Lets the clerk sign in by this passphrase, in place of the one before.
+  [[nodiscard]] Result<void> save(const SecretBytes& passphrase) const;
+
+  std::filesystem::path path, keystore;
 };
 
 }  // namespace caduceus

@@ -1,18 +1,17 @@
 // caduceus hospital restore: makes a hospital out of its backup, on another machine. What the hospital said and signed
 // since the backup is unknown to it. So it publishes no records before R5's wait is over, signs them as another device,
-// and says nothing on SUP before it cannot contradict itself (core/sup/safety.h, Abstention).
+// and says nothing on SUP before it cannot contradict itself (core/sup/rules.h, Abstention).
 #include <iostream>
 
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/hospital/hospital_folder.h"
-#include "core/roles/hospital/hospital_restoring.h"
-#include "host/runtime/system_random.h"
-#include "host/runtime/wall_clock.h"
-#include "host/store/file_content.h"
-#include "host/store/private_file.h"
+#include "core/roles/hospital/hospital_publishing.h"
+#include "host/runtime/system.h"
+#include "host/store/durable_file.h"
+#include "host/store/large_file.h"
 #include "host/store/rocks_store.h"
 #include "host/sup/sup_store.h"
 
@@ -21,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct RestoreOptions : MemberOptions {
+struct HospitalRestoreOptions : MemberOptions {
   fs::path from;
   bool is_old_off = false;
   bool is_without_damaged = false;
@@ -40,7 +39,7 @@ struct RestoreOptions : MemberOptions {
 constexpr std::string_view last_file = "hospital.json";
 
 // Copies the backup's files, without damaged bodies if these may be left out.
-Result<void> copy_files(const RestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
+Result<void> copy_files(const HospitalRestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
   const auto copy = [&](const std::string& path, const Bytes32& hash) -> Result<void> {
     const bool is_state = path.starts_with(manifest.state + "/");
     const fs::path source = options.from / path, target = to / (is_state ? path.substr(manifest.state.size() + 1) : path);
@@ -94,7 +93,7 @@ struct Waits {
 };
 
 // Writes all that must be on disk before the node may run.
-Result<Waits> begin_to_wait(const fs::path& directory, const sup::Genesis& genesis, MemberSecrets& member, Time now) {
+Result<Waits> begin_restored_waits(const fs::path& directory, const sup::Genesis& genesis, MemberSecrets& member, Time now) {
   const HospitalFolder folder(directory);
   const std::uint64_t epoch = genesis.med.epoch_length;
   SystemRandom random;
@@ -147,7 +146,7 @@ class Unfinished {
 // Opens the keys in a backup, whatever the file's mode is: a disk without modes shows one mode for all files, and
 // whoever lost a hospital cannot change that. The keys are sealed under their passphrase. The operator is told what the
 // mode means.
-Result<MemberSecrets> open_backed_up_keys(const RestoreOptions& options, const fs::path& state) {
+Result<MemberSecrets> open_backed_up_keys(const HospitalRestoreOptions& options, const fs::path& state) {
   constexpr std::size_t most_keystore = std::size_t{1} << 21U;
   TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
   const fs::path keystore = MemberFolder(state).keystore();
@@ -156,7 +155,7 @@ Result<MemberSecrets> open_backed_up_keys(const RestoreOptions& options, const f
   return open_sealed<MemberSecrets>(keystore, sealed, words);
 }
 
-Result<void> restore_hospital(const RestoreOptions& options) {
+Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   if (!options.is_old_off) return options.fail(Phrase::turn_old_off);
   // The option may end with a slash.
   const fs::path directory = (fs::absolute(options.directory) / "").lexically_normal().parent_path();
@@ -175,7 +174,7 @@ Result<void> restore_hospital(const RestoreOptions& options) {
   if (genesis.network() != manifest.net) return options.fail(Phrase::backup_of_two_networks);
   const std::string name = to_string(member.known.identity);
   TRY(const std::vector<std::string> lost, lost_records(HospitalFolder(made.folder()), member));
-  TRY(const Waits waits, begin_to_wait(made.folder(), genesis, member, now));
+  TRY(const Waits waits, begin_restored_waits(made.folder(), genesis, member, now));
   TRY_VOID(write_unsynced(HospitalFolder(made.folder()).restored(), {}));
   std::error_code ignored;
   fs::remove(directory, ignored);  // The folder is empty.
@@ -193,9 +192,9 @@ Result<void> restore_hospital(const RestoreOptions& options) {
 }  // namespace
 
 void add_hospital_restore(const Command& hospital) {
-  add_command<RestoreOptions>(hospital, "restore", "a hospital out of its backup, on another machine",
-                              "hospital restore --from /mnt/backup/h1 --dir h1 --old-machine-is-off --passphrase-file passphrase",
-                              restore_hospital);
+  add_command<HospitalRestoreOptions>(hospital, "restore", "a hospital out of its backup, on another machine",
+                                      "hospital restore --from /mnt/backup/h1 --dir h1 --old-machine-is-off --passphrase-file passphrase",
+                                      restore_hospital);
 }
 
 }  // namespace caduceus

@@ -1,8 +1,7 @@
 // caduceus-demo: what the demo runs beside caduceus (tools/demo). Never installed.
 #include <CLI/CLI.hpp>
 
-#include "app/lab/attack.h"
-#include "app/lab/scan.h"
+#include "app/lab/lab_commands.h"
 
 // NOLINTNEXTLINE(bugprone-exception-escape): CLI11 throws of options that are declared wrongly
 int main(int argc, char** argv) {

@@ -1,5 +1,3 @@
-#include "app/lab/kill.h"
-
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -7,6 +5,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "app/lab/lab_commands.h"
 #include "test/e2e/sup_kill.h"
 
 namespace {
@@ -16,7 +15,7 @@ using namespace caduceus::e2e;
 // What ctest takes for: not here.
 constexpr int skipped = 77;
 
-int run(KillOptions options, bool on_bad_network, bool json) {
+int run_kill(KillOptions options, bool on_bad_network, bool json) {
   std::unique_ptr<BadNetwork> network;
   if (on_bad_network) {
     auto made = BadNetwork::make(hospitals, options.seed);
@@ -80,5 +79,5 @@ void add_kill(CLI::App& app, int& status) {
   sup->add_flag("--bad-network", *bad_network,
                 "50 ms one way, 10 % loss, partitions: each hospital in a network namespace; where that is not allowed, exits with 77");
   sup->add_flag("--json", *json, "one JSON object on one line");
-  sup->callback([options, bad_network, json, &status] { status = run(*options, *bad_network, *json); });
+  sup->callback([options, bad_network, json, &status] { status = run_kill(*options, *bad_network, *json); });
 }

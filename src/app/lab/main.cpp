@@ -8,23 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "app/lab/attack.h"
-#include "app/lab/kill.h"
-#include "app/lab/own_options.h"
-#include "app/lab/scan.h"
-#include "app/lab/selfish_miner.h"
-#include "app/lab/sim.h"
-#include "bench/biometrics.h"
-#include "bench/chain.h"
-#include "bench/crypto.h"
-#include "bench/med.h"
-#include "bench/net.h"
-#include "bench/run.h"
+#include "app/lab/lab_commands.h"
+#include "bench/benchmarks.h"
+#include "bench/measure.h"
 #include "bench/selfish/selfish.h"
 #include "bench/share/share.h"
-#include "bench/store.h"
 #include "bench/sup/sup.h"
-#include "client/hospital/hospital_blobs.h"
+#include "client/hospital/hospital_folder.h"
 
 namespace {
 

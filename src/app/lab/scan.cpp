@@ -1,5 +1,3 @@
-#include "app/lab/scan.h"
-
 #include <CLI/CLI.hpp>
 #include <bit>
 #include <iostream>
@@ -7,8 +5,9 @@
 #include <nlohmann/json.hpp>
 #include <numeric>
 
+#include "app/lab/lab_commands.h"
 #include "core/crypto/fuzzy_extractor.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
 namespace {
@@ -57,7 +56,7 @@ std::size_t disturb(Template& scan, double percent, Rng& rng) {
   return wrong;
 }
 
-Result<void> run(const ScanOptions& options) {
+Result<void> run_scan(const ScanOptions& options) {
   SystemRandom random;
   Template scan;
   std::size_t changed = 0;
@@ -91,7 +90,7 @@ void add_scan(CLI::App& app, int& status) {
   scan->add_flag("--json", options->json, "one JSON object on one line");
   scan->callback([options, &status] {
     if (!options->is_new && options->noisy.empty()) throw CLI::RequiredError("--new or --noisy");
-    const auto done = run(*options);
+    const auto done = run_scan(*options);
     if (done) return;
     std::cerr << "caduceus-lab: " << done.error().message << '\n';
     status = 1;

@@ -1,5 +1,3 @@
-#include "app/lab/selfish_miner.h"
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
@@ -7,11 +5,10 @@
 #include <iostream>
 #include <set>
 
-#include "app/lab/own_options.h"
+#include "app/lab/lab_commands.h"
 #include "app/node/serve.h"
-#include "app/passphrase_options.h"
-#include "app/show.h"
-#include "client/network/med_peers.h"
+#include "app/terminal.h"
+#include "client/network/node_peers.h"
 #include "host/med/med_server.h"
 #include "host/store/rocks_store.h"
 

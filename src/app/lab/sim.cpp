@@ -1,5 +1,3 @@
-#include "app/lab/sim.h"
-
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -11,12 +9,11 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "app/lab/lab_commands.h"
 #include "app/lab/report_seeds.h"
-#include "app/lab/seed_workers.h"
 #include "core/base/bytes.h"
 #include "test/sim/sup_cluster.h"
-#include "test/sim/sup_measure.h"
-#include "test/sim/twins.h"
+#include "test/sim/sup_scenarios.h"
 
 namespace {
 

@@ -3,8 +3,8 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "app/lab/lab_commands.h"
 #include "app/lab/report_seeds.h"
-#include "app/lab/sim.h"
 #include "core/base/bytes.h"
 #include "test/sim/roles_cluster.h"
 

@@ -4,8 +4,8 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "app/lab/lab_commands.h"
 #include "app/lab/report_seeds.h"
-#include "app/lab/sim.h"
 #include "bench/selfish/grid.h"
 #include "core/base/bytes.h"
 #include "test/sim/both_cluster.h"

@@ -3,15 +3,15 @@
 
 #include "app/commands.h"
 #include "app/node/chain_snapshot.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "host/runtime/epoch_files.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
 namespace {
 
-struct ExportOptions : LanguageOption {
+struct ChainExportOptions : LanguageOption {
   std::filesystem::path directory;
   std::filesystem::path out;
   bool json = false;
@@ -23,7 +23,7 @@ struct ExportOptions : LanguageOption {
     command.add_flag("--json", json, "print one JSON object");
   }
 };
-struct ImportOptions : LanguageOption {
+struct ChainImportOptions : LanguageOption {
   std::filesystem::path from;
   std::filesystem::path directory;
   std::size_t threads = 2;
@@ -42,7 +42,7 @@ Progress tell(const LanguageOption& words, Phrase how_far) {
   return [&words, how_far](Height med) { std::clog << words.say(how_far, {"MED", std::to_string(med.value())}) << '\n'; };
 }
 
-Result<void> export_chains(const ExportOptions& options) {
+Result<void> export_chains(const ChainExportOptions& options) {
   const NodeFolder sup(options.directory, "sup"), med(options.directory, "med");
   TRY(const sup::Genesis genesis, sup.genesis());
   if (!std::filesystem::exists(sup.store()) || !std::filesystem::exists(med.store())) {
@@ -81,7 +81,7 @@ Result<std::optional<SnapshotSummary>> left_unnamed(store::Store& store, const s
   return SnapshotSummary{block.height, block.time, block.roots.anchor_height, std::filesystem::file_size(file, error)};
 }
 
-Result<void> import_chains(const ImportOptions& options) {
+Result<void> import_chains(const ChainImportOptions& options) {
   const NodeFolder sup(options.directory, "sup"), med(options.directory, "med");
   TRY(const sup::Genesis genesis, sup.genesis());
   const std::filesystem::path med_made = med.store().string() + ".importing";
@@ -115,10 +115,10 @@ Result<void> import_chains(const ImportOptions& options) {
 }  // namespace
 
 void add_chain_move(const Command& chain) {
-  add_command<ExportOptions>(chain, "export", "both chains into a file: SUP's state with its proof, MED's final blocks",
-                             "chain export --dir h1 --out chains", export_chains);
-  add_command<ImportOptions>(chain, "import", "both chains out of such a file, all of it checked, for a node that never ran",
-                             "chain import --from chains --dir h5", import_chains);
+  add_command<ChainExportOptions>(chain, "export", "both chains into a file: SUP's state with its proof, MED's final blocks",
+                                  "chain export --dir h1 --out chains", export_chains);
+  add_command<ChainImportOptions>(chain, "import", "both chains out of such a file, all of it checked, for a node that never ran",
+                                  "chain import --from chains --dir h5", import_chains);
 }
 
 }  // namespace caduceus

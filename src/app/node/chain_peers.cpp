@@ -2,9 +2,9 @@
 
 #include <thread>
 
-#include "client/network/med_peers.h"
+#include "client/network/node_peers.h"
 #include "client/words/refusals.h"
-#include "core/med/request.h"
+#include "core/med/query.h"
 #include "host/med/med_service.h"
 #include "host/sup/sup_service.h"
 

@@ -1,7 +1,7 @@
 // Both chains as nodes show them, checked again block by block: caduceus chain verify of somebody else's node.
 #pragma once
 
-#include "app/node/query_options.h"
+#include "app/node/member_options.h"
 #include "host/med/med_check.h"
 #include "host/sup/sup_check.h"
 

@@ -2,10 +2,10 @@
 
 #include <fstream>
 
-#include "core/sup/snapshot.h"
-#include "host/med/med_replay.h"
+#include "core/sup/state.h"
+#include "host/med/med_check.h"
 #include "host/runtime/epoch_files.h"
-#include "host/store/file_content.h"
+#include "host/store/large_file.h"
 
 namespace caduceus {
 namespace {

@@ -4,8 +4,8 @@
 // trusted.
 #pragma once
 
-#include "app/language_option.h"
-#include "client/network/node_folder.h"
+#include "app/terminal.h"
+#include "client/network/network_file.h"
 #include "client/operation/report.h"
 #include "host/med/med_node.h"
 #include "host/sup/sup_store.h"

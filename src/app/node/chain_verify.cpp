@@ -5,8 +5,8 @@
 #include "app/node/chain_peers.h"
 #include "app/node/chain_snapshot.h"
 #include "app/node/member_options.h"
-#include "app/show.h"
-#include "client/network/med_peers.h"
+#include "app/terminal.h"
+#include "client/network/node_peers.h"
 #include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 
@@ -176,7 +176,7 @@ Result<void> verify_snapshot(const VerifyOptions& options) {
   return {};
 }
 
-Result<void> verify(const VerifyOptions& options) {
+Result<void> verify_chains(const VerifyOptions& options) {
   return options.snapshot.empty() ? Verification(options).run() : verify_snapshot(options);
 }
 
@@ -186,7 +186,7 @@ void add_chain(const Command& app) {
   const Command chain = app.add_group("chain", "what a node keeps of both chains: check it, take it elsewhere");
   add_command<VerifyOptions>(chain, "verify",
                              "both chains again, from disk or as nodes show them: work, signatures, certificates, states, anchors",
-                             "chain verify --dir h1 --json", verify);
+                             "chain verify --dir h1 --json", verify_chains);
   add_chain_move(chain);
 }
 

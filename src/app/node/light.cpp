@@ -5,9 +5,9 @@
 
 #include "app/commands.h"
 #include "app/node/member_options.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/network/light_session.h"
-#include "client/network/med_peers.h"
+#include "client/network/node_peers.h"
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
 
@@ -58,7 +58,7 @@ struct LightIndexOptions : LightOptions {
 
 // Reads exactly as many bytes as T has. `otherwise` says that the text is no such thing.
 template <class T>
-Result<T> parse_hex(const LanguageOption& words, const std::string& text, Phrase otherwise) {
+Result<T> parse_hex_option(const LanguageOption& words, const std::string& text, Phrase otherwise) {
   const auto bytes = from_hex(text);
   const auto value = bytes ? decode<T>(*bytes) : reject(Reject::too_short);
   if (!value) return words.fail(otherwise, {text});
@@ -66,12 +66,12 @@ Result<T> parse_hex(const LanguageOption& words, const std::string& text, Phrase
 }
 
 // A number of up to 32 bytes, in hexadecimal.
-std::string to_text(const Work& work) {
+std::string text_of_work(const Work& work) {
   const std::string digits = to_hex(work.big_endian());
   return digits.substr(std::min(digits.find_first_not_of('0'), digits.size() - 1));
 }
 
-Result<void> init(const LightInitOptions& options) {
+Result<void> init_light(const LightInitOptions& options) {
   TRY(const auto genesis, load<sup::Genesis>(options.genesis, "a genesis"));
   TRY(const auto known, load_member(MemberFolder(options.directory).known()));
   if (known.authority != genesis.authority) return options.fail(Phrase::other_authority);
@@ -84,23 +84,23 @@ Result<void> init(const LightInitOptions& options) {
   return {};
 }
 
-nlohmann::json to_json(const LightNode::NodeView& node) {
+nlohmann::json json_of_node(const LightNode::NodeView& node) {
   nlohmann::json json{{"node", to_string(node.identity)}, {"connected", node.view.has_value()}, {"banned", node.banned}};
   if (!node.view) return json;
   json["height"] = node.view->height.value();
-  json["work"] = to_text(node.view->work);
+  json["work"] = text_of_work(node.view->work);
   json["silences"] = node.view->silences;
   return json;
 }
 
-std::string in_words(const LanguageOption& words, const LightNode::NodeView& node) {
+std::string node_in_words(const LanguageOption& words, const LightNode::NodeView& node) {
   if (!node.view) return node.banned.empty() ? words.say(Phrase::answers_not) : words.say(Phrase::is_banned, {node.banned});
-  std::string text = words.say(Phrase::height_and_work, {std::to_string(node.view->height.value()), to_text(node.view->work)});
+  std::string text = words.say(Phrase::height_and_work, {std::to_string(node.view->height.value()), text_of_work(node.view->work)});
   if (node.view->silences > 0) text += words.say(Phrase::silent_so_often, {std::to_string(node.view->silences)});
   return text;
 }
 
-Result<void> status(const LightOptions& options) {
+Result<void> light_status(const LightOptions& options) {
   TRY(const auto session, options.open());
   TRY_VOID(session->sync());
   const LightNode& node = session->node();
@@ -110,7 +110,7 @@ Result<void> status(const LightOptions& options) {
                          {"height", options.say(Phrase::newest_block), tip.height().value()},
                          {"block", options.say(Phrase::its_hash), to_hex(tip.hash)},
                          {"time", options.say(Phrase::its_time), tip.header.time},
-                         {"work", options.say(Phrase::work_up_to_it), to_text(tip.work)},
+                         {"work", options.say(Phrase::work_up_to_it), text_of_work(tip.work)},
                          {"final_height", options.say(Phrase::anchored_mblock), node.final().height.value()},
                          {"final", options.say(Phrase::its_hash), to_hex(mblock_hash(node.final()))}};
   if (anchor) {
@@ -120,8 +120,8 @@ Result<void> status(const LightOptions& options) {
   }
   nlohmann::json nodes = nlohmann::json::array();
   for (const LightNode::NodeView& view : node.nodes()) {
-    nodes.push_back(to_json(view));
-    all.push_back({"", to_string(view.identity), in_words(options, view)});
+    nodes.push_back(json_of_node(view));
+    all.push_back({"", to_string(view.identity), node_in_words(options, view)});
   }
   all.push_back({"nodes", "", std::move(nodes)});
   show(options.json, all);
@@ -151,8 +151,8 @@ Result<void> follow(const LightOptions& options) {
   return {};
 }
 
-Result<void> proof(const LightProofOptions& options) {
-  TRY(const auto htxm, parse_hex<TransactionHash>(options, options.record, Phrase::no_htxm));
+Result<void> light_proof(const LightProofOptions& options) {
+  TRY(const auto htxm, parse_hex_option<TransactionHash>(options, options.record, Phrase::no_htxm));
   TRY(const auto session, options.open());
   TRY_VOID(session->sync());
   const auto found = session->find({&htxm, 1}).front();
@@ -170,10 +170,10 @@ Result<void> proof(const LightProofOptions& options) {
 }
 
 // What is not there is proved, too.
-Result<void> index(const LightIndexOptions& options) {
+Result<void> light_index(const LightIndexOptions& options) {
   Bytes key = med::index_record_key(options.account);
   if (!options.entry.empty()) {
-    TRY(const auto id, parse_hex<med::EntryId>(options, options.entry, Phrase::no_entry_id));
+    TRY(const auto id, parse_hex_option<med::EntryId>(options, options.entry, Phrase::no_entry_id));
     key = med::index_entry_key(options.account, id);
   }
   TRY(const auto session, options.open());
@@ -212,14 +212,15 @@ Result<void> index(const LightIndexOptions& options) {
 void add_light(const Command& app) {
   const Command light = app.add_group("light", "the public chain for who has no node: its headers, and proofs checked against them");
   add_command<LightInitOptions>(light, "init", "say which nodes are asked; none of them is believed",
-                                "light init --dir pat-1 --genesis genesis --node h1=h1.example:7101 --node miner:m1=m1.example:7101", init);
+                                "light init --dir pat-1 --genesis genesis --node h1=h1.example:7101 --node miner:m1=m1.example:7101",
+                                init_light);
   add_command<LightOptions>(light, "follow", "keep up with the chain, until SIGTERM; says when it has a newer block",
                             "light follow --dir pat-1 --passphrase-file passphrase --json", follow);
   add_command<LightOptions>(light, "status", "the newest block, the newest anchored one, and what each node's chain is worth",
-                            "light status --dir pat-1 --json", status);
-  add_command<LightProofOptions>(light, "proof", "that a record is in a block", "light proof --dir pat-1 --record 3f… --json", proof);
+                            "light status --dir pat-1 --json", light_status);
+  add_command<LightProofOptions>(light, "proof", "that a record is in a block", "light proof --dir pat-1 --record 3f… --json", light_proof);
   add_command<LightIndexOptions>(light, "index", "what the EMR index has under an account, after the newest anchored block",
-                                 "light index --dir pat-1 --account 7b… --json", index);
+                                 "light index --dir pat-1 --account 7b… --json", light_index);
 }
 
 }  // namespace caduceus

@@ -1,9 +1,11 @@
-// A node's process, from the first connection to SIGTERM.
+// Runs a node's process, from the keys in its folder and the first connection to SIGTERM.
 #pragma once
 
+#include "client/network/node_peers.h"
 #include "client/operation/report.h"
 #include "client/words/phrases.h"
 #include "host/net/tls_transport.h"
+#include "host/sup/sup_server.h"
 
 namespace boost::asio {
 class io_context;
@@ -24,5 +26,10 @@ struct ServedPort {
 [[nodiscard]] Result<void> serve_until_stopped(boost::asio::io_context& loop, std::vector<ServedPort> listeners,
                                                const std::function<void(std::span<const std::unique_ptr<TlsTransport>>)>& start,
                                                const std::vector<Shown>& shown, bool json, Language language = language_of({}));
+
+// Makes the member that a hospital's node of SUP runs for, with the keys and epochs that its folder has. It keeps
+// epochs in the folder, and destroys keys that it has rotated away.
+[[nodiscard]] SupMember sup_member(const std::filesystem::path& folder, const MemberSecrets& secrets, const SecretBytes& passphrase,
+                                   CommitteeChain committees, const std::vector<PeerAddress>& peers);
 
 }  // namespace caduceus

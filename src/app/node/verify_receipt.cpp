@@ -2,8 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/commands.h"
-#include "app/language_option.h"
-#include "app/show.h"
+#include "app/terminal.h"
 #include "client/network/receipt_file.h"
 #include "host/store/public_file.h"
 
@@ -29,7 +28,7 @@ struct VerifyReceiptOptions : LanguageOption {
 };
 
 // REQUIRES: the receipt has an anchor, which holds.
-std::vector<std::string> signers_of(const sup::Genesis& genesis, const med::Receipt& receipt) {
+std::vector<std::string> signers_of_receipt(const sup::Genesis& genesis, const med::Receipt& receipt) {
   return med::committees_of(genesis.committees(), receipt).value().newest().names_of(receipt.anchor->qc.signers);
 }
 
@@ -53,7 +52,7 @@ class ReceiptWords {
     }
     if (!receipt.anchor) return say(Phrase::receipt_no_anchor);
     const SupHeader& sblock = receipt.anchor->block;
-    const std::string names = ShownValue(signers_of(genesis_, receipt)).text();
+    const std::string names = ShownValue(signers_of_receipt(genesis_, receipt)).text();
     return say(Phrase::receipt_anchor_holds,
                {names, std::to_string(sblock.height.value()), std::to_string(sblock.roots.anchor_height.value())});
   }
@@ -110,7 +109,7 @@ void add_facts(const sup::Genesis& genesis, const med::Receipt& receipt, Report&
   if (!receipt.anchor) return;
   report.add({"sblock_height", "", receipt.anchor->block.height.value()});
   report.add({"confirmed", "", receipt.anchor->block.time});
-  report.add({"signers", "", signers_of(genesis, receipt)});
+  report.add({"signers", "", signers_of_receipt(genesis, receipt)});
 }
 
 Result<void> verify_receipt(const VerifyReceiptOptions& options) {

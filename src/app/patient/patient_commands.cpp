@@ -1,16 +1,55 @@
-// caduceus patient: a patient's wallet. Each command opens it, does one thing, and ends; serve keeps it open.
+// Runs `caduceus patient`: a patient's wallet. Each command opens it, does one thing, and ends; serve keeps it open.
 #include "app/patient/patient_commands.h"
 
+#include <nlohmann/json.hpp>
+
 #include "app/commands.h"
-#include "app/session_options.h"
-#include "app/start.h"
+#include "app/party_commands.h"
+#include "app/serve_pages.h"
+#include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_sync.h"
+#include "client/patient/recovery.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
 
-struct InitOptions : SessionOptions<Wallet> {
+// Runs `caduceus patient start` (client/patient/patient_sync.h).
+Result<void> run_patient_start(const StartOptions& options) { return start(options, Role::patient, start_patient); }
+
+// Says what came, and what went wrong. Another command may have the folder for long: then a round fails, and the next
+// one comes.
+void show_round(bool json, const Result<Report>& done) {
+  if (!done) {
+    std::cerr << "caduceus: " << done.error().message << '\n';
+    return;
+  }
+  const bool has_letters = to_json(done->shown).value("letters", 0) > 0;
+  if (!has_letters && done->troubles.empty()) return;
+  if (const auto shown = show_report(json, *done); !shown) std::cerr << "caduceus: " << shown.error().message << '\n';
+}
+
+Result<Report> recover_on_page(Newcomer& newcomer, const WelcomeInput& input) {
+  return newcomer.begin(input.passphrase, [&](SecretBytes words) {
+    const Recoverer who{newcomer.language(), [&](const std::string& how_far) { newcomer.tell(how_far); },
+                        [&]() -> Result<SecretBytes> { return std::move(words); }};
+    return recover_wallet(roles::read_recovery_text(as_bytes(input.text)), newcomer.folder(), who);
+  });
+}
+
+// Runs `caduceus patient serve`: her pages, and a sync every few seconds.
+Result<void> serve_patient(const ServeOptions<Wallet>& options) {
+  const Welcome welcome{Role::patient, "card", start_patient, {operation("recover", "a lost wallet, by its code", "", recover_on_page)}};
+  Pages<Wallet> pages;
+  pages.operations = patient_operations();
+  pages.changes = {"visit", "sync", "grant", "deny", "revoke", "dispute", "biometrics enrol", "publish", "backup"};
+  pages.content = [](Wallet& wallet, const std::string& what) { return wallet.said(content_of(wallet, what)); };
+  pages.round = [](Wallet& wallet) { return wallet.said(sync_round(wallet)); };
+  return serve_pages<Wallet>(options, welcome, pages, [json = options.json](const Result<Report>& done) { show_round(json, done); });
+}
+
+struct PatientInitOptions : SessionOptions<Wallet> {
   std::filesystem::path genesis;
   std::filesystem::path network;
   std::string relay;
@@ -23,7 +62,7 @@ struct InitOptions : SessionOptions<Wallet> {
   }
 };
 
-Result<void> init(const InitOptions& options) {
+Result<void> init_patient(const PatientInitOptions& options) {
   TRY_VOID(ChainReader::init(options.directory, options.genesis, options.network));
   TRY(const auto wallet, options.open());
   TRY(const PatientAccount* const account, wallet->account());
@@ -39,11 +78,22 @@ Result<void> init(const InitOptions& options) {
 
 }  // namespace
 
+void add_patient_start(const Command& patient) {
+  add_command<StartOptions>(patient, "start", "begin with the invitation that your hospital gave you; after an interruption, go on",
+                            "patient start invitation.txt --dir pat-a", run_patient_start);
+}
+
+void add_patient_serve(const Command& patient) {
+  add_command<ServeOptions<Wallet>>(patient, "serve",
+                                    "show your pages, and sync every few seconds, until SIGTERM; a line when something came",
+                                    "patient serve --dir pat-a --every 5", serve_patient);
+}
+
 void add_patient(const Command& app) {
   const Command patient = app.add_group("patient", "a patient's wallet: records, consent, and who read what");
   add_patient_start(patient);
-  add_command<InitOptions>(patient, "init", "make the wallet, and the card that hospitals and doctors get",
-                           "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init);
+  add_command<PatientInitOptions>(patient, "init", "make the wallet, and the card that hospitals and doctors get",
+                                  "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init_patient);
   static_cast<void>(patient.add_group("biometrics", "what opens your index when you cannot"));
   add_operations(patient, patient_operations());
   add_patient_serve(patient);

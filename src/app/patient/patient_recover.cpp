@@ -1,9 +1,13 @@
-// caduceus patient recover: a lost wallet, by the recovery code that she has on paper (docs/protocol.md, "Recovery").
-// caduceus patient replace-keys: the same, to take all from that wallet if somebody else has it.
+// Gives a patient her wallet back, or takes it from who has it:
+//
+//   recover            a lost wallet, by the recovery code that she has on paper (docs/protocol.md, "Recovery")
+//   replace-keys       the same, to take all from that wallet if somebody else has it
+//   restore            a wallet that is not open, out of its backup
+//   change-passphrase  of a wallet that is not open
+#include "app/party_commands.h"
 #include "app/patient/patient_commands.h"
-#include "app/session_options.h"
-#include "client/patient/recovered_wallet.h"
-#include "client/patient/replaced_keys.h"
+#include "client/patient/recovery.h"
+#include "client/patient/wallet_backup.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -77,6 +81,40 @@ Result<void> replace(const ReplaceOptions& options) {
   return show_report(options.json, report);
 }
 
+struct PatientRestoreOptions : SessionOptions<Wallet> {
+  std::filesystem::path from;
+
+  void declare(const Command& command) {
+    SessionOptions::declare(command);
+    command.add_option("--from", from, "the backup").required();
+  }
+};
+
+struct PatientChangeOptions : SessionOptions<Wallet> {
+  PassphraseOptions replacement;
+
+  void declare(const Command& command) {
+    SessionOptions::declare(command);
+    replacement.declare_new(command);
+  }
+};
+
+Result<void> restore_patients_wallet(const PatientRestoreOptions& options) {
+  TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::backup_passphrase)));
+  TRY(const BackedUp done, restore_wallet(options.from, words, options.directory, language_of(options.language)));
+  show(options.json,
+       {{"restored", options.say(Phrase::restored), options.directory.string()}, {"entries", options.say(Phrase::entries), done.entries}});
+  return {};
+}
+
+Result<void> change_patients_passphrase(const PatientChangeOptions& options) {
+  TRY(const SecretBytes old, options.read_passphrase());
+  TRY(const SecretBytes replacement, options.replacement.read(options.say(Phrase::new_passphrase), options.say(Phrase::the_same_again)));
+  TRY_VOID(MemberFolder(options.directory).change_passphrase(old, replacement));
+  show(options.json, {{"changed", "", true}, {"", "", options.say(Phrase::passphrase_changed)}});
+  return {};
+}
+
 }  // namespace
 
 void add_patient_recover(const Command& patient) {
@@ -85,6 +123,13 @@ void add_patient_recover(const Command& patient) {
   add_command<ReplaceOptions>(patient, "replace-keys",
                               "take your records from a wallet that was stolen into this new one, and end all its grants",
                               "patient replace-keys --dir pat-a-new --old pat-a-old", replace);
+}
+
+void add_patient_restore(const Command& patient) {
+  add_command<PatientRestoreOptions>(patient, "restore", "a wallet out of its backup, on another machine",
+                                     "patient restore --from pat-a.backup --dir pat-a", restore_patients_wallet);
+  add_command<PatientChangeOptions>(patient, "change-passphrase", "lock the wallet by another passphrase",
+                                    "patient change-passphrase --dir pat-a", change_patients_passphrase);
 }
 
 }  // namespace caduceus

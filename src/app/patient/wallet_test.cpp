@@ -1,8 +1,8 @@
 // What a wallet and a doctor's folder do when none of the hospitals answers (docs/commands.md).
 #include "client/patient/wallet.h"
 
-#include "client/patient/record_content.h"
-#include "test/registered_world.h"
+#include "client/patient/own_records.h"
+#include "test/one_hospital.h"
 
 namespace caduceus {
 namespace {

@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "core/crypto/fuzzy_extractor.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
 extern "C" {

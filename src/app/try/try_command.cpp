@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "app/commands.h"
-#include "app/language_option.h"
+#include "app/terminal.h"
 #include "app/try/example_people.h"
 
 namespace caduceus {
@@ -77,7 +77,7 @@ Result<std::vector<Link>> open_pages(const TryOptions& options, ExampleNetwork& 
   return links;
 }
 
-void show(const TryOptions& options, const std::vector<Link>& links, const Folder& folder) {
+void show_links(const TryOptions& options, const std::vector<Link>& links, const Folder& folder) {
   if (options.json) {
     nlohmann::json all{{"dir", folder.path().string()}};
     for (const Link& link : links) all[link.key] = link.address;
@@ -91,7 +91,7 @@ void show(const TryOptions& options, const std::vector<Link>& links, const Folde
   std::cout << options.say(Phrase::try_ends) << '\n' << std::flush;
 }
 
-Result<void> run(const TryOptions& options) {
+Result<void> run_try(const TryOptions& options) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int /*number*/) { ChildProcess::interrupt(); });
   const Folder folder(options.directory);
   if (!options.json) std::cout << options.say(Phrase::try_begins) << '\n' << std::flush;
@@ -106,7 +106,7 @@ Result<void> run(const TryOptions& options) {
     links = *std::move(opened);
     return {};
   }));
-  show(options, links, folder);
+  show_links(options, links, folder);
   const Result<void> lived = people.live();
   if (!lived && !ChildProcess::is_interrupted()) {
     std::cerr << "caduceus: " << options.say(Phrase::try_story_failed, {options.say(lived.error())}) << '\n';
@@ -122,8 +122,9 @@ Result<void> run(const TryOptions& options) {
 }  // namespace
 
 void add_try(const Command& program) {
-  add_command<TryOptions>(
-      program, "try", "see all of it in a minute: hospitals, chains and invented people on this computer, with their pages", "try", run);
+  add_command<TryOptions>(program, "try",
+                          "see all of it in a minute: hospitals, chains and invented people on this computer, with their pages", "try",
+                          run_try);
 }
 
 }  // namespace caduceus

@@ -1,9 +1,9 @@
 // Computes Keccak-256 (FIPS 202, with the original padding) for the module, where Crypto++ does not compile. Only the nodes
 // of tries are hashed by it, which are public.
-#include "core/crypto/keccak.h"
-
 #include <bit>
 #include <utility>
+
+#include "core/crypto/hash.h"
 
 namespace caduceus {
 namespace {

@@ -1,6 +1,6 @@
 #include "client/consortium/member.h"
 
-#include "core/door/own_certificate.h"
+#include "core/door/x509.h"
 
 namespace caduceus {
 namespace {

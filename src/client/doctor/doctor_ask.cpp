@@ -1,18 +1,26 @@
 // caduceus doctor ask: asks a patient to let a doctor read her records (docs/protocol.md §6).
 #include <nlohmann/json.hpp>
+#include <thread>
 
-#include "client/doctor/card_input.h"
-#include "client/doctor/doctor_asking.h"
 #include "client/doctor/doctor_delivery.h"
-#include "client/doctor/doctor_grant_words.h"
+#include "client/doctor/doctor_grants.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
-#include "client/operation/chosen_id.h"
+#include "client/operation/operation.h"
 #include "core/base/shown_text.h"
-#include "core/crypto/index_key.h"
+#include "core/crypto/vault.h"
 
 namespace caduceus {
 namespace {
+
+PatientsAnswer answer_to(const roles::WriteSet& view, const roles::QuestionId& id, const roles::AskedQuestion& asked) {
+  PatientsAnswer answer{asked.state, asked.words.value, {}};
+  if (asked.state != roles::AnswerState::granted) return answer;
+  for (const roles::ReceivedGrant& grant : roles::received_grants(view)) {
+    if (grant.content.question == id) answer.grant = grant.content.grant.policy.id;
+  }
+  return answer;
+}
 
 constexpr std::uint64_t hour = 3'600'000, minute = 60'000;
 
@@ -42,7 +50,7 @@ struct AskInput {
   }
 };
 
-Result<void> check(const DoctorSession& session, const AskInput& input) {
+Result<void> check_question(const DoctorSession& session, const AskInput& input) {
   if (input.purpose.empty()) return session.fail(Phrase::text_empty, {"--purpose"});
   if (input.purpose.size() > 64) return session.fail(Phrase::text_too_long, {"--purpose", "64"});
   if (input.words.size() > 1024) return session.fail(Phrase::text_too_long, {"--words", "1024"});
@@ -84,7 +92,7 @@ Result<void> receive_answer(DoctorSession& session, const AskInput& input, const
 }
 
 Result<Report> ask(DoctorSession& session, const AskInput& input) {
-  TRY_VOID(check(session, input));
+  TRY_VOID(check_question(session, input));
   TRY(const roles::Card card, input.patient.read(session));
   TRY(const Identity hospital, session.hospital_named(trimmed_id(input.hospital)));
   Report report;
@@ -109,6 +117,36 @@ Result<Report> ask(DoctorSession& session, const AskInput& input) {
 }
 
 }  // namespace
+
+Result<void> exchange_mail(DoctorSession& session) {
+  TRY_VOID(session.collect());
+  static_cast<void>(session.post());  // what was not sent goes with the next exchange
+  return {};
+}
+
+bool has_agreed(const DoctorSession& session, const Identity& patient) {
+  const auto agreed = session.step().get(roles::doctor_agreements, patient);
+  return agreed && agreed->state() != AgreementState::waiting;
+}
+
+Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::QuestionId& question, Time until) {
+  constexpr std::chrono::seconds pause{3};
+  std::string told;
+  while (true) {
+    TRY_VOID(session.enter());
+    const auto mail = exchange_mail(session);
+    const auto asked = session.step().get(roles::doctor_questions, question);
+    if (!asked) return session.refused(Phrase::the_request, Reject::request_unknown);
+    if (asked->state != roles::AnswerState::waits || session.now() >= until) return answer_to(session.step(), question, *asked);
+    const std::string state = !mail                                 ? session.say(mail.error())
+                              : has_agreed(session, asked->patient) ? session.say(Phrase::waits_for_answer)
+                                                                    : session.say(Phrase::waits_for_wallet);
+    if (state != told) session.tell(state);
+    told = state;
+    session.leave();
+    std::this_thread::sleep_for(pause);
+  }
+}
 
 void add_asking(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation("ask", "ask a patient to let you read records",

@@ -1,6 +1,12 @@
+// Has a doctor's emergencies backed, and confirmed to his hospital by the PIN that he chooses with `doctor pin`
+// (docs/protocol.md R23).
 #include "client/doctor/doctor_backing.h"
 
-#include "core/roles/doctor/doctor_pin.h"
+#include <algorithm>
+
+#include "client/doctor/doctor_delivery.h"
+#include "client/doctor/doctor_operations.h"
+#include "core/roles/doctor/doctor_cases.h"
 
 namespace caduceus {
 namespace {
@@ -40,6 +46,38 @@ Result<std::optional<G1>> confirmation_of(DoctorSession& session, const Transact
   return session.refused(Phrase::the_pin, confirmation.error());
 }
 
+struct PinInput {
+  TypedPin pin;
+
+  void declare(const Command& command) { pin.declare(command); }
+};
+
+Result<Report> choose_pin(DoctorSession& session, const PinInput& input) {
+  Report report;
+  deliver_first(session, report);
+  TRY(const SecretBytes pin, input.pin.read_new(session));
+  roles::WriteSet chosen = session.step();
+  const auto key = roles::choose_pin(chosen, pin, Argon2Cost{}, session.random());
+  if (!key) return session.fail(Phrase::pin_too_short, {std::to_string(roles::least_pin)});
+  TRY_VOID(session.write(chosen));
+
+  const Identity& hospital = session.self().hospital();
+  TRY(const roles::RecordResponse response, session.hospitals().exchange(hospital, *key));
+  const bool is_accepted = std::holds_alternative<roles::Done>(response);
+  roles::WriteSet decided = session.step();
+  is_accepted ? roles::accept_pin(decided) : roles::drop_pin(decided);
+  TRY_VOID(session.write(decided));
+  if (!is_accepted) {
+    const std::string why = session.say(RecordsClient::unexpected(hospital, response).value());
+    const auto* const refusal = std::get_if<Refusal>(&response);
+    const bool has_another = refusal != nullptr && refusal->reason.value == name(Reject::pin_taken);
+    return has_another ? session.fail(Phrase::reset_pin, {why, session.self().identity().name.value}) : failure(why);
+  }
+  report.add({"hospital", session.say(Phrase::hospital), to_string(hospital)});
+  report.add({"pin", session.say(Phrase::pin_confirms), true});
+  return report;
+}
+
 }  // namespace
 
 Result<sup::Committed> back(DoctorSession& session, const EmergencyTerms& terms, const PinOptions& pin) {
@@ -62,5 +100,35 @@ Result<sup::Committed> back(DoctorSession& session, const EmergencyTerms& terms,
 }
 
 bool is_pin_wanted(const roles::WriteSet& view) { return view.get(refused_keys, Byte{0}) == hash_of_key(view); }
+
+void TypedPin::declare(const Command& command) {
+  // Only a command line takes the passphrase, too: a page's session is open.
+  has_terminal_ =
+      std::ranges::any_of(command.description().options, [](const OptionDescription& option) { return option.key() == "passphrase-file"; });
+  if (has_terminal_) {
+    command.add_option("--pin-file", file_, "the file whose first line is your PIN; without it you are asked");
+  } else {
+    command.add_option("--pin", text_, "your PIN for emergencies");
+  }
+}
+
+Result<SecretBytes> TypedPin::read_new(const DoctorSession& session) const {
+  if (!file_.empty()) return read_passphrase(ReadFromFile{file_}, "");
+  if (has_terminal_) return read_passphrase(AskOnTerminal{session.say(Phrase::the_same_again)}, session.say(Phrase::new_pin));
+  return SecretBytes(as_bytes(text_));
+}
+
+Result<PinOptions> TypedPin::confirming(const DoctorSession& session) const {
+  PinOptions pin;
+  pin.file = file_;
+  if (has_terminal_ || !roles::has_pin(session.step())) return pin;
+  if (text_.empty()) return session.fail(Phrase::pin_wanted);
+  pin.typed = SecretBytes(as_bytes(text_));
+  return pin;
+}
+
+void add_pin(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation("pin", "choose the PIN that confirms emergencies to your hospital", "doctor pin --dir dr-lee", choose_pin));
+}
 
 }  // namespace caduceus

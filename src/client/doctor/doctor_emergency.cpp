@@ -2,14 +2,13 @@
 // is shown, and the patient sees it when she wakes.
 #include <nlohmann/json.hpp>
 
-#include "client/doctor/card_input.h"
+#include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
-#include "client/doctor/emergency_summary.h"
 #include "client/doctor/emr_import.h"
-#include "client/doctor/typed_pin.h"
-#include "client/operation/chosen_id.h"
+#include "client/doctor/fetched_records.h"
+#include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
 #include "core/roles/emergency_reasons.h"

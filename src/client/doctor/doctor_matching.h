@@ -2,9 +2,45 @@
 #pragma once
 
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/doctor_session.h"
 #include "core/med/emr_index.h"
+#include "core/roles/doctor/vault_opening.h"
 
 namespace caduceus {
+
+// Runs the parts of a threshold::Spread on a thread each.
+void side_by_side(std::size_t parts, const std::function<void(std::size_t)>& work);
+
+// Asks several holders side by side, each over a connection of its own that lasts for one opening.
+class HolderTalks {
+ public:
+  using Question = roles::VaultOpening::Question;
+  using Heard = roles::VaultOpening::Heard;
+
+  explicit HolderTalks(DoctorSession& session) : session_(session) {}
+
+  // Returns an answer for each question. Nothing is sent twice, but for a request whose tx_ur a holder does not have yet.
+  // A holder has 15 s for its whole question, so a slow one cannot make the sessions of the others end.
+  // REQUIRES: no holder is asked two of them.
+  [[nodiscard]] std::vector<Heard> ask(std::span<const Question> questions);
+  // Says for people why a holder was left out.
+  [[nodiscard]] std::string in_words(const roles::HolderTrouble& trouble) const;
+
+  // These count the bytes of all messages so far.
+  [[nodiscard]] std::size_t sent() const { return sent_; }
+  [[nodiscard]] std::size_t received() const { return received_; }
+
+ private:
+  [[nodiscard]] Result<NodeClient*> client_of(const Identity& holder);
+  [[nodiscard]] Result<roles::RecordResponse> exchange(NodeClient& client, const roles::AskVaultHolder& request,
+                                                       std::chrono::steady_clock::time_point until);
+
+  DoctorSession& session_;
+  std::map<Identity, NodeClient> clients_;
+  std::map<Identity, Failure> silences_;  // why each holder did not answer, when it last did not
+  std::atomic<std::size_t> sent_ = 0;
+  std::atomic<std::size_t> received_ = 0;
+};
 
 // WantedVault is whose vault a doctor wants to open, by what, and why.
 struct WantedVault {

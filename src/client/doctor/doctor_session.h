@@ -7,11 +7,11 @@
 #pragma once
 
 #include "client/network/chain_reader.h"
-#include "client/network/records_client.h"
-#include "client/operation/session.h"
+#include "client/network/node_client.h"
+#include "client/operation/operation.h"
 #include "core/roles/doctor/doctor.h"
 #include "host/runtime/sealed_tables.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 

@@ -1,18 +1,20 @@
 // caduceus doctor status, sync: his licence, what waits, and what he should do now.
+#include "client/doctor/doctor_status.h"
+
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
-#include "client/doctor/doctor_sync.h"
-#include "client/doctor/doctor_warnings.h"
+#include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
-#include "core/roles/doctor/doctor_pin.h"
 
 namespace caduceus {
 namespace {
+
+constexpr std::uint64_t renewal_time = 30ULL * 86'400'000;  // ms: enough to get a new licence
 
 using nlohmann::json;
 
@@ -79,6 +81,26 @@ Result<Report> status(DoctorSession& session, const OfflineInput& input) {
 Result<Report> sync(DoctorSession& session, const NoInput& /*input*/) { return sync_round(session); }
 
 }  // namespace
+
+std::vector<std::string> warnings_of(Language language, const DoctorStanding& standing, Time now) {
+  std::vector<std::string> all;
+  const auto warn = [&](Phrase phrase, std::initializer_list<std::string> with) { all.push_back(say(language, phrase, with)); };
+  const std::string hospital = standing.licence.hospital.name.value;
+  const Time end = standing.licence.expires;
+  if (standing.has_hospital_gone) {
+    warn(Phrase::warns_hospital_gone, {hospital});
+  } else if (standing.is_revoked) {
+    warn(Phrase::warns_revoked, {hospital});
+  } else if (now >= end) {
+    warn(Phrase::warns_licence_ended, {to_text(end), hospital});
+  } else if (distance(now, end) < renewal_time) {
+    warn(Phrase::warns_licence_ends, {to_text(end), hospital});
+  }
+  if (standing.wants_pin) warn(Phrase::warns_pin, {hospital});
+  if (standing.deliveries > 0) warn(Phrase::warns_deliveries, {std::to_string(standing.deliveries)});
+  if (standing.letters > 0) warn(Phrase::warns_letters, {std::to_string(standing.letters)});
+  return all;
+}
 
 Result<Report> sync_round(DoctorSession& session) {
   TRY(const std::size_t letters, session.collect());

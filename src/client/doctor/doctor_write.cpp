@@ -1,12 +1,16 @@
 // caduceus doctor write, written, patients: records for a patient, delivered to the doctor's hospital
 // (docs/protocol.md §5).
+// caduceus doctor correct, withdraw: a record stays as it was signed, and another one says what takes its place.
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_writing.h"
+#include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
+#include "host/fhir/file.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -113,6 +117,113 @@ Result<Report> patients(DoctorSession& session, const OfflineInput& input) {
   return report;
 }
 
+struct WrongRecordInput {
+  ChartInput chart;
+  std::string record;
+
+  void declare(const Command& command) {
+    chart.declare(command);
+    command.add_option("--record", record, "the record that is wrong: 1.2, as doctor written lists it").required();
+  }
+};
+struct CorrectInput : WrongRecordInput {
+  SourceInput sources;
+
+  void declare(const Command& command) {
+    WrongRecordInput::declare(command);
+    sources.declare(command);
+  }
+};
+struct WithdrawInput : WrongRecordInput {
+  std::string reason;
+
+  void declare(const Command& command) {
+    WrongRecordInput::declare(command);
+    command.add_option("--reason", reason, "why it does not hold, for the patient and her doctors").required();
+  }
+};
+
+// The record that is to be replaced.
+struct Replaced {
+  TransactionHash htxm{};
+  std::string place;
+  std::string title;
+};
+
+// Finds it among those that this doctor wrote for her. A record of before this agent kept a list is taken by its htxM,
+// and the hospital says whether it is the doctor's.
+Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& input) {
+  TRY(const roles::Card card, input.chart.patient.read(session));
+  const auto all = roles::written_for(session.step(), card.patient.identity);
+  std::string text = trimmed_id(input.record);
+  const std::string own = session.self().hospital().name.value + ":";
+  if (text.starts_with(own)) text.erase(0, own.size());
+  Replaced found{{}, text, text};
+  const roles::Written* known = nullptr;
+  if (text.size() == 2 * TransactionHash{}.size()) {
+    TRY(found.htxm, parse_hex<TransactionHash>(session, text));
+    const auto at = std::ranges::find(all, found.htxm, &roles::Written::htxm);
+    if (at != all.end()) known = &*at;
+  } else {
+    TRY(const auto places, parse_places(session, text));
+    const auto at = std::ranges::find_if(all, [&](const auto& one) { return places.size() == 1 && one.record.place == places.front(); });
+    if (at == all.end()) return session.fail(Phrase::not_written_here, {text});
+    known = &*at;
+  }
+  if (known != nullptr) {
+    found.htxm = known->htxm;
+    found.title = one_line(known->record.title.value);
+    if (known->record.place) found.place = to_text(*known->record.place);
+  }
+  if (const auto* const later = roles::successor_of(all, found.htxm)) {
+    const std::string by = later->record.place ? to_text(*later->record.place) : session.say(Phrase::place_waits);
+    return session.fail(later->record.withdraws ? Phrase::withdrawn_already : Phrase::replaced_already, {found.place, by});
+  }
+  return found;
+}
+
+Result<void> write_instead(DoctorSession& session, const ChartInput& input, const Replaced& replaced, RecordSource source, bool withdraws,
+                           Report& report) {
+  source.note.replaces = replaced.htxm;
+  source.note.withdraws = withdraws;
+  const std::array sources{std::move(source)};
+  TRY(const Chart chart, open_chart(session, input, sources));
+  TRY(json records, write_records(session, chart, sources, Repeats::written));
+  records[0][withdraws ? "withdraws" : "replaces"] = replaced.place;
+  add_written(session, chart, std::move(records), report);
+  return {};
+}
+
+Result<Report> correct_record(DoctorSession& session, const CorrectInput& input) {
+  TRY_VOID(input.sources.check(session));
+  Report report;
+  deliver_first(session, report, any_size);
+  TRY(const Replaced replaced, find_replaced(session, input));
+  const ImportedFiles files(session);
+  TRY(Sources sources, read_sources(session, input.sources, Purpose::write));
+  if (sources.records.size() != 1) return session.fail(Phrase::one_record_only, {std::to_string(sources.records.size())});
+  TRY_VOID(write_instead(session, input.chart, replaced, std::move(sources.records.front()), false, report));
+  return report;
+}
+
+Result<Report> withdraw(DoctorSession& session, const WithdrawInput& input) {
+  const std::string reason = one_line(input.reason);
+  if (reason.empty()) return session.fail(Phrase::text_empty, {"--reason"});
+  if (reason.size() > 200) return session.fail(Phrase::text_too_long, {"--reason", "200"});
+  Report report;
+  deliver_first(session, report, any_size);
+  TRY(const Replaced replaced, find_replaced(session, input));
+  const ImportedFiles files(session);
+  TRY(const auto folder, make_scratch(session));
+  const std::filesystem::path file = folder / "withdrawal.txt";
+  const std::string text = session.say(Phrase::withdrawal_text, {replaced.place, replaced.title, reason});
+  TRY_VOID(write_durably(file, as_bytes(text), IfExists::replace));
+  TRY(const fhir::Emr emr, fhir::import_file(file));
+  const std::string title = shown_text(session.say(Phrase::withdrawal_title, {replaced.place, reason}), 256);
+  TRY_VOID(write_instead(session, input.chart, replaced, {file, title, "", emr.media_type, "", {}}, true, report));
+  return report;
+}
+
 }  // namespace
 
 void add_writing(std::vector<Operation<DoctorSession>>& table) {
@@ -122,6 +233,13 @@ void add_writing(std::vector<Operation<DoctorSession>>& table) {
                             write_for_patient));
   table.push_back(operation("written", "what you have written for a patient", "doctor written --dir dr-lee --patient card", written));
   table.push_back(operation("patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee", patients));
+}
+
+void add_corrections(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation("correct", "write a record that takes the place of one of yours",
+                            "doctor correct --dir dr-lee --patient card --record 1.2 letter.pdf", correct_record));
+  table.push_back(operation("withdraw", "say that one of your records does not hold, when nothing takes its place",
+                            "doctor withdraw --dir dr-lee --patient card --record 1.2 --reason \"of another patient\"", withdraw));
 }
 
 }  // namespace caduceus

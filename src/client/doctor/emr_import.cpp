@@ -1,17 +1,74 @@
 #include "client/doctor/emr_import.h"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <array>
 #include <optional>
 
-#include "client/doctor/import_words.h"
+#include "client/words/refusals.h"
 #include "core/base/shown_text.h"
+#include "host/fhir/bundle.h"
 #include "host/fhir/file.h"
-#include "host/fhir/json_file.h"
 #include "host/fhir/resource.h"
 #include "host/store/durable_file.h"
+#include "host/store/large_file.h"
 
 namespace caduceus {
 namespace {
+
+constexpr std::array import_phrases{
+#define CADUCEUS_PHRASE(phrase, english, chinese) Phrase::phrase,
+    CADUCEUS_IMPORT_PHRASES(CADUCEUS_PHRASE)
+#undef CADUCEUS_PHRASE
+};
+constexpr std::array import_refusals{Reject::json_structure, Reject::json_depth,     Reject::fhir_resource,
+                                     Reject::fhir_size,      Reject::fhir_resources, Reject::fhir_records};
+
+constexpr std::size_t most_places = 3, place_size = 3;  // "{0}"
+using Parts = std::array<std::string, most_places>;
+
+// Returns what stands in the places of a pattern. Nothing: the text is not of this pattern.
+// REQUIRES: the pattern has at most most_places places, in their order, with words between them.
+std::optional<Parts> parts_of(std::string_view text, std::string_view pattern) {
+  Parts parts;
+  const std::size_t first = std::min(pattern.find('{'), pattern.size());
+  if (!text.starts_with(pattern.substr(0, first))) return std::nullopt;
+  text.remove_prefix(first);
+  pattern.remove_prefix(first);
+  for (std::string& part : parts) {
+    if (pattern.empty()) break;
+    pattern.remove_prefix(place_size);
+    const std::string_view words = pattern.substr(0, pattern.find('{'));
+    const bool is_last = words.size() == pattern.size();
+    if (is_last && !text.ends_with(words)) return std::nullopt;
+    const std::size_t end = is_last ? text.size() - words.size() : text.find(words);
+    if (end == std::string_view::npos) return std::nullopt;
+    part = text.substr(0, end);
+    text.remove_prefix(end + words.size());
+    pattern.remove_prefix(words.size());
+  }
+  return text.empty() ? std::optional(std::move(parts)) : std::nullopt;
+}
+
+using nlohmann::json;
+
+// "0001", "0002"
+std::string numbered(std::size_t number) {
+  const std::string digits = std::to_string(number);
+  return std::string(digits.size() < 4 ? 4 - digits.size() : 0, '0') + digits;
+}
+
+// Copies a file, which need not fit into memory. Mode 0600.
+Result<void> copy_unsynced(const std::filesystem::path& from, const std::filesystem::path& to) {
+  using std::filesystem::perms;
+  std::error_code error;
+  std::filesystem::copy_file(from, to, std::filesystem::copy_options::overwrite_existing, error);
+  if (!error) std::filesystem::permissions(to, perms::owner_read | perms::owner_write, error);
+  if (error) return failure("cannot copy {0} to {1}: {2}", {from.string(), to.string(), Failure(error.message())});
+  return {};
+}
 
 constexpr std::size_t most_title = 160, most_keyword = 64, most_keywords = 64;
 
@@ -46,6 +103,97 @@ void describe(fhir::Emr& emr, const EmrWords& words) {
 }
 
 }  // namespace
+
+std::string import_in_words(Language language, const std::string& english) {
+  if (language == Language::english) return english;
+  for (const Reject reason : import_refusals) {
+    if (english.starts_with(std::string(explain(reason)) + " (" + std::string(name(reason)) + ")")) return in_words(language, reason);
+  }
+  for (const Phrase phrase : import_phrases) {
+    const std::string pattern = say(Language::english, phrase);
+    auto parts = parts_of(english, pattern);
+    if (!parts) continue;
+    // A message may end with the one that is its reason.
+    const std::size_t last = pattern.rfind('{');
+    if (last != std::string::npos && last + place_size == pattern.size()) {
+      std::string& reason = parts->at(static_cast<std::size_t>(pattern[last + 1] - '0'));
+      reason = import_in_words(language, reason);
+    }
+    return say(language, phrase, {(*parts)[0], (*parts)[1], (*parts)[2]});
+  }
+  return english;
+}
+
+std::string import_in_words(Language language, const std::filesystem::path& file, const std::string& english) {
+  const std::string cannot = say(Language::english, Phrase::import_cannot, {file.string(), ""});
+  if (!english.starts_with(cannot)) return import_in_words(language, english);
+  return say(language, Phrase::import_cannot, {file.string(), import_in_words(language, english.substr(cannot.size()))});
+}
+
+Result<void> EmrFolder::make(const Session& session) const {
+  if (folder_.empty()) return {};
+  if (std::error_code ignored; std::filesystem::exists(folder_ / "index.json", ignored)) {
+    return session.fail(Phrase::folder_has_records, {folder_.string()});
+  }
+  return make_folder(folder_);
+}
+
+Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& source) {
+  json shown{{"media_type", emr.media_type}, {"title", emr.title},     {"date", emr.date},         {"keywords", emr.keywords},
+             {"encounter", emr.encounter},   {"patient", emr.patient}, {"source", source.string()}};
+  if (!folder_.empty()) {
+    const auto* bytes = std::get_if<Bytes>(&emr.content);
+    const std::string name = numbered(records_.size() + 1) + (bytes != nullptr ? ".json" : source.extension().string());
+    if (bytes != nullptr) {
+      TRY_VOID(write_unsynced(folder_ / name, *bytes));
+    } else if (files_ == Files::copied) {
+      TRY_VOID(copy_unsynced(source, folder_ / name));
+    } else {
+      std::error_code error;
+      std::filesystem::create_symlink(std::filesystem::absolute(source), folder_ / name, error);
+      if (error) return failure("cannot make a link to {0}: {1}", {source.string(), Failure(error.message())});
+    }
+    shown["file"] = name;
+  }
+  records_.push_back(std::move(shown));
+  return {};
+}
+
+Result<void> EmrFolder::add(const fhir::RefusedResource& refused, const std::filesystem::path& source) {
+  const std::string outcome = refused.outcome.to_json();
+  json shown{{"source", source.string()}, {"entry", refused.entry}, {"resource", refused.resource}, {"outcome", json::parse(outcome)}};
+  if (!folder_.empty()) {
+    TRY_VOID(make_folder(folder_ / "refused"));
+    const std::string name = "refused/" + numbered(refused_.size() + 1) + ".json";
+    TRY_VOID(write_unsynced(folder_ / name, as_bytes(outcome)));
+    shown["file"] = name;
+  }
+  refused_.push_back(std::move(shown));
+  return {};
+}
+
+void EmrFolder::warn(const std::filesystem::path& source, const std::string& resource, const std::string& text) {
+  warnings_.push_back({{"source", source.string()}, {"resource", resource}, {"text", text}});
+}
+
+void EmrFolder::fail(const std::filesystem::path& source, const std::string& why) {
+  failed_.push_back({{"source", source.string()}, {"why", why}});
+}
+
+Result<void> EmrFolder::finish() const {
+  if (folder_.empty()) return {};
+  TRY_VOID(sync_file_system(folder_));
+  const json all{{"records", records_}, {"refused", refused_}, {"warnings", warnings_}, {"failed", failed_}};
+  const std::string index = all.dump(2, ' ', false, json::error_handler_t::replace);
+  return write_durably(folder_ / "index.json", as_bytes(index), IfExists::fail);
+}
+
+Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to) {
+  TRY_VOID(copy_unsynced(from, to));
+  const FileDescriptor file(::open(to.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot make durable", to);
+  return {};
+}
 
 void EmrWords::declare(const Command& command) {
   command.add_option("--title", title, "what it is, for a text, an image or another file that is no FHIR");

@@ -1,10 +1,59 @@
 // Makes medical records of files, whatever they are: FHIR, documents, pictures (docs/commands.md, "Import").
 #pragma once
 
-#include "client/doctor/emr_folder.h"
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <string>
+
 #include "client/operation/command.h"
+#include "client/operation/operation.h"
+#include "client/words/phrases.h"
+#include "host/fhir/bundle.h"
 
 namespace caduceus {
+
+// Says in another language what an import said in English: programs get the English words in JSON, people their own.
+// Takes a message of host/fhir or import_file(), and returns it in this language. What has no translation stays as it
+// is.
+[[nodiscard]] std::string import_in_words(Language language, const std::string& english);
+// Does the same with a message about this file, whose name may look like words of ours.
+[[nodiscard]] std::string import_in_words(Language language, const std::filesystem::path& file, const std::string& english);
+
+// The folder of records that an import makes of files, and that `doctor write` reads.
+class EmrFolder {
+ public:
+  // Of a file that is no FHIR, the folder has a copy, or a link for who only looks at it.
+  enum class Files : std::uint8_t { copied, linked };
+
+  // REQUIRES: make() succeeded before anything is added. An empty path is no folder: then records are only looked at.
+  explicit EmrFolder(std::filesystem::path folder, Files files = Files::copied) : folder_(std::move(folder)), files_(files) {}
+
+  // Makes the folder. Errors: there are records in it already.
+  [[nodiscard]] Result<void> make(const Session& session) const;
+  [[nodiscard]] Result<void> add(const fhir::Emr& emr, const std::filesystem::path& source);
+  [[nodiscard]] Result<void> add(const fhir::RefusedResource& refused, const std::filesystem::path& source);
+  void warn(const std::filesystem::path& source, const std::string& resource, const std::string& text);
+  // Notes a file that gave no record.
+  void fail(const std::filesystem::path& source, const std::string& why);
+  // Puts all on disk, and then the index: a folder that has one is whole.
+  [[nodiscard]] Result<void> finish() const;
+
+  [[nodiscard]] const nlohmann::json& records() const { return records_; }
+  [[nodiscard]] const nlohmann::json& refused() const { return refused_; }
+  [[nodiscard]] const nlohmann::json& warnings() const { return warnings_; }
+  [[nodiscard]] const nlohmann::json& failed() const { return failed_; }
+
+ private:
+  std::filesystem::path folder_;
+  Files files_;
+  nlohmann::json records_ = nlohmann::json::array();
+  nlohmann::json refused_ = nlohmann::json::array();
+  nlohmann::json warnings_ = nlohmann::json::array();
+  nlohmann::json failed_ = nlohmann::json::array();
+};
+
+// Copies a file, which need not fit into memory, so that it is on disk when this returns. Mode 0600.
+[[nodiscard]] Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to);
 
 // What a person says of a text, an image or another file that does not say it itself.
 struct EmrWords {

@@ -4,11 +4,11 @@
 #include <mutex>
 #include <thread>
 
-#include "client/doctor/record_ending.h"
+#include "client/doctor/received_content.h"
 #include "client/network/light_session.h"
 #include "core/base/shown_text.h"
-#include "core/crypto/record_body.h"
-#include "host/store/part_file.h"
+#include "core/crypto/answer.h"
+#include "host/store/large_file.h"
 
 namespace caduceus {
 namespace {

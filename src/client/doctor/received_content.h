@@ -1,13 +1,24 @@
-// Gives a doctor's pages the records that they fetched, and nothing else of his computer.
+// Hands fetched records to the programs that show them. A file gets an ending by which a double click opens it; a
+// doctor's pages get the records that they fetched, and nothing else of his computer.
 #pragma once
 
 #include <filesystem>
 #include <optional>
+#include <string>
+#include <string_view>
 
 #include "client/doctor/doctor_session.h"
-#include "client/operation/record_content.h"
+#include "client/operation/report.h"
+#include "core/base/bytes.h"
 
 namespace caduceus {
+
+// Returns ".pdf", ".csv", … by what the record begins with, and by its title's own ending where the bytes leave that
+// open; ".bin" when neither says anything.
+//
+// The title is another's text. Of it at most eight small letters and digits are taken, which cannot name another
+// folder, nor turn the reading direction; and no ending that makes a system run the file.
+[[nodiscard]] std::string ending_of(ByteView beginning, std::string_view title);
 
 // The folder in a doctor's folder that his pages' records go to.
 constexpr const char* received_folder = "received";

@@ -6,15 +6,15 @@
 namespace caduceus {
 namespace {
 
-class Speaker final : public Session {
+class EnglishSession final : public Session {
  public:
-  Speaker() : Session(Language::english) {}
+  EnglishSession() : Session(Language::english) {}
   [[nodiscard]] Result<void> enter() override { return {}; }
   void leave() override {}
 };
 
 std::string wrong_with(const SourceInput& input) {
-  const auto checked = input.check(Speaker());
+  const auto checked = input.check(EnglishSession());
   return checked ? "" : checked.error().message;
 }
 
@@ -33,7 +33,7 @@ TEST(record_sources, are_files_or_an_import) {
 }
 
 TEST(record_sources, are_of_one_patient_and_of_hers) {
-  const Speaker english;
+  const EnglishSession english;
   const std::vector<RecordSource> sources{{"", "", "", "", "Ann Lee", {}}, {"", "", "", "", "LEE, Ann", {}}, {"", "", "", "", "", {}}};
   const std::vector<std::string> names = names_in(sources);
   EXPECT_EQ(names, std::vector<std::string>{"Ann Lee"});

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "client/hospital/hospital_folder.h"
-#include "client/network/records_client.h"
-#include "client/network/sup_reader.h"
-#include "client/operation/session.h"
+#include "client/network/node_client.h"
+#include "client/network/sup_client.h"
+#include "client/operation/operation.h"
 
 namespace caduceus {
 
@@ -35,7 +35,7 @@ class Desk final : public Session {
   [[nodiscard]] Result<CommitteeChain> committees() const;
   // SUP, asked by way of all hospitals, this one first.
   [[nodiscard]] SupReader& sup() { return *sup_; }
-  // Asks the hospital's own node. T is one of the answers at the end of client/network/records_client.cpp.
+  // Asks the hospital's own node. T is one of the answers at the end of client/network/node_client.cpp.
   template <class T>
   [[nodiscard]] Result<T> ask(roles::RecordRequest request) {
     return records_.ask<T>(self(), std::move(request));
@@ -67,5 +67,22 @@ template <std::size_t Min, std::size_t Max>
 [[nodiscard]] Result<std::vector<roles::RecordList::Record>> all_records(Desk& desk);
 // Reads the entries of the access log after the one of this number.
 [[nodiscard]] Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after);
+
+// What a clerk or operator can do at a hospital's desk, in one table (client/operation/operation.h). Each topic has a
+// file of its own, which adds its operations.
+[[nodiscard]] std::vector<Operation<Desk>> desk_operations();
+
+void add_hiring(std::vector<Operation<Desk>>& table);           // hire: it needs no node, nor does the next one
+void add_doctors(std::vector<Operation<Desk>>& table);          // doctors, revoke, reinstate
+void add_hospital_status(std::vector<Operation<Desk>>& table);  // status, audit
+void add_access_log(std::vector<Operation<Desk>>& table);       // log
+void add_pins(std::vector<Operation<Desk>>& table);             // reset-pin
+void add_record_search(std::vector<Operation<Desk>>& table);    // records, patients, erase
+void add_disputes(std::vector<Operation<Desk>>& table);         // disputes, answer
+void add_readmission(std::vector<Operation<Desk>>& table);      // readmit
+void add_members(std::vector<Operation<Desk>>& table);          // members, apply, admit, expel, rotate
+void add_shares(std::vector<Operation<Desk>>& table);  // shares
+void add_closing(std::vector<Operation<Desk>>& table);          // take-over, close
+void add_invitations(std::vector<Operation<Desk>>& table);
 
 }  // namespace caduceus

@@ -3,10 +3,10 @@
 #include <set>
 #include <thread>
 
-#include "client/hospital/desk_operations.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/seat_changes.h"
 #include "core/crypto/answer.h"
-#include "core/roles/hospital/hospital_inheritance.h"
+#include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/sup/seating.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "client/hospital/desk_operations.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/record_search.h"
-#include "client/operation/chosen_id.h"
+#include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 
 namespace caduceus {

@@ -3,11 +3,11 @@
 #include <nlohmann/json.hpp>
 
 #include "client/consortium/member.h"
-#include "client/hospital/desk_operations.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/kept_licences.h"
 #include "client/hospital/record_search.h"
 #include "core/chain/revocation.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {

@@ -1,19 +1,26 @@
+// Lets people in at a hospital's desk. `invite` lets a newcomer in, `readmit` a patient who stands there without her keys
+// (docs/protocol.md §4, "Re-admission"), and `name-patient` changes the name that an invitation gave her at this desk.
 #include "client/hospital/hospital_invite.h"
 
-#include "client/consortium/authority_client.h"
-#include "client/consortium/invitation.h"
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "client/consortium/enrolling.h"
+#include "client/consortium/enrolment.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/kept_licences.h"
+#include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
-#include "core/roles/hospital/hospital_patient_names.h"
-#include "core/roles/issuing_request.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/newcomer.h"
 #include "host/net/address.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
 namespace {
 
-constexpr std::uint64_t day = 86'400'000;
+constexpr std::uint64_t licence_day = 86'400'000;
 
 // What a hospital knows that is in a network.
 struct InNetwork {
@@ -109,7 +116,7 @@ Result<InvitedLicence> give_licence(const std::filesystem::path& folder, const M
   const Time now = wall_clock();
   SystemRandom random;
   const auto issued = issue_licence(hospital.known.authority.parameters.signing, hospital.keys.signing,
-                                    {hospital.known.identity, doctor, 0, now, now + days * day}, random);
+                                    {hospital.known.identity, doctor, 0, now, now + days * licence_day}, random);
   if (!issued) return speaker.refuse(Phrase::no_licence_given, issued.error());
   TRY_VOID(keep_licence(folder, *issued));
   return InvitedLicence{issued->licence.issued, issued->licence.expires, issued->signature.challenge, issued->signature.response};
@@ -125,6 +132,80 @@ Report report_of(const InviteInput& input, const Identity& newcomer, Time expire
   if (!input.out.empty()) report.say(speaker.say(Phrase::invited_by_file, {input.out.string()}));
   report.say(speaker.say(Phrase::invited_once));
   return report.say(speaker.say(Phrase::invited_runs, {input.role}));
+}
+
+struct NameInput {
+  std::string patient;
+  roles::PatientName name;
+
+  void declare(const Command& command) {
+    command.add_option("--patient", patient, "the patient's whole name in the network, as her card has it").required();
+    command.add_option("--known-as", name.known_as.value, "as whom this hospital knows her: nobody else learns it").required();
+    command.add_option("--born", name.born.value, "her date of birth: 1950-03-02");
+  }
+};
+
+std::string in_words(const Session& session, const roles::PatientName& name) {
+  const std::string known_as = one_line(name.known_as.value);
+  return name.born.value.empty() ? known_as : session.say(Phrase::known_as_born, {known_as, one_line(name.born.value)});
+}
+
+Result<Report> name_patient(Desk& desk, const NameInput& input) {
+  const auto patient = patient_in(input.patient);
+  if (!patient) return desk.fail(Phrase::desk_bad_patient, {input.patient});
+  if (const auto is_good = roles::check(input.name, wall_clock()); !is_good) {
+    return desk.refused(Phrase::the_patients_name, is_good.error());
+  }
+  TRY_VOID(desk.ask<roles::Done>(roles::NamePatient{*patient, input.name}));
+  return Report{{"patient", "", to_string(*patient)},
+                {"known_as", "", input.name.known_as.value},
+                {"born", "", input.name.born.value},
+                {"", "", desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)})}};
+}
+
+struct ReadmitInput {
+  std::string patient;
+  std::string before;
+  std::string reason;
+
+  void declare(const Command& command) {
+    command.add_option("--patient", patient, "who she is from now on: the name on her card").required();
+    command.add_option("--before", before, "who she was, if she has enrolled anew: the beginning of that name is enough");
+    command.add_option("--reason", reason, "how you know her, and what happened: it stands in the notice that she gets").required();
+  }
+};
+
+constexpr std::size_t whole_name = 20;  // digits of a patient's name: it is drawn at random
+
+// Finds a patient who has records here by the beginning of her name. A whole name need not have any.
+Result<Identity> known_patient(Desk& desk, const std::string& text) {
+  TRY(const auto all, all_records(desk));
+  std::set<Identity> found;
+  for (const ListedRecord& one : all) {
+    if (is_named(one.patient, text)) found.insert(one.patient);
+  }
+  if (found.size() == 1) return *found.begin();
+  // Two versions of her keys have one name: the text has to say which.
+  const auto whole = patient_in(text);
+  if (whole && (found.empty() || (found.contains(*whole) && text.find('#') != std::string::npos))) return *whole;
+  return desk.fail(Phrase::desk_several_patients, {text});
+}
+
+Result<Report> readmit(Desk& desk, const ReadmitInput& input) {
+  using Reason = Text<1, 256>;
+  TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason)));
+  const auto named = patient_in(input.patient);
+  const bool is_new = !input.before.empty();
+  if (!named || (is_new && named->name.value.size() != whole_name)) return desk.fail(Phrase::desk_bad_patient, {input.patient});
+  // Without --before she keeps her name, which the hospital knows.
+  TRY(const Identity before, known_patient(desk, is_new ? input.before : input.patient));
+  const Identity patient = is_new ? *named : before;
+  TRY_VOID(desk.ask<roles::Done>(roles::Readmit{patient, before, std::move(reason)}));
+  Report report{{"patient", "", to_string(patient)}, {"before", "", to_string(before)}, {"readmitted", "", true}};
+  return report.say(desk.say(Phrase::desk_readmitted, {plain_name(patient)}))
+      .say("  caduceus patient visit --dir FOLDER --hospital " + desk.self().name.value)
+      .say("  caduceus patient sync --dir FOLDER")
+      .say(desk.say(Phrase::desk_then));
 }
 
 }  // namespace
@@ -200,6 +281,30 @@ Result<Report> invite_at_desk(Desk& desk, const InviteInput& input) {
 Operation<Desk> invite_operation() {
   return operation("invite", "invite a patient or a doctor: one text to hand over",
                    "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk);
+}
+
+Result<NamesOfPatients> all_patient_names(Desk& desk) {
+  NamesOfPatients all;
+  roles::AskPatientNames ask;
+  for (bool is_all = false; !is_all;) {
+    TRY(const roles::PatientNames some, desk.ask<roles::PatientNames>(ask));
+    is_all = some.is_all;
+    if (some.patients.items.empty() && !is_all) return desk.fail(Phrase::desk_odd_list);
+    for (const roles::NamePatient& one : some.patients.items) all.insert_or_assign(one.patient, one.name);
+    if (!is_all) ask.after = some.patients.items.back().patient;
+  }
+  return all;
+}
+
+void add_invitations(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation("name-patient", "say as whom this hospital knows a patient",
+                            "hospital name-patient --dir h1 --patient d077e5ce11a4b0c95f3e --known-as \"Ann Lee\" --born 1950-03-02",
+                            name_patient));
+}
+
+void add_readmission(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation("readmit", "let a patient in again who lost her keys, and stands at the desk",
+                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
 }
 
 }  // namespace caduceus

@@ -1,8 +1,9 @@
-// A hospital invites a patient or a doctor: one text to hand over (client/consortium/invitation.h).
+// A hospital invites a patient or a doctor: one text to hand over (client/consortium/enrolment.h).
 #pragma once
 
 #include "client/consortium/speaker.h"
 #include "client/hospital/desk.h"
+#include "client/hospital/record_search.h"
 #include "client/operation/operation.h"
 
 namespace caduceus {
@@ -32,5 +33,9 @@ struct InviteInput {
 // The same as an operation for the desk's page. The command line has add_hospital_invite(), which works where the
 // hospital is in no network yet.
 [[nodiscard]] Operation<Desk> invite_operation();
+
+// Says as whom a hospital's desk knows its patients, so that its lists speak of people.
+// Asks the hospital's own node for all of them.
+[[nodiscard]] Result<NamesOfPatients> all_patient_names(Desk& desk);
 
 }  // namespace caduceus

@@ -1,16 +1,18 @@
 // caduceus hospital members, apply, admit, expel, rotate: who belongs to the consortium, and by which key
 // (docs/protocol.md §14).
+// caduceus hospital shares: which hospitals hold the master secrets (docs/protocol.md §12).
 #include <nlohmann/json.hpp>
 
-#include "client/hospital/desk_operations.h"
-#include "client/hospital/new_hospitals.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/network/consensus_keys.h"
-#include "client/operation/chosen_id.h"
+#include "client/network/custody_reader.h"
+#include "client/operation/operation.h"
+#include "core/sup/custody.h"
 #include "core/sup/seating.h"
 #include "host/net/address.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -54,7 +56,7 @@ struct RotateInput {
 };
 
 // Returns what operators compare over the phone: 128 bits of an application's hash, in groups of four digits.
-std::string fingerprint_of(const SeatChange& join) { return in_groups(to_hex(sha256(encode(join))).substr(0, 32)); }
+std::string join_fingerprint(const SeatChange& join) { return in_groups(to_hex(sha256(encode(join))).substr(0, 32)); }
 
 std::string typed_fingerprint(std::string typed) {
   std::erase_if(typed, [](char one) { return one == ' ' || one == '-'; });
@@ -158,7 +160,7 @@ Result<Report> apply(Desk& desk, const ApplyInput& input) {
   if (const auto fits = decode<SeatChange>(encode(join)); !fits) return desk.refused(Phrase::seat_application, fits.error());
   TRY_VOID(write_durably(input.out, encode(join), IfExists::replace));
   Report report{{"file", desk.say(Phrase::seat_application), input.out.string()},
-                {"fingerprint", desk.say(Phrase::seat_fingerprint), fingerprint_of(join)}};
+                {"fingerprint", desk.say(Phrase::seat_fingerprint), join_fingerprint(join)}};
   return report.say(desk.say(Phrase::seat_applied, {std::to_string(committees.newest().committee->quorum())}));
 }
 
@@ -178,7 +180,7 @@ Result<SeatChange> join_meant(Desk& desk, const Roster& roster, const AdmitInput
   if (motions.empty()) return desk.fail(Phrase::seat_no_application, {input.hospital + input.application.string()});
   for (const sup::Motion& one : motions) {
     if (input.withdraws ? std::ranges::count(one.approvers, desk.self()) > 0
-                        : fingerprint_of(one.change) == typed_fingerprint(input.fingerprint))
+                        : join_fingerprint(one.change) == typed_fingerprint(input.fingerprint))
       return one.change;
   }
   return desk.fail(input.withdraws ? Phrase::seat_not_ours : Phrase::seat_other_fingerprint);
@@ -246,6 +248,29 @@ Result<Report> rotate(Desk& desk, const RotateInput& input) {
   return after ? report.say(desk.say(Phrase::seat_has_rotated)) : report;
 }
 
+Result<Report> shares(Desk& desk, const NoInput& /*input*/) {
+  TRY(const CommitteeChain committees, newest_committees(desk));
+  TRY(const auto round, desk.sup().read<sup::CustodyRound>(sup::StateKey::custody_round()));
+  TRY(const auto custody, read_custody(desk.sup()));
+  const bool is_dealing = round.value && round.value->phase != sup::RoundPhase::over;
+  std::vector<std::string> holders, lacking;
+  for (const Seat& seat : committees.newest().seats)
+    (custody && custody->has_confirmed(seat.hospital) ? holders : lacking).push_back(seat.hospital.name.value);
+  const auto label = [&](Phrase phrase) { return custody ? desk.say(phrase) : ""; };
+  Report report{{"handed_over", "", custody.has_value()},
+                {"holders", label(Phrase::shares_holders), holders},
+                {"threshold", label(Phrase::shares_threshold), custody ? custody->threshold() : 0},
+                {"round", label(Phrase::shares_round), custody ? custody->round : 0},
+                {"lacking", "", lacking},
+                {"current", "", custody && custody->epoch == committees.epoch()},
+                {"phase", "", std::string(name(is_dealing ? round.value->phase : sup::RoundPhase::over))}};
+  if (custody) report.say(desk.say(Phrase::shares_held, {std::to_string(custody->threshold()), std::to_string(holders.size())}));
+  if (!custody && !is_dealing) report.say(desk.say(Phrase::shares_with_authority));
+  if (custody && !lacking.empty()) report.say("! " + desk.say(Phrase::shares_lacking, {ShownValue(lacking).text()}));
+  if (is_dealing) report.say(desk.say(Phrase::shares_dealing, {to_text(round.value->ends)}));
+  return report;
+}
+
 }  // namespace
 
 void add_members(std::vector<Operation<Desk>>& table) {
@@ -259,6 +284,10 @@ void add_members(std::vector<Operation<Desk>>& table) {
                             "hospital expel --dir h1 --hospital h4", expel));
   table.push_back(operation("rotate", "replace the key by which this hospital votes, now or on a day",
                             "hospital rotate --dir h1 --on 2027-01-31", rotate));
+}
+
+void add_shares(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation("shares", "which hospitals hold the master secrets together", "hospital shares --dir h1", shares));
 }
 
 }  // namespace caduceus

@@ -1,18 +1,91 @@
 // caduceus hospital status, audit: what a hospital's node keeps, where it is on both chains, what needs attention, and
 // whether its access log holds.
+#include "client/hospital/hospital_status.h"
+
+#include <openssl/err.h>
+#include <openssl/ssl.h>
+
+#include <algorithm>
+#include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "client/hospital/contradictions.h"
-#include "client/hospital/desk_operations.h"
+#include "client/hospital/desk.h"
 #include "client/hospital/hospital_audit.h"
-#include "client/hospital/pages_certificate.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
-#include "client/hospital/warnings.h"
-#include "host/runtime/wall_clock.h"
+#include "client/operation/report.h"
+#include "client/words/refusals.h"
+#include "core/sup/state_entries.h"
+#include "host/runtime/system.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
+
+constexpr std::int64_t renewed_by_then = 14LL * 86'400;  // seconds
+
+std::filesystem::path certificate_file(const std::filesystem::path& hospital) { return hospital / "pages-certificate"; }
+
+// Reads a certificate as its server does. Returns how many seconds it is still good for.
+Result<std::int64_t> seconds_left(const PagesCertificate& files) {
+  ERR_clear_error();
+  const auto failed = [](const std::filesystem::path& file) {
+    const char* const reason = ERR_reason_error_string(ERR_peek_last_error());
+    return failure(file.string() + ": " + (reason == nullptr ? "it is no certificate's" : reason));
+  };
+  const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
+  SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return 0; });  // else OpenSSL asks at a terminal
+  if (SSL_CTX_use_certificate_chain_file(context.get(), files.chain.c_str()) != 1) return failed(files.chain);
+  if (SSL_CTX_use_PrivateKey_file(context.get(), files.key.c_str(), SSL_FILETYPE_PEM) != 1) return failed(files.key);
+  int days = 0, seconds = 0;
+  if (ASN1_TIME_diff(&days, &seconds, nullptr, X509_get0_notAfter(SSL_CTX_get0_certificate(context.get()))) != 1)
+    return failed(files.chain);
+  return std::int64_t{days} * 86'400 + seconds;
+}
+
+constexpr std::uint64_t minute = 60'000, hour = 60 * minute;
+constexpr std::uint64_t gibibyte = std::uint64_t{1} << 30U;
+constexpr std::uint64_t little_space = 10 * gibibyte;  // with less than one, a hospital takes no records
+constexpr std::uint64_t longest_silence = 2 * minute;  // of SUP: after that no hospital gives out records
+constexpr std::uint64_t most_ahead = minute / 2;       // of SUP's time before ours
+constexpr std::uint64_t oldest_backup = 25 * hour;     // one is made every hour, unless the machine is off
+constexpr std::uint64_t ends_soon = 30 * 24 * hour;
+
+// Returns what a hospital that was restored waits for. Until then all is as it should be, but not as usual.
+std::optional<std::string> waiting(const roles::RecordStatus& node, Language language) {
+  const Time until = std::max(node.publishes_again, node.votes_again);
+  if (until == Time{}) return std::nullopt;
+  return say(language, Phrase::warn_restored, {to_text(until)});
+}
+
+std::optional<std::string> clock(const HospitalState& state, Language language) {
+  const Time sup = state.node.sup_time;
+  if (state.node.sup == Height(0)) return std::nullopt;
+  if (sup > state.now + most_ahead) return say(language, Phrase::warn_clock, {std::to_string(distance(sup, state.now) / 1000)});
+  if (state.now > sup + longest_silence) return say(language, Phrase::warn_silence, {std::to_string(distance(sup, state.now) / minute)});
+  return std::nullopt;
+}
+
+std::optional<std::string> backup(const HospitalState& state, Language language) {
+  if (!state.backup) return say(language, Phrase::warn_no_backup);
+  const auto made = state.backup->made;
+  if (!made || state.now <= *made + oldest_backup) return std::nullopt;
+  return say(language, Phrase::warn_old_backup, {to_text(*made), state.backup->backup.string()});
+}
+
+// Doctors whose last licence ends within a month, the first to end before the others.
+std::optional<std::string> licences(const HospitalState& state, Language language) {
+  std::vector<std::pair<Time, std::string>> ending;
+  for (const auto& [doctor, licences] : state.licences.doctors) {
+    const Time ends = last_of(licences).licence.expires;
+    if (ends > state.now && ends <= state.now + ends_soon) ending.emplace_back(ends, plain_name(doctor));
+  }
+  if (ending.empty()) return std::nullopt;
+  std::ranges::sort(ending);
+  std::string names;
+  for (const auto& [ends, name] : ending) names += (names.empty() ? "" : ", ") + name + " (" + to_text(ends).substr(0, 10) + ")";
+  return say(language, Phrase::warn_licences, {names});
+}
 
 // Finds the licence in force that ends first.
 std::optional<Licence> next_to_end(const KeptLicences& kept, Time now) {
@@ -111,6 +184,70 @@ Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
 }
 
 }  // namespace
+
+Result<std::vector<Contradiction>> find_contradictions(const CommitteeChain& committees, const Prove& prove, Language language) {
+  std::vector<Identity> hospitals;
+  std::vector<sup::AskProof> questions;
+  // Older evidence stays in the state, and is not asked for each time.
+  constexpr EpochNumber epochs_looked_at = 8;
+  for (EpochNumber epoch = committees.epoch() - std::min(committees.epoch(), epochs_looked_at - 1); epoch <= committees.epoch(); ++epoch) {
+    sup::Place place = 0;
+    for (const Seat& seat : committees.at(epoch).seats) {
+      hospitals.push_back(seat.hospital);
+      questions.push_back({sup::SnapshotTrie::state, {sup::StateKey::evidence(place++, epoch)}});
+    }
+  }
+  TRY(const std::vector<Proven> answers, prove(questions));
+  std::vector<Contradiction> found;
+  for (std::size_t place = 0; place < answers.size(); ++place) {
+    if (!answers[place].value) continue;
+    const auto evidence = decode<Equivocation>(*answers[place].value);
+    if (!evidence) {
+      const std::string what = say(language, Phrase::unreadable_evidence);
+      return failure(say(language, Phrase::refused_in_words, {what, in_words(language, evidence.error())}));
+    }
+    found.push_back({hospitals[place].name.value, evidence->view});
+  }
+  return found;
+}
+
+Result<void> remember_certificate(const std::filesystem::path& hospital, const std::optional<PagesCertificate>& used) {
+  if (used) {
+    const std::string text = absolute(used->chain).string() + "\n" + absolute(used->key).string() + "\n";
+    return write_durably(certificate_file(hospital), as_bytes(text), IfExists::replace);
+  }
+  std::error_code ignored;  // what stays there only warns too much
+  std::filesystem::remove(certificate_file(hospital), ignored);
+  return {};
+}
+
+std::optional<std::string> certificate_warning(const std::filesystem::path& hospital, Language language) {
+  std::ifstream file(certificate_file(hospital));
+  std::string chain, key;
+  if (!std::getline(file, chain) || !std::getline(file, key)) return std::nullopt;
+  const auto left = seconds_left({chain, key});
+  if (!left) return say(language, Phrase::warn_certificate_unread, {left.error().message});
+  if (*left > renewed_by_then) return std::nullopt;
+  const auto ends = static_cast<std::int64_t>(wall_clock().value()) + *left * 1000;
+  return say(language, Phrase::warn_certificate_ends, {to_text(Time(static_cast<std::uint64_t>(ends))), chain});
+}
+
+std::vector<std::string> warnings_of(const HospitalState& state, Language language) {
+  std::vector<std::string> all;
+  const auto add = [&](std::optional<std::string> one) {
+    if (one) all.push_back(*std::move(one));
+  };
+  if (state.node.is_another_seen) all.push_back(say(language, Phrase::warn_another));
+  add(clock(state, language));
+  if (state.free_bytes < little_space) {
+    const std::uint64_t tenths = state.free_bytes * 10 / gibibyte;
+    all.push_back(say(language, Phrase::warn_disk, {std::to_string(tenths / 10) + "." + std::to_string(tenths % 10)}));
+  }
+  add(waiting(state.node, language));
+  add(backup(state, language));
+  add(licences(state, language));
+  return all;
+}
 
 void add_hospital_status(std::vector<Operation<Desk>>& table) {
   table.push_back(

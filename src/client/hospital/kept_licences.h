@@ -9,7 +9,7 @@
 
 #include "client/words/phrases.h"
 #include "core/base/result.h"
-#include "core/crypto/licence.h"
+#include "core/crypto/registration.h"
 
 namespace caduceus {
 

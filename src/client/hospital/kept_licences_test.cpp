@@ -11,7 +11,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::uint64_t day = 86'400'000;
+constexpr std::uint64_t licence_day = 86'400'000;
 
 class licences_of_a_hospital : public testing::Test {
  protected:
@@ -21,7 +21,7 @@ class licences_of_a_hospital : public testing::Test {
 
   [[nodiscard]] SignedLicence licence(const Identity& doctor, std::uint64_t end, const Identity& hospital) const {
     SignedLicence made;
-    made.licence = {hospital, doctor, 0, Time(day), Time(end * day)};
+    made.licence = {hospital, doctor, 0, Time(licence_day), Time(end * licence_day)};
     made.signature.public_point = G1::generator();
     return made;
   }
@@ -33,7 +33,7 @@ class licences_of_a_hospital : public testing::Test {
   [[nodiscard]] Result<SignedLicence> to_revoke(const std::string& name, const std::optional<SignedLicence>& given) const {
     return licence_to_revoke(kept(), name, given, Language::english);
   }
-  static std::uint64_t end_of(const Result<SignedLicence>& chosen) { return chosen ? chosen->licence.expires.value() / day : 0; }
+  static std::uint64_t end_of(const Result<SignedLicence>& chosen) { return chosen ? chosen->licence.expires.value() / licence_day : 0; }
 
   TemporaryFolder folder_;
   int files_ = 0;
@@ -82,8 +82,8 @@ TEST_F(licences_of_a_hospital, are_kept_for_each_device) {
   const KeptLicences all = kept();
   const DoctorsLicences& devices = all.doctors.at(lee);
   ASSERT_EQ(devices.size(), 2U);
-  EXPECT_EQ(devices.at(0).licence.expires, Time(40 * day));
-  EXPECT_EQ(devices.at(3).licence.expires, Time(50 * day));
+  EXPECT_EQ(devices.at(0).licence.expires, Time(40 * licence_day));
+  EXPECT_EQ(devices.at(3).licence.expires, Time(50 * licence_day));
   EXPECT_EQ(last_of(devices).licence.device, 3U);
 }
 

@@ -25,7 +25,7 @@ using ListedRecord = roles::RecordList::Record;
 [[nodiscard]] std::optional<RecordPlace> place_in(std::string_view text, const Identity& hospital);
 
 // What is left empty leaves nothing out.
-struct RecordSearch {
+struct RecordFilter {
   std::string patient;
   std::string doctor;
   std::string title;  // A part of it, in either case.

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/consortium/member.h"
-#include "core/sup/held_key.h"
+#include "core/sup/seating.h"
 
 namespace caduceus {
 

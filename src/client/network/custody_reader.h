@@ -1,7 +1,7 @@
 // Reads from SUP who holds the master secrets (docs/protocol.md §12), with proofs.
 #pragma once
 
-#include "client/network/sup_reader.h"
+#include "client/network/sup_client.h"
 #include "core/sup/custody.h"
 
 namespace caduceus {

@@ -4,12 +4,132 @@
 
 #include "client/consortium/enrolling.h"
 #include "client/network/chain_reader.h"
-#include "client/network/records_client.h"
-#include "client/network/registering.h"
+#include "client/network/node_client.h"
 #include "core/base/sort_by.h"
+#include "core/sup/state_entries.h"
 
 namespace caduceus {
 namespace {
+
+Result<void> check_member(const Member& member, const sup::Genesis& genesis, const Speaker& speaker) {
+  if (!member.sealing) return speaker.fail(Phrase::miners_have_no_accounts, {to_string(member.identity)});
+  if (member.authority != genesis.authority) return speaker.fail(Phrase::other_authority);
+  const auto place = genesis.place_of(member.identity);
+  if (place && member.consensus && genesis.hospitals.items[*place].consensus != *member.consensus) {
+    return speaker.fail(Phrase::alarm_consensus_key, {to_string(member.identity)});
+  }
+  return {};
+}
+
+RegistrationTerms terms_of(const Member& member) {
+  return {member.identity,
+          EncodedG1::of(member.public_point),
+          EncodedG1::of(member.sealing->key),
+          EncodedScalar::of(member.sealing->challenge),
+          EncodedScalar::of(member.sealing->response),
+          member.hospital,
+          {}};
+}
+
+// Says whether SUP is known to have something under the key.
+bool is_on_sup(SupClient& sup, const Bytes& key) {
+  const auto proven = sup.prove({sup::SnapshotTrie::state, {key}}, Height());
+  return proven && proven->value;
+}
+
+// Asks the authority. Where that fails, SUP says whether there still is one.
+template <class Answer>
+Result<Answer> ask_for_account(const Registrant& registrant, const auto& request) {
+  auto client = registrant.authority.empty() ? failure("where is the enrolment authority? Give its address by --pkg")
+                                             : AuthorityClient::connect(registrant.authority, registrant.member.credentials());
+  auto answer = client ? client->ask(request) : tl::unexpected(client.error());
+  if (answer || !is_on_sup(registrant.sup, sup::StateKey::custody())) return answer;
+  return failure(
+      "the authority that enrolled {0} has handed over to the hospitals, and opens no account any more: ask a hospital for a new invitation, and use it in another folder",
+      {to_string(registrant.member.known.identity)});
+}
+
+Result<void> get_signature(const Registrant& registrant, RegistrationTerms& terms, const Speaker& speaker) {
+  const sup::Genesis& genesis = registrant.genesis;
+  const NetworkId net = genesis.network();
+  const std::filesystem::path kept = MemberFolder(registrant.folder).account_signature();
+  TRY(const AccountSignature answer, std::filesystem::exists(kept)
+                                         ? load<AccountSignature>(kept, "the signature of an account")
+                                         : ask_for_account<AccountSignature>(registrant, AccountRequest{net, terms}));
+  const auto signature = answer.signature.value();
+  if (!signature || !verify_part(AffineG2(genesis.authority.accounts), account_statement(net, terms), *signature)) {
+    return speaker.fail(Phrase::authority_signed_wrong);
+  }
+  terms.pkg_signature = answer.signature;
+  return {};
+}
+
+// Returns what stands on SUP under the key, after a block of at least this height.
+template <class T>
+Result<T> account_on_sup(SupClient& sup, const Identity& identity, const Bytes& key, Height at_least, const Speaker& speaker) {
+  TRY(const Proven proven, sup.prove({sup::SnapshotTrie::state, {key}}, at_least));
+  if (!proven.value) return speaker.fail(Phrase::no_account_on_sup, {to_string(identity)});
+  auto account = decode<T>(*proven.value);
+  if (!account) return speaker.refuse(Phrase::unreadable_account, account.error());
+  return *std::move(account);
+}
+
+// Returns the height of the account's block, or 0 if the identity has an account already.
+Result<Height> submit(SupClient& sup, const SupTransaction& registration, const Speaker& speaker) {
+  TRY(const auto outcome, sup.submit(registration));
+  if (const auto* const committed = std::get_if<sup::Committed>(&outcome)) return committed->height;
+  const auto& refusal = std::get<Refusal>(outcome);
+  if (refusal.reason.value == name(Reject::account_taken)) return Height();
+  return speaker.fail(Phrase::refused_in_words, {speaker.say(Phrase::sup_refused_account), in_words(speaker.language(), refusal)});
+}
+
+Result<OwnAccount> register_open(const Registrant& registrant, const Speaker& speaker) {
+  const sup::Genesis& genesis = registrant.genesis;
+  RegistrationTerms terms = terms_of(registrant.member.known);
+  Height height;
+  if (const auto is_signed = get_signature(registrant, terms, speaker)) {
+    SystemRandom random;
+    const auto registration =
+        sign_registration(genesis.network(), genesis.authority.parameters.signing, terms, registrant.member.keys.signing, random);
+    TRY(height, submit(registrant.sup, registration, speaker));
+  } else if (!is_on_sup(registrant.sup, sup::StateKey::custody()) || !is_on_sup(registrant.sup, sup::StateKey::account(terms.identity))) {
+    // After the hand-over nobody signs again, and an account that is open needs no signature.
+    return tl::unexpected(is_signed.error());
+  }
+  // Whoever wrote the account, it is this member's, or there is none.
+  TRY(const auto account,
+      account_on_sup<sup::Account>(registrant.sup, terms.identity, sup::StateKey::account(terms.identity), height, speaker));
+  if (account.public_point != terms.public_point || account.sealing_key != terms.sealing_key || account.hospital != terms.hospital) {
+    return speaker.fail(Phrase::alarm_account_keys, {to_string(terms.identity)});
+  }
+  return OwnAccount{terms.identity, account.opened};
+}
+
+// Returns the account that is in the folder, or else the authority's. The authority's is put into the folder before it
+// is used.
+Result<PatientAccount> patient_account(const Registrant& registrant, const Speaker& speaker) {
+  const MemberFolder folder(registrant.folder);
+  const NetworkId net = registrant.genesis.network();
+  if (std::filesystem::exists(folder.account())) return folder.open_account(net, registrant.passphrase);
+  TRY(PatientAccount account, ask_for_account<PatientAccount>(registrant, PatientAccountRequest{net}));
+  const Member& known = registrant.member.known;
+  if (const auto is_right = account.verify(net, known.authority, {known.identity, known.public_point}); !is_right) {
+    return speaker.refuse(Phrase::wrong_account_issued, is_right.error());
+  }
+  TRY_VOID(seal_file(folder.account(), account, registrant.passphrase));
+  return account;
+}
+
+Result<OwnAccount> register_patient(const Registrant& registrant, const Speaker& speaker) {
+  TRY(const PatientAccount account, patient_account(registrant, speaker));
+  const Identity& identity = account.terms.account;
+  SystemRandom random;
+  TRY(const Height height, submit(registrant.sup, sign_terms(account.net, account.terms, account.key, random), speaker));
+  TRY(const auto on_sup,
+      account_on_sup<sup::PatientAccount>(registrant.sup, identity, sup::StateKey::patient_account(identity), height, speaker));
+  if (on_sup.key_hash != account.terms.key_hash) return speaker.fail(Phrase::alarm_account_keys, {to_string(identity)});
+  return OwnAccount{identity, on_sup.opened};
+}
 
 // Says what to do to who holds an invitation for somebody else than the folder is of.
 Result<void> check_folder(const StartInvitation& invitation, const MemberFolder& folder, const Speaker& speaker) {
@@ -51,6 +171,12 @@ std::vector<std::string> nodes_from(const Network& network, const Identity& hosp
 }
 
 }  // namespace
+
+Result<OwnAccount> register_member(const Registrant& registrant, const Speaker& speaker) {
+  const Member& known = registrant.member.known;
+  TRY_VOID(check_member(known, registrant.genesis, speaker));
+  return known.identity.role == Role::patient ? register_patient(registrant, speaker) : register_open(registrant, speaker);
+}
 
 Result<void> join(const StartInvitation& invitation, const std::filesystem::path& folder, const SecretBytes& passphrase,
                   const Speaker& speaker) {

@@ -4,7 +4,7 @@
 #include <csignal>
 
 #include "client/network/chain_reader.h"
-#include "client/network/med_peers.h"
+#include "client/network/node_peers.h"
 #include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
 
@@ -13,7 +13,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::seconds patience{30};  // for anybody's answer
+constexpr std::chrono::seconds answer_patience{30};  // for anybody's answer
 constexpr std::chrono::seconds patience_with_others{3};  // to connect, once somebody has answered
 constexpr std::chrono::milliseconds turn{20};
 
@@ -72,13 +72,13 @@ Result<void> LightSession::sync() {
       if (connected > 0) return {};
       return failure("all of its nodes are banned: they lie");
     }
-    if (connected == 0 && Clock::now() - began > patience) return failure("none of its nodes answers");
+    if (connected == 0 && Clock::now() - began > answer_patience) return failure("none of its nodes answers");
     loop_.run_one_for(turn);
   }
 }
 
 Result<med::LightClient::Answer> LightSession::wait_for(std::uint64_t look_up) {
-  const auto end = Clock::now() + patience;
+  const auto end = Clock::now() + answer_patience;
   while (Clock::now() < end) {
     if (const auto found = answers_.find(look_up); found != answers_.end()) return found->second;
     if (node_->client().has_nobody(look_up)) return failure("none of its nodes has that, or they keep it back");

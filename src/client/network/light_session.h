@@ -1,13 +1,13 @@
-// A light client of MED in this process, out of its folder, which `caduceus light init` made (node_folder.h, chain "light"). Of its store no
+// A light client of MED in this process, out of its folder, which `caduceus light init` made (network_file.h, chain "light"). Of its store no
 // other process is a user at the same time.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
 
-#include "client/network/node_folder.h"
+#include "client/network/network_file.h"
 #include "host/med/light_node.h"
 #include "host/net/tls_transport.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 

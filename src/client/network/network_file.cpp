@@ -5,13 +5,14 @@
 
 #include "host/net/address.h"
 #include "host/store/durable_file.h"
+#include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
 
 using Json = nlohmann::json;
 
-constexpr std::size_t most_bytes = 1U << 20U;
+constexpr std::size_t longest_network_file = 1U << 20U;
 
 // What stands under the name in the object, which `where` it is: "hospitals.h1".
 Result<std::string> address_in(const Json& object, const std::string& where, const std::string& key) {
@@ -109,7 +110,7 @@ Result<Network> parse_network(ByteView text, const sup::Genesis& genesis) {
 }
 
 Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis) {
-  TRY(const SecretBytes bytes, read_whole(path, most_bytes));
+  TRY(const SecretBytes bytes, read_whole(path, longest_network_file));
   auto network = parse_network(bytes.expose(), genesis);
   if (!network) return failure("{0} is no network file of this consortium: {1}", {path.string(), network.error()});
   return network;
@@ -123,6 +124,34 @@ Result<void> save_network(const std::filesystem::path& path, const Network& netw
   }
   for (const auto& [name, address] : network.miners) json["miners"][name] = address;
   return write_durably(path, as_bytes(json.dump(2) + "\n"), IfExists::replace);
+}
+
+Result<void> NodeFolder::make(const sup::Genesis& genesis, const NodeConfig& config, IfExists if_exists) const {
+  const nlohmann::json json{{"listen", config.listen}, {"nodes", config.nodes}};
+  const auto path = folder_ / "genesis";
+  if (std::filesystem::exists(path)) {
+    TRY(const sup::Genesis there, this->genesis());
+    if (there != genesis) return failure("{0} is the genesis of another network: {1}", {path.string(), to_hex(there.network())});
+  } else {
+    TRY_VOID(write_durably(path, encode(genesis), IfExists::fail));
+  }
+  return write_durably(folder_ / (chain_ + ".json"), as_bytes(json.dump(2) + "\n"), if_exists);
+}
+
+Result<sup::Genesis> NodeFolder::genesis() const {
+  const auto path = folder_ / "genesis";
+  if (!std::filesystem::exists(path)) return failure("{0} has no genesis: run caduceus {1} init first", {folder_.string(), chain_});
+  return load<sup::Genesis>(path, "a genesis");
+}
+
+Result<NodeConfig> NodeFolder::config() const {
+  const auto path = folder_ / (chain_ + ".json");
+  TRY(const SecretBytes bytes, read_whole(path, 1U << 20));
+  const auto json = nlohmann::json::parse(as_text(bytes.expose()), nullptr, false);
+  const auto wrong = failure(R"({0} is not of the form {"listen": "HOST:PORT", "nodes": ["h1=HOST:PORT", …]})", {path.string()});
+  if (!json.is_object() || !json.contains("listen") || !json.contains("nodes") || !json["listen"].is_string()) return wrong;
+  if (!json["nodes"].is_array() || !std::ranges::all_of(json["nodes"], [](const auto& node) { return node.is_string(); })) return wrong;
+  return NodeConfig{json["listen"].get<std::string>(), json["nodes"].get<std::vector<std::string>>()};
 }
 
 }  // namespace caduceus

@@ -1,8 +1,4 @@
-// The network file: where each hospital and miner of a consortium listens. Whoever runs the consortium makes it, and gives it to those who
-// have no node: doctors, patients. It is not secret, and nobody trusts it: at the other end stands who is named, or nobody.
-//
-//   {"hospitals": {"h1": {"sup": "HOST:PORT", "med": "HOST:PORT", "records": "HOST:PORT"}, …},
-//    "miners": {"m1": "HOST:PORT", …}, "pkg": "HOST:PORT"}
+// Reads and writes the files that say where nodes listen: the consortium's network file, and a node's own.
 #pragma once
 
 #include <filesystem>
@@ -10,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/consortium/member.h"
 #include "core/sup/genesis.h"
 
 namespace caduceus {
@@ -21,6 +18,11 @@ struct HospitalPorts {
   friend bool operator==(const HospitalPorts&, const HospitalPorts&) = default;
 };
 
+// The network file: where each hospital and miner of a consortium listens. Whoever runs the consortium makes it, and gives it to those who
+// have no node: doctors, patients. It is not secret, and nobody trusts it: at the other end stands who is named, or nobody.
+//
+//   {"hospitals": {"h1": {"sup": "HOST:PORT", "med": "HOST:PORT", "records": "HOST:PORT"}, …},
+//    "miners": {"m1": "HOST:PORT", …}, "pkg": "HOST:PORT"}
 struct Network {
   std::map<std::string, HospitalPorts> hospitals;  // by name
   std::map<std::string, std::string> miners;
@@ -44,5 +46,32 @@ struct Network {
 [[nodiscard]] Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis);
 // In place of what was there.
 [[nodiscard]] Result<void> save_network(const std::filesystem::path& path, const Network& network);
+
+struct NodeConfig {
+  std::string listen;
+  std::vector<std::string> nodes;
+};
+
+// A node in its member's folder: what `caduceus sup init` and `caduceus med init` write.
+//
+//   DIR/genesis     the consortium's, for both chains
+//   DIR/CHAIN.json  {"listen": "HOST:PORT", "nodes": ["h1=HOST:PORT", …]}: where this node listens, and where all nodes are that it knows
+//   DIR/CHAIN/      the node's store
+class NodeFolder {
+ public:
+  // Of a chain: "sup", "med".
+  NodeFolder(std::filesystem::path folder, std::string chain) : folder_(std::move(folder)), chain_(std::move(chain)) {}
+
+  [[nodiscard]] std::filesystem::path store() const { return folder_ / chain_; }
+  // Failure: they are there already, unless the configuration is to be replaced; or the genesis of another consortium.
+  [[nodiscard]] Result<void> make(const sup::Genesis& genesis, const NodeConfig& config, IfExists if_exists = IfExists::fail) const;
+  // Failure: not made yet, or not such files.
+  [[nodiscard]] Result<sup::Genesis> genesis() const;
+  [[nodiscard]] Result<NodeConfig> config() const;
+
+ private:
+  std::filesystem::path folder_;
+  std::string chain_;
+};
 
 }  // namespace caduceus

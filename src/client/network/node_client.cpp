@@ -9,6 +9,14 @@ namespace {
 
 constexpr std::chrono::seconds connecting{5};
 
+// A hospital that puts something on SUP, or takes a long delivery, answers once that is done.
+std::chrono::seconds patience_for(const roles::RecordRequest& request) {
+  const bool is_long = std::holds_alternative<roles::CompleteBacking>(request) || std::holds_alternative<roles::AnswerDispute>(request) ||
+                       std::holds_alternative<roles::Deliver>(request) || std::holds_alternative<roles::MakeCheckpoint>(request) ||
+                       std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::HandOver>(request);
+  return std::chrono::seconds(is_long ? 60 : 15);
+}
+
 }  // namespace
 
 NodeClient::NodeClient(TlsCredentials self, std::vector<PeerAddress> nodes, std::size_t answer_limit)
@@ -62,5 +70,69 @@ Result<void> NodeClient::exchange(const Frame& request, std::chrono::millisecond
   }
   return failure("no node answered:\n  {0}", {*troubles});
 }
+
+Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
+  auto client = hospitals_.find(hospital);
+  if (client == hospitals_.end()) {
+    TRY(const std::string address, address_of_(hospital));
+    client = hospitals_.emplace(hospital, NodeClient(self_.copy(), {{hospital, address}}, roles::most_record_response)).first;
+  }
+  roles::NumberedRequest numbered{0, std::move(request)};
+  if (const auto protocol = client->second.protocol(); protocol && *protocol == 1) {
+    auto older = roles::for_protocol_1(std::move(numbered.request));
+    if (!older)
+      return failure("{0} runs release 0.1.0, which does not know this request: it has to be upgraded first", {to_string(hospital)});
+    numbered.request = *std::move(older);
+  }
+  const std::chrono::seconds patience = patience_for(numbered.request);
+  auto answer = client->second.ask<roles::NumberedResponse>(numbered, patience);
+  if (!answer) answer = client->second.ask<roles::NumberedResponse>(numbered, patience);
+  if (!answer) return failure("{0}: {1}", {to_string(hospital), answer.error()});
+  return std::move(answer->response);
+}
+
+template <class T>
+Result<std::variant<T, Refusal>> RecordsClient::try_ask(const Identity& hospital, roles::RecordRequest request) {
+  TRY(roles::RecordResponse response, exchange(hospital, std::move(request)));
+  if (auto* const wanted = std::get_if<T>(&response)) return std::move(*wanted);
+  if (auto* const refusal = std::get_if<Refusal>(&response)) return std::move(*refusal);
+  return unexpected(hospital, response);
+}
+
+template <class T>
+Result<T> RecordsClient::ask(const Identity& hospital, roles::RecordRequest request) {
+  TRY(roles::RecordResponse response, exchange(hospital, std::move(request)));
+  if (auto* const wanted = std::get_if<T>(&response)) return std::move(*wanted);
+  return unexpected(hospital, response);
+}
+
+tl::unexpected<Failure> RecordsClient::unexpected(const Identity& hospital, const roles::RecordResponse& response) {
+  const auto* const refusal = std::get_if<Refusal>(&response);
+  if (refusal == nullptr) return failure("{0} answered what was not asked: is this its newest program?", {to_string(hospital)});
+  return failure("{0} refused: {1}", {to_string(hospital), Failure::of(*refusal)});
+}
+
+template Result<std::variant<roles::Accesses, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<std::variant<roles::Done, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<std::variant<roles::HandedPart, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<roles::Accesses> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Backing> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Checkpoint> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Delivered> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::DisputeList> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Done> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::ErasureReceipt> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::HandedPart> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::LogList> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::MailList> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::NetworkFiles> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Part> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::PatientNames> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::RecordStatus> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::StreamedAnswer> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Uploaded> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<Ack> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<Reply> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<sup::Committed> RecordsClient::ask(const Identity&, roles::RecordRequest);
 
 }  // namespace caduceus

@@ -97,7 +97,7 @@ bool has_only(const Json& object, std::initializer_list<std::string_view> keys) 
 }
 
 // Returns a member, or null, which is of no kind that anything wants.
-const Json& member(const Json& object, const char* key) {
+const Json& member_of(const Json& object, const char* key) {
   static const Json none;
   const auto found = object.find(key);
   return found == object.end() ? none : *found;
@@ -117,7 +117,7 @@ class ReceiptParser {
     if (file_.contains("anchor")) read("anchor", ReceiptPart::anchor, receipt_.anchor.emplace(), value_of<CommitProof>);
     read("block", ReceiptPart::block, receipt_.block, value_of<MblockHeader>);
     read("above", ReceiptPart::above, receipt_.above, list_of<MblockHeader>);
-    const Json& proof = member(file_, "proof");
+    const Json& proof = member_of(file_, "proof");
     if (!proof.is_object() || !has_only(proof, {"terms", "in_bundle", "bundle", "in_block"})) {
       blame(ReceiptPart::proof, Reject::json_structure);
     }
@@ -137,12 +137,12 @@ class ReceiptParser {
     if (!fault_) fault_ = med::ReceiptFault{part, reason};
   }
   void expect(const char* key, ReceiptPart part, const Json& value) {
-    if (member(file_, key) != value) blame(part, Reject::unknown_value);
+    if (member_of(file_, key) != value) blame(part, Reject::unknown_value);
   }
   template <class T>
   void read(const Json& object, const char* key, ReceiptPart part, T& value, Checked<T> (*of)(const Json&)) {
     if (fault_) return;
-    auto found = of(member(object, key));
+    auto found = of(member_of(object, key));
     if (!found) return blame(part, found.error());
     value = *std::move(found);
   }
@@ -173,7 +173,7 @@ std::string receipt_text(const NetworkId& net, const med::Receipt& receipt) {
 CheckedReceipt parse_receipt(std::string_view text, const NetworkId& net) {
   const Json file = Json::parse(text, nullptr, false);
   const bool is_receipt =
-      file.is_object() && member(file, "caduceus") == Json(kind) &&
+      file.is_object() && member_of(file, "caduceus") == Json(kind) &&
       has_only(file, {"caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor", "epochs"});
   if (!is_receipt) return tl::unexpected(med::ReceiptFault{ReceiptPart::file, Reject::json_structure});
   return ReceiptParser(file).parse(net);

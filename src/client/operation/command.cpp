@@ -1,8 +1,151 @@
 #include "client/operation/command.h"
 
 #include <algorithm>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "core/base/secret.h"
 
 namespace caduceus {
+namespace {
+
+using nlohmann::json;
+
+// Counts the letters that were changed, added or left out.
+std::size_t distance(std::string_view a, std::string_view b) {
+  std::vector<std::size_t> row(b.size() + 1);
+  for (std::size_t j = 0; j < row.size(); ++j) row[j] = j;
+  for (std::size_t i = 0; i < a.size(); ++i) {
+    std::size_t before = std::exchange(row[0], i + 1);
+    for (std::size_t j = 0; j < b.size(); ++j) {
+      const std::size_t changed = before + (a[i] == b[j] ? 0U : 1U);
+      before = row[j + 1];
+      row[j + 1] = std::min({row[j] + 1, row[j + 1] + 1, changed});
+    }
+  }
+  return row.back();
+}
+
+// Fills the variable of one option.
+class Value {
+ public:
+  Value(const OptionDescription& option, const json& value, Language language, const InputFiles& files)
+      : option_(option), value_(value), language_(language), files_(files) {}
+
+  Result<void> fill() const {
+    return std::visit([&](auto* to) { return fill(*to); }, option_.value);
+  }
+
+ private:
+  [[nodiscard]] tl::unexpected<Failure> fail(Phrase phrase, std::initializer_list<std::string> with = {}) const {
+    std::vector<std::string> all{option_.key()};
+    all.insert(all.end(), with);
+    all.resize(3);
+    return failure(say(language_, phrase, {all[0], all[1], all[2]}));
+  }
+
+  Result<void> fill(bool& to) const {
+    if (!value_.is_boolean()) return fail(Phrase::page_wants_flag);
+    to = value_.get<bool>();
+    return {};
+  }
+
+  Result<void> fill(std::string& to) const {
+    if (!value_.is_string()) return fail(Phrase::page_wants_text);
+    const auto& text = value_.get_ref<const std::string&>();
+    if (!option_.choices.empty() && std::ranges::find(option_.choices, text) == option_.choices.end()) {
+      std::string all;
+      for (const std::string& one : option_.choices) all += (all.empty() ? "" : ", ") + one;
+      return fail(Phrase::page_wants_choice, {all});
+    }
+    to = text;
+    return {};
+  }
+
+  Result<void> fill(std::filesystem::path& to) const {
+    std::string name;
+    TRY_VOID(fill(name));
+    auto path = option_.is_made ? files_.made(name) : files_.sent(name);
+    if (!path) return failure(say(language_, option_.is_made ? Phrase::page_bad_name : Phrase::page_no_file, {name}));
+    to = *std::move(path);
+    return {};
+  }
+
+  template <std::integral Number>
+  Result<void> fill(Number& to) const {
+    using Numbers = OptionDescription::Numbers;
+    std::uint64_t least = option_.numbers == Numbers::positive ? 1 : 0;
+    auto most = static_cast<std::uint64_t>(std::numeric_limits<Number>::max());
+    if (option_.range) least = std::max(least, option_.range->first), most = std::min(most, option_.range->second);
+    const bool may_be_negative = std::is_signed_v<Number> && option_.numbers == Numbers::any && !option_.range;
+    const std::string shown_least = may_be_negative ? std::to_string(std::numeric_limits<Number>::min()) : std::to_string(least);
+    const auto refused = [&] { return fail(Phrase::page_wants_number, {shown_least, std::to_string(most)}); };
+    if (value_.is_number_unsigned()) {
+      const auto number = value_.get<std::uint64_t>();
+      if (number < least || number > most) return refused();
+      to = static_cast<Number>(number);
+      return {};
+    }
+    if (!value_.is_number_integer() || !may_be_negative) return refused();
+    const auto number = value_.get<std::int64_t>();
+    if (number < static_cast<std::int64_t>(std::numeric_limits<Number>::min())) return refused();
+    to = static_cast<Number>(number);
+    return {};
+  }
+
+  template <class T>
+  Result<void> fill(std::optional<T>& to) const {
+    return fill(to.emplace());
+  }
+
+  template <class T>
+  Result<void> fill(std::vector<T>& to) const {
+    if (!value_.is_array()) return fail(Phrase::page_wants_list);
+    const auto [least, most] = option_.expected.value_or(std::pair(1, std::numeric_limits<int>::max()));
+    if (value_.size() < static_cast<std::size_t>(least) || value_.size() > static_cast<std::size_t>(most)) {
+      return fail(Phrase::page_wants_count, {std::to_string(least), std::to_string(most)});
+    }
+    to.clear();
+    for (const json& one : value_) TRY_VOID(Value(option_, one, language_, files_).fill(to.emplace_back()));
+    return {};
+  }
+
+  const OptionDescription& option_;
+  const json& value_;
+  Language language_;
+  const InputFiles& files_;
+};
+
+// Input is what came in a request. Its texts are wiped: one may be a PIN, of which only the option keeps a copy.
+struct Input {
+  json object;
+
+  explicit Input(const std::string& body) : object(json::parse(body, nullptr, false)) {}
+  Input(const Input&) = delete;
+  Input& operator=(const Input&) = delete;
+  ~Input() {
+    for (json& value : object) {
+      if (auto* const text = value.get_ptr<std::string*>()) wipe(text->data(), text->size());
+    }
+  }
+};
+
+Result<void> refuse_unknown(const std::string& key, const std::list<OptionDescription>& options, Language language) {
+  std::string nearest;
+  std::size_t least = 3;  // as many changes are another word
+  for (const OptionDescription& option : options) {
+    const std::string known = option.key();
+    const std::size_t away = known.starts_with(key) && !key.empty() ? 1 : distance(key.substr(0, 64), known);
+    if (away >= least || away >= known.size()) continue;
+    least = away;
+    nearest = known;
+  }
+  if (nearest.empty()) return failure(say(language, Phrase::page_unknown_key, {key}));
+  return failure(say(language, Phrase::page_meant_key, {key, nearest}));
+}
+
+}  // namespace
 
 std::string OptionDescription::key() const {
   const std::string first = names.substr(0, names.find(','));
@@ -94,5 +237,32 @@ Option Command::add(const std::string& names, OptionDescription::Value value, co
 }
 
 void Command::runs(std::function<Result<void>()> work) const { description_->work = std::move(work); }
+
+Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files) {
+  const std::list<OptionDescription>& options = command.description().options;
+  const Input input(body);
+  const json& object = input.object;
+  if (!object.is_object()) return failure(say(language, Phrase::page_wants_object));
+  std::set<const OptionDescription*> given;
+  for (const auto& [key, value] : object.items()) {
+    const auto option = std::ranges::find(options, key, &OptionDescription::key);
+    if (option == options.end()) return refuse_unknown(key, options, language);
+    TRY_VOID(Value(*option, value, language, files).fill());
+    if (value != false) given.insert(&*option);  // a flag that is false is one that was not given
+  }
+  for (const OptionDescription& option : options) {
+    if (!given.contains(&option)) {
+      if (option.is_required) return failure(say(language, Phrase::page_key_missing, {option.key(), option.description}));
+      continue;
+    }
+    for (const OptionDescription* const other : option.needs) {
+      if (!given.contains(other)) return failure(say(language, Phrase::page_key_needs, {option.key(), other->key()}));
+    }
+    for (const OptionDescription* const other : option.excludes) {
+      if (given.contains(other)) return failure(say(language, Phrase::page_key_excludes, {option.key(), other->key()}));
+    }
+  }
+  return {};
+}
 
 }  // namespace caduceus

@@ -1,5 +1,5 @@
 // Describes what can be asked of the program: commands, their options, and the rules that these keep. The command line
-// (app/command_line.h) and a page's requests (json_input.h) are taken apart by this description; help, manual and types
+// (app/command_line.h) and a page's requests (fill_input()) are taken apart by this description; help, manual and types
 // are made from it.
 #pragma once
 
@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include "client/words/phrases.h"
 #include "core/base/result.h"
 
 namespace caduceus {
@@ -118,5 +119,21 @@ void add_command(const Command& parent, const std::string& name, const std::stri
   options->declare(command);
   command.runs([options, run] { return run(*options); });
 }
+
+// InputFiles gives the paths of the files that a page names: a path itself never comes from a page.
+class InputFiles {
+ public:
+  virtual ~InputFiles() = default;
+
+  // Returns where a file lies that was sent whole. Nothing: there is none of this id.
+  [[nodiscard]] virtual std::optional<std::filesystem::path> sent(std::string_view id) const = 0;
+  // Returns where an operation makes what a page names so, in a folder that is there. Nothing: the name is not plain.
+  [[nodiscard]] virtual std::optional<std::filesystem::path> made(std::string_view name) const = 0;
+};
+
+// Takes a page's request apart by the description of an operation, as app/command_line.h does with a command line.
+// Fills the variables of the command's options from a JSON object, whose keys are the options' long names. Errors, in
+// this language: the body is none; a key is unknown; a value is of another type, or breaks a rule of its option.
+[[nodiscard]] Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files);
 
 }  // namespace caduceus

@@ -3,10 +3,67 @@
 // line, the pages' API, its description and the pages' types are made from the table.
 #pragma once
 
+#include <algorithm>
+#include <atomic>
+#include <cctype>
+#include <functional>
+#include <optional>
+#include <ranges>
+#include <string>
+#include <string_view>
+
 #include "client/operation/command.h"
 #include "client/operation/report.h"
+#include "client/words/refusals.h"
+#include "core/base/bytes.h"
 
 namespace caduceus {
+
+// What a person works with while a program of hers is open: it speaks her language, says how long work goes on, and
+// leaves her folder to other programs between two operations.
+class Session {
+ public:
+  explicit Session(Language language) : language_(language) {}
+  Session(const Session&) = delete;
+  Session& operator=(const Session&) = delete;
+  virtual ~Session() = default;
+
+  // Takes the folder: no other program has it until leave(). Does nothing if it is taken already. Errors: another
+  // program does not leave.
+  [[nodiscard]] virtual Result<void> enter() = 0;
+  virtual void leave() = 0;
+
+  [[nodiscard]] Language language() const { return language_; }
+  void speak(Language language) { language_ = language; }
+  [[nodiscard]] std::string say(Phrase phrase, std::initializer_list<std::string> with = {}) const {
+    return caduceus::say(language_, phrase, with);
+  }
+  // Say a failure of code that knows no language.
+  [[nodiscard]] std::string say(const Failure& why) const { return in_words(language_, why); }
+  template <class T>
+  [[nodiscard]] Result<T> said(Result<T> done) const {
+    if (done) return done;
+    return failure(say(done.error()));
+  }
+  [[nodiscard]] tl::unexpected<Failure> fail(Phrase phrase, std::initializer_list<std::string> with = {}) const {
+    return failure(say(phrase, with));
+  }
+  // Says what was refused here, why, and what to do.
+  [[nodiscard]] tl::unexpected<Failure> refused(const std::string& what, Reject reason) const {
+    return fail(Phrase::refused_in_words, {what, in_words(language_, reason)});
+  }
+  [[nodiscard]] tl::unexpected<Failure> refused(Phrase what, Reject reason) const { return refused(say(what), reason); }
+
+  // Long work says how far it is, in a sentence. REQUIRES: `hear` may be called on any thread that works.
+  void on_progress(std::function<void(const std::string&)> hear) { hear_ = std::move(hear); }
+  void tell(const std::string& how_far) const {
+    if (hear_) hear_(how_far);
+  }
+
+ private:
+  std::atomic<Language> language_;  // a page may change it while another operation works
+  std::function<void(const std::string&)> hear_;
+};
 
 // REQUIRES: S is a Session.
 template <class S>
@@ -39,5 +96,39 @@ template <class S, class Input>
 struct NoInput {
   void declare(const Command& /*command*/) {}
 };
+
+// People give an operation ids whole or only their beginning, in either case, with the spaces and line breaks that came
+// along with a copy.
+// Text without white space, in lower case.
+[[nodiscard]] inline std::string trimmed_id(std::string_view text) {
+  std::string trimmed;
+  for (const char one : text) {
+    if (std::isspace(static_cast<unsigned char>(one)) == 0) trimmed += static_cast<char>(std::tolower(static_cast<unsigned char>(one)));
+  }
+  return trimmed;
+}
+
+// Returns the one of `known` (byte arrays) whose hexadecimal digits begin with `text`. Nothing: none does, or several do, or `text` is empty.
+template <std::ranges::forward_range Ids>
+[[nodiscard]] auto choose_id(std::string_view text, const Ids& known) -> std::optional<std::ranges::range_value_t<Ids>> {
+  const std::string beginning = trimmed_id(text);
+  if (beginning.empty()) return std::nullopt;
+  const auto is_meant = [&](const auto& id) { return to_hex(id).starts_with(beginning); };
+  const auto found = std::ranges::find_if(known, is_meant);
+  if (found == std::ranges::end(known) ||
+      std::ranges::find_if(std::next(found), std::ranges::end(known), is_meant) != std::ranges::end(known)) {
+    return std::nullopt;
+  }
+  return *found;
+}
+
+// Reads exactly as many bytes as T has, in hexadecimal. Errors: the text is anything else.
+template <class T>
+[[nodiscard]] Result<T> parse_hex(const Session& session, const std::string& text) {
+  const auto bytes = from_hex(trimmed_id(text));
+  const auto value = bytes ? decode<T>(*bytes) : reject(Reject::too_short);
+  if (!value) return session.fail(Phrase::bad_hex, {text, std::to_string(2 * T{}.size())});
+  return *value;
+}
 
 }  // namespace caduceus

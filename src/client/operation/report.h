@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/bytes.h"
 #include "core/base/number.h"
 
 namespace caduceus {
@@ -85,5 +86,12 @@ struct Report {
 
 // Returns a time for people: "2026-11-30 12:11:00 UTC".
 [[nodiscard]] std::string to_text(Time time);
+
+// Holds a record as a page shows it, or as it is downloaded.
+struct RecordContent {
+  std::string media_type;
+  std::string file_name;
+  Bytes bytes;
+};
 
 }  // namespace caduceus

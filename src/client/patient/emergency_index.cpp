@@ -2,19 +2,49 @@
 
 #include <thread>
 
-#include "client/patient/slot_keepers.h"
-#include "client/patient/wallet_on_med.h"
+#include "client/patient/wallet.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_index.h"
-#include "core/roles/patient/patient_notes.h"
+#include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/patient_records.h"
 #include "host/fhir/bundle.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
+
+// Fetches the slot that a recovered wallet lacks.
+Result<roles::EncodedSlot> bytes_of_slot(Wallet& wallet, const Bytes32& slot, std::span<const Identity> places) {
+  roles::WriteSet step = wallet.step();
+  if (auto own = step.get(pat::own_slots, Byte{0}); own && roles::hash_of_slot(*own) == slot) return *std::move(own);
+  for (const Identity& hospital : places) {
+    auto response = wallet.hospitals().exchange(hospital, roles::about_slot(roles::AskSlot{wallet.self().identity(), slot, {}}));
+    auto* const given = response ? std::get_if<roles::HolderAnswer>(&*response) : nullptr;
+    if (given == nullptr) continue;
+    roles::EncodedSlot fetched{std::move(given->message.value)};
+    if (roles::hash_of_slot(fetched) != slot) continue;
+    step.put(pat::own_slots, Byte{0}, fetched);
+    TRY_VOID(wallet.commit(step));
+    return fetched;
+  }
+  return wallet.fail(Phrase::slot_is_lost);
+}
+
+// The slot's bytes go only to a hospital that lacks them, and `had_it` becomes false then.
+Result<void> leave_slot_at(Wallet& wallet, const Identity& hospital, roles::KeepSlot keep, std::span<const Identity> places, bool& had_it) {
+  TRY(const auto answer, wallet.hospitals().try_ask<roles::Done>(hospital, roles::about_slot(keep)));
+  const auto* const refusal = std::get_if<Refusal>(&answer);
+  if (refusal == nullptr) return {};
+  if (refusal->reason.value != name(Reject::keyslot_unknown)) return RecordsClient::unexpected(hospital, *refusal);
+  had_it = false;
+  TRY(keep.slot, bytes_of_slot(wallet, keep.hash, places));
+  TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, roles::about_slot(keep)));
+  return {};
+}
+
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t calls_at_once = med::PoolLimits{}.account_calls;
@@ -201,6 +231,43 @@ Result<void> make_round(Wallet& wallet) {
 }
 
 }  // namespace
+
+Result<void> leave_slot(Wallet& wallet) {
+  TRY(const roles::Card card, wallet.card());
+  const pat::SlotSetting setting{wallet.chains().hospitals(), card.relay};
+  const auto vault = pat::vault_of(wallet.step());
+  const std::vector<Identity> places = pat::places_for_slot(*vault, setting);
+  std::vector<Identity> keepers;
+  std::string troubles;
+  for (const Identity& hospital : places) {
+    if (keepers.size() == med::IndexLimits::holders) break;
+    bool had_it = vault->is_held && std::ranges::count(vault->holders.items, hospital) > 0;
+    const auto left = leave_slot_at(wallet, hospital, {card, vault->slot.matching, {}}, places, had_it);
+    if (left || had_it) keepers.push_back(hospital);
+    if (!left) troubles += "\n  " + wallet.say(left.error());
+  }
+  roles::WriteSet step = wallet.step();
+  const auto kept = pat::slot_is_kept(step, setting, keepers, troubles.empty(), wall_clock());
+  TRY_VOID(wallet.commit(step));
+  if (!kept)
+    return wallet.fail(Phrase::too_few_keepers, {std::to_string(keepers.size()), std::to_string(setting.least_keepers()), troubles});
+  return {};
+}
+
+bool is_slot_upkeep_due(Wallet& wallet) {
+  if (!pat::has_matching_slot(wallet.step())) return false;
+  const auto card = wallet.card();
+  return card && pat::is_upkeep_due(wallet.step(), {wallet.chains().hospitals(), card->relay}, wall_clock());
+}
+
+void look_for_custody(Wallet& wallet) {
+  roles::WriteSet step = wallet.step();
+  if (!pat::vault_of(step) || pat::has_matching_slot(step) || pat::should_enrol_again(step)) return;
+  const auto proven = wallet.chains().sup().client().prove({sup::SnapshotTrie::state, {sup::StateKey::custody()}}, Height(0));
+  if (!proven || !proven->value) return;
+  step.put(pat::custody_seen, Byte{0}, true);
+  static_cast<void>(wallet.commit(step));  // SUP is asked again otherwise
+}
 
 Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
   TRY(const std::string address, wallet.chains().network().records_of(hospital));

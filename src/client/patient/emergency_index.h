@@ -7,6 +7,16 @@
 
 namespace caduceus {
 
+// Leaves a patient's keyslot of version 3 at the hospitals (docs/protocol.md §13).
+// Asks the members to keep the slot, until as many have it as MED can name. One that had it before and does not answer
+// now stays named. Failure: fewer than 2k − 1 have it; neither the wallet nor a hospital has its bytes.
+[[nodiscard]] Result<void> leave_slot(Wallet& wallet);
+// Says whether leave_slot() is due again, for a slot that is on MED.
+[[nodiscard]] bool is_slot_upkeep_due(Wallet& wallet);
+
+// Asks SUP whether the hospitals hold the vault's key, for as long as that would be news to a patient with an older slot.
+void look_for_custody(Wallet& wallet);
+
 // Puts into the index what is missing, writes anew what is out of date, and takes out what was corrected, withdrawn or
 // erased. MED takes so many calls of an account at a time; the rest goes as these become final, for as long as
 // `patience`. With a patience of 0 one round is made, nothing is waited for, and what is left over is no failure.

@@ -91,7 +91,7 @@ std::size_t count_indexed(const roles::WriteSet& step) {
       pat::records_of(step), [&](const pat::HeldRecord& one) { return step.get(pat::indexed_records, one.htxm()).has_value(); }));
 }
 
-Result<Report> publish(Wallet& wallet, const PublishInput& input) {
+Result<Report> publish_index(Wallet& wallet, const PublishInput& input) {
   if (!pat::vault_of(wallet.step())) return wallet.fail(Phrase::no_index_yet);
   const std::size_t before = count_indexed(wallet.step());
   TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(input.patience)));
@@ -108,7 +108,7 @@ Result<Report> publish(Wallet& wallet, const PublishInput& input) {
 void add_emergency_index(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation("biometrics enrol", "lock your index by a scan, and give the keyslot to hospitals",
                             "patient biometrics enrol --dir pat-a --scan left-eye --holder h1 --holder h3", enrol));
-  table.push_back(operation("publish", "put your records into your index on MED", "patient publish --dir pat-a", publish));
+  table.push_back(operation("publish", "put your records into your index on MED", "patient publish --dir pat-a", publish_index));
 }
 
 }  // namespace caduceus

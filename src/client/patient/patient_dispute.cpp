@@ -1,7 +1,8 @@
 // caduceus patient dispute: what she says against an emergency request (docs/protocol.md §7).
-#include "client/operation/chosen_id.h"
+#include "client/operation/operation.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "core/roles/patient/patient_accesses.h"
 
 namespace caduceus {
 namespace {
@@ -60,6 +61,21 @@ Result<Report> dispute(Wallet& wallet, const DisputeInput& input) {
 void add_disputes(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation("dispute", "say on SUP that an emergency request was wrong",
                             "patient dispute 5d12ab34 --dir pat-a --words 'I was awake.'", dispute));
+}
+
+Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDispute& dispute) {
+  namespace pat = roles::patient;
+  const roles::WriteSet step = wallet.step();
+  const auto emergency = step.get(pat::found_emergencies, dispute.transaction.terms.htxu);
+  if (!emergency || emergency->records.items.empty()) return {};
+  roles::DisputedRecords disputed;
+  disputed.dispute = dispute.hash();
+  for (const pat::RecordName& name : emergency->records.items) {
+    const auto record = pat::record_at(step, name);
+    disputed.records.items.push_back({name.hospital, name.place, record ? record->notice.title : Text<0, 256>{}});
+  }
+  TRY_VOID(wallet.hospitals().ask<roles::Done>(dispute.hospital, std::move(disputed)));
+  return {};
 }
 
 }  // namespace caduceus

@@ -1,12 +1,10 @@
 // caduceus patient read: her records as files.
 #include <nlohmann/json.hpp>
 
+#include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
-#include "client/patient/record_content.h"
-#include "client/patient/record_download.h"
-#include "client/patient/record_words.h"
 #include "core/base/shown_text.h"
-#include "host/store/part_file.h"
+#include "host/store/large_file.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {

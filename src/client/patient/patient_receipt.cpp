@@ -1,9 +1,9 @@
 // caduceus patient receipt: one file that shows anybody that a record of hers is unchanged (docs/protocol.md §5,
 // Receipts).
 #include "client/network/receipt_file.h"
+#include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
-#include "client/patient/record_content.h"
-#include "core/sup/commit_search.h"
+#include "core/sup/query.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {

@@ -1,12 +1,12 @@
 // caduceus patient status: what the wallet has, what waits for her, and what she should do now.
 #include <nlohmann/json.hpp>
 
-#include "client/patient/grant_words.h"
+#include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
-#include "core/roles/patient/patient_slot_upkeep.h"
+#include "core/roles/patient/patient_matching.h"
 
 namespace caduceus {
 namespace {

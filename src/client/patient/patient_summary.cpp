@@ -2,10 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
-#include "client/patient/patient_summary_document.h"
 #include "client/patient/patient_sync.h"
-#include "client/patient/record_words.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/patient_index.h"
 

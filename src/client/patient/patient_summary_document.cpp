@@ -1,5 +1,4 @@
-#include "client/patient/patient_summary_document.h"
-
+#include "client/patient/patient_summary.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/ips.h"
 

@@ -3,17 +3,14 @@
 
 #include <set>
 
-#include "client/patient/departed_hospitals.h"
 #include "client/patient/emergency_index.h"
-#include "client/patient/patient_disputed_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/recovery.h"
-#include "client/patient/slot_keepers.h"
+#include "client/patient/wallet.h"
 #include "client/patient/wallet_backup.h"
-#include "client/patient/wallet_on_med.h"
 #include "client/words/refusals.h"
-#include "core/chain/sup_body.h"
-#include "core/roles/patient/patient_slot_upkeep.h"
+#include "core/chain/sup_transaction.h"
+#include "core/roles/patient/patient_matching.h"
 
 namespace caduceus {
 namespace {

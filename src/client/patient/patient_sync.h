@@ -2,10 +2,19 @@
 #pragma once
 
 #include "client/consortium/member_backup.h"
+#include "client/network/joining.h"
 #include "client/operation/operation.h"
+#include "client/operation/report.h"
 #include "client/patient/wallet.h"
+#include "core/roles/patient/patient_accesses.h"
 
 namespace caduceus {
+
+// Takes a patient from an invitation to a wallet that her hospital knows.
+// Enrols her, opens her account, makes her card with the hospital that invites as the keeper of her mail, and visits it.
+// Wherever it stops, the same call goes on. Errors: as join(), Wallet::open() and visit_hospital().
+[[nodiscard]] Result<Report> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
+                                           const Speaker& speaker);
 
 struct Visited {
   bool is_first = false;  // keys were agreed on just now
@@ -67,5 +76,17 @@ struct ListInput {
 };
 // Ends a list: as of when it is, and what troubled the sync.
 void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);
+
+// Follows a patient's records and mail when a hospital of hers has gone (docs/protocol.md §14, "A hospital closes").
+// Looks whether the consortium has changed. For each hospital of hers that has gone she visits its successor, and another
+// hospital keeps her mail and her keyslot. REQUIRES: her mail is read after this, not before. Errors: her tables cannot be
+// written. What a hospital does not answer is a trouble, and is done the next time.
+[[nodiscard]] Result<void> follow_departures(Wallet& wallet, std::vector<std::string>& troubles);
+
+// Tells the hospital that backed a disputed emergency request which records it was for (docs/protocol.md §7).
+// Sends places and titles of the records, as the wallet has them, so that whoever answers knows what the dispute is
+// about. An opening of the index has no records: then nothing is sent. REQUIRES: the hospital has the dispute's words.
+// Errors: nobody answers, or the hospital runs release 0.1.0. The dispute stands without them.
+[[nodiscard]] Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDispute& dispute);
 
 }  // namespace caduceus

@@ -1,8 +1,11 @@
-// caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4).
+// caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
+// that invites her, and the successor of one that has gone.
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "core/roles/patient/patient.h"
+#include "core/roles/patient/patient_index.h"
 
 namespace caduceus {
 namespace {
@@ -41,6 +44,37 @@ Result<T> agree(Wallet& wallet, const Identity& hospital, RecordRequest request)
     return wallet.fail(Phrase::other_keys_there, {short_name(hospital)});
   }
   return RecordsClient::unexpected(hospital, response);
+}
+
+// Returns the member that has what this hospital had. For one that went without a successor, any member does.
+Identity heir_of(const CommitteeChain& committees, Identity hospital) {
+  while (const SeatChange* const gone = committees.departure_of(hospital)) {
+    hospital = gone->successor.value_or(committees.newest().seats.front().hospital);
+  }
+  return hospital;
+}
+
+Result<void> follow(Wallet& wallet, const Identity& gone, pat::Departure departure, const Identity& heir) {
+  const auto vault = pat::vault_of(wallet.step());
+  const bool had_slot = vault && vault->slot.keyslot && std::ranges::count(vault->holders.items, gone) > 0;
+  if (departure.had_mail) {
+    TRY_VOID(wallet.make_card(heir));
+    // Her hospitals write again what was lost with the mailbox.
+    for (const Identity& hospital : pat::visited(wallet.step())) {
+      TRY_VOID(visit_hospital(wallet, hospital));
+      static_cast<void>(wallet.hospitals().exchange(hospital, roles::TellAgain{}));
+    }
+  }
+  if (had_slot || (departure.successor && pat::visit_at(wallet.step(), gone))) {
+    TRY_VOID(visit_hospital(wallet, heir));
+    // What the heir wrote about the other's records before the wallet knew of the departure was refused.
+    TRY_VOID(wallet.hospitals().ask<roles::Done>(heir, roles::TellAgain{}));
+  }
+  roles::WriteSet step = wallet.step();
+  pat::replace_holder(step, gone, heir);
+  departure.is_followed = true;
+  step.put(pat::departures, gone, departure);
+  return wallet.commit(step);
 }
 
 }  // namespace
@@ -105,6 +139,46 @@ void add_visits(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(
       "visit", "you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again",
       "patient visit --dir pat-a --hospital h2", visit));
+}
+
+Result<Report> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
+                             const Speaker& speaker) {
+  const Identity& hospital = invitation.hospital;
+  TRY_VOID(join(invitation, folder, passphrase, speaker));
+  TRY(const auto wallet, Wallet::open(folder, std::move(passphrase), speaker.language()));
+  if (!std::filesystem::exists(folder / "card")) TRY_VOID(wallet->make_card(hospital));
+  speaker.tell(Phrase::start_visits, {short_name(hospital)});
+  TRY(const Visited visited, visit_hospital(*wallet, hospital));
+
+  Report report{{"identity", "", to_string(invitation.newcomer)},
+                {"hospital", "", short_name(hospital)},
+                {"folder", "", folder.string()},
+                {"card", "", (folder / "card").string()}};
+  report.say(speaker.say(Phrase::start_done_patient, {short_name(hospital), folder.string()}));
+  if (const std::string news = in_words(*wallet, visited.backup); !news.empty()) report.say(news);
+  return report.say(speaker.say(Phrase::start_next, {"patient", folder.string()}));
+}
+
+Result<void> follow_departures(Wallet& wallet, std::vector<std::string>& troubles) {
+  wallet.chains().look_for_epochs();
+  const CommitteeChain committees = wallet.chains().committees();
+  std::vector<Identity> gone;
+  roles::WriteSet noted = wallet.step();
+  for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
+    const SeatChange& change = committees.at(epoch).began->closing.change;
+    if (!change.unseats()) continue;
+    gone.push_back(change.hospital);
+    if (noted.get(pat::departures, change.hospital)) continue;
+    TRY(const roles::Card card, wallet.card());
+    noted.put(pat::departures, change.hospital, pat::Departure{change.successor, card.relay == change.hospital, false});
+  }
+  if (!noted.writes().empty()) TRY_VOID(wallet.commit(noted));
+  for (const Identity& hospital : gone) {
+    const pat::Departure departure = *wallet.step().get(pat::departures, hospital);
+    const auto done = departure.is_followed ? Result<void>() : follow(wallet, hospital, departure, heir_of(committees, hospital));
+    if (!done) troubles.push_back(wallet.say(done.error()));
+  }
+  return {};
 }
 
 }  // namespace caduceus

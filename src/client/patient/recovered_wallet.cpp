@@ -1,6 +1,4 @@
-#include "client/patient/recovered_wallet.h"
-
-#include "client/patient/backup_client.h"
+// Asks hospitals about sealed backups, and brings a lost wallet back from the newest one (recovery.h).
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_recovery.h"
@@ -9,6 +7,9 @@
 
 namespace caduceus {
 namespace {
+
+constexpr std::chrono::seconds connecting{5};
+constexpr std::chrono::seconds backup_patience{30};  // for 256 KiB over a slow line
 
 namespace pat = roles::patient;
 
@@ -102,6 +103,15 @@ std::string lines(const std::vector<std::string>& all) {
 }
 
 }  // namespace
+
+Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const ExpectedServer& server, const Trust& trust,
+                                             const roles::BackupRequest& request) {
+  TRY(Client client, Client::connect({address, std::nullopt, server, roles::most_backup_answer, trust}, connecting));
+  TRY(const Bytes bytes, client.call(encode(request), backup_patience));
+  auto answer = decode<roles::BackupAnswer>(bytes);
+  if (!answer) return failure("{0}: {1}", {address, Failure("it answered what was not asked")});
+  return *std::move(answer);
+}
 
 Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder, const Recoverer& who) {
   const Language language = who.language;

@@ -1,7 +1,6 @@
 // caduceus patient recovery: the code, and where the sealed backups are.
 #include "client/patient/recovery.h"
 
-#include "client/patient/backup_client.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_recovery.h"

@@ -1,10 +1,24 @@
-// Keeps a wallet recoverable (docs/protocol.md, "Recovery"): what must not be lost is sealed under her recovery code, and
-// lies at her relay and one more hospital. recovered_wallet.h gets it back.
+// Saves a patient's records from the loss of her wallet or her keys (docs/protocol.md, "Recovery"). What must not be
+// lost is sealed under her recovery code, and lies at her relay and one more hospital.
 #pragma once
 
+#include <filesystem>
+#include <functional>
+
+#include "client/operation/report.h"
 #include "client/patient/wallet.h"
+#include "client/words/phrases.h"
+#include "core/base/result.h"
+#include "core/roles/sealed_backup.h"
+#include "host/net/client.h"
 
 namespace caduceus {
+
+// Asks hospitals about sealed backups (core/roles/sealed_backup.h) without a certificate: none learns who asks.
+// Sends one request. A hospital is known by `trust`; without it, anybody may answer.
+// Failure: as Client::connect() and call(); it answered something else.
+[[nodiscard]] Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const ExpectedServer& server, const Trust& trust,
+                                                           const roles::BackupRequest& request);
 
 // How safe the wallet is.
 struct RecoveryStanding {
@@ -24,5 +38,24 @@ void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles);
 // Takes over what another copy of the wallet has left since, as the program on a computer does when she enrols her eye
 // there. Errors: that copy has replaced the code.
 [[nodiscard]] Result<void> catch_up(Wallet& wallet);
+
+// Whoever recovers a wallet.
+struct Recoverer {
+  Language language = Language::english;
+  std::function<void(const std::string&)> tell;               // hears how far it is
+  std::function<Result<SecretBytes>()> choose_passphrase;  // is asked once, when the wallet was found
+};
+
+// Brings a lost wallet back by its recovery code.
+// Asks every hospital that it hears of, restores the newest backup into a folder in which nobody has enrolled, and lets
+// her hospitals write to her of her records again. Errors: a mistyped code; nobody to ask; no hospital that answers has a
+// backup by this code.
+[[nodiscard]] Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder, const Recoverer& who);
+
+// Takes a patient's records from keys that somebody else may have to those of a new wallet (docs/protocol.md §4,
+// "Re-admission"). What was granted by the old keys ends.
+// Has each hospital of the old wallet re-admit her under the name of the new one. A hospital that does not is a trouble,
+// and the same call goes on there. Errors: both wallets are one patient's, or of two networks.
+[[nodiscard]] Result<Report> replace_keys(Wallet& old, Wallet& wallet);
 
 }  // namespace caduceus

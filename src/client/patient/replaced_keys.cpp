@@ -1,7 +1,5 @@
-#include "client/patient/replaced_keys.h"
-
-#include "client/patient/departed_hospitals.h"
 #include "client/patient/patient_sync.h"
+#include "client/patient/recovery.h"
 
 namespace caduceus {
 namespace {

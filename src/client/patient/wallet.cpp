@@ -1,10 +1,13 @@
 #include "client/patient/wallet.h"
 
 #include <algorithm>
+#include <charconv>
+#include <optional>
 
-#include "client/operation/chosen_id.h"
-#include "client/patient/chosen_records.h"
+#include "client/operation/operation.h"
 #include "client/words/refusals.h"
+#include "core/med/emr_index.h"
+#include "core/roles/patient/patient_index.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -14,6 +17,23 @@ Result<std::vector<ChosenRecord>> parse(const Wallet& wallet, const std::string&
   auto chosen = parse_records(text);
   if (!chosen) return wallet.fail(Phrase::bad_place, {chosen.error()});
   return *std::move(chosen);
+}
+
+std::optional<std::uint32_t> parse_number(std::string_view text) {
+  std::uint32_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return number;
+}
+
+std::optional<RecordPlace> parse_place(std::string_view text) {
+  const std::size_t dot = text.find('.');
+  if (dot == std::string_view::npos) return std::nullopt;
+  const auto batch = parse_number(text.substr(0, dot));
+  const auto index = parse_number(text.substr(dot + 1));
+  if (!batch || !index) return std::nullopt;
+  const RecordPlace place{*batch, *index};
+  return place.check() ? std::optional(place) : std::nullopt;
 }
 
 }  // namespace
@@ -128,6 +148,72 @@ Result<roles::patient::HeldRecord> find_record(const Wallet& wallet, const std::
   if (found.empty()) return wallet.refused(Phrase::no_bytes, Reject::record_unknown);
   if (found.size() > 1) return wallet.fail(Phrase::several_places, {to_string(wanted.place), names});
   return std::move(found.front());
+}
+
+tl::expected<std::vector<ChosenRecord>, std::string> parse_records(std::string_view text) {
+  const std::string trimmed = trimmed_id(text);
+  std::vector<ChosenRecord> all;
+  for (std::string_view left = trimmed;;) {
+    const std::size_t comma = left.find(',');
+    const std::string_view one = left.substr(0, comma);
+    const std::size_t colon = one.rfind(':');
+    const auto place = parse_place(colon == std::string_view::npos ? one : one.substr(colon + 1));
+    if (!place || colon == 0) return tl::unexpected(std::string(one));
+    all.push_back({colon == std::string_view::npos ? std::string() : std::string(one.substr(0, colon)), *place});
+    if (comma == std::string_view::npos) return all;
+    left.remove_prefix(comma + 1);
+  }
+}
+
+namespace pat = roles::patient;
+
+Result<void> look_at_records(Wallet& wallet) {
+  roles::WriteSet step = wallet.step();
+  for (const pat::HeldRecord& record : pat::records_of(step)) {
+    if (record.on_med && record.on_med->is_final) continue;
+    TRY(const auto found, wallet.med().find(record.htxm()));
+    std::optional<pat::OnMed> now;
+    if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};
+    pat::seen_on_med(step, record.name(), now);
+  }
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
+}
+
+Result<std::uint64_t> next_call(Wallet& wallet) {
+  TRY(const PatientAccount* const account, wallet.account());
+  TRY(const auto value, wallet.med().state(med::StateKey::calls(account->terms.account)));
+  std::uint64_t next = 0;
+  if (value) {
+    const auto number = decode<std::uint64_t>(*value);
+    if (!number) return wallet.refused(Phrase::not_published, number.error());
+    next = *number;
+  }
+  roles::WriteSet step = wallet.step();
+  pat::calls_are_final(step, next);
+  TRY_VOID(wallet.commit(step));
+  return next;
+}
+
+Result<void> submit_calls(Wallet& wallet) {
+  for (const med::SignedCall& call : pat::calls_to_submit(wallet.step())) {
+    TRY(const auto refusal, wallet.med().submit(call));
+    if (!refusal) continue;
+    const std::string& reason = refusal->reason.value;
+    // The call waits there, is in a block already, or has no room yet.
+    const bool is_known = reason == name(Reject::pool_known) || reason == name(Reject::call_number) || reason == name(Reject::pool_share);
+    if (!is_known) return wallet.fail(Phrase::refused_in_words, {wallet.say(Phrase::not_published), in_words(wallet.language(), *refusal)});
+  }
+  return {};
+}
+
+Result<void> look_at_calls(Wallet& wallet) {
+  if (pat::calls_to_submit(wallet.step()).empty()) return {};
+  TRY_VOID(next_call(wallet));
+  return submit_calls(wallet);
+}
+
+Result<std::optional<Bytes>> stored_on_med(Wallet& wallet, const Bytes& key) {
+  return wallet.med().state(med::StateKey::storage(med::emr_index_name, key));
 }
 
 }  // namespace caduceus

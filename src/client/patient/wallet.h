@@ -2,19 +2,25 @@
 // her hospitals.
 //
 //   DIR/member.keystore, account.keystore   her keys (member.h)
-//   DIR/genesis, network.json, anchor       what she trusts, and whom she asks (chain_reader.h, med_reader.h)
+//   DIR/genesis, network.json, anchor       what she trusts, and whom she asks (chain_reader.h)
 //   DIR/rocksdb/                            what she keeps, sealed by a key of hers (host/runtime/sealed_tables.h)
-//   DIR/card                                what she hands to hospitals and doctors (core/roles/card.h)
+//   DIR/card                                what she hands to hospitals and doctors (core/roles/letter.h)
 //   DIR/received/                           what operations made for a page, until it is saved elsewhere
 //   DIR/last-backup                         where the newest backup lies, and what it has (member_backup.h)
 #pragma once
 
-#include "client/network/med_reader.h"
-#include "client/network/records_client.h"
-#include "client/operation/session.h"
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "client/network/chain_reader.h"
+#include "client/network/node_client.h"
+#include "client/operation/operation.h"
+#include "core/crypto/key_agreement.h"
 #include "core/roles/patient/patient_grants.h"
 #include "host/runtime/sealed_tables.h"
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 
@@ -90,5 +96,31 @@ class Wallet final : public Session {
 [[nodiscard]] Result<std::vector<RecordPlace>> parse_places(const Wallet& wallet, const Identity& hospital, const std::string& text);
 // Finds one of her records: "h2:1.2", or "1.2" if only one hospital has such a one.
 [[nodiscard]] Result<roles::patient::HeldRecord> find_record(const Wallet& wallet, const std::string& text);
+
+// A record as people name it on the command line: "1.2", "h2:1.2". Several have commas between them.
+struct ChosenRecord {
+  std::string hospital;  // empty: the text names none
+  RecordPlace place;
+
+  friend bool operator==(const ChosenRecord&, const ChosenRecord&) = default;
+};
+
+// Reads one or more records. White space and the case of letters do not matter. Errors: the part that names no record.
+[[nodiscard]] tl::expected<std::vector<ChosenRecord>, std::string> parse_records(std::string_view text);
+
+// What a wallet has on MED: its records, and under its account calls of the EMR index.
+
+// Sees where each record stands now. What is final stays so, and is not looked for again.
+[[nodiscard]] Result<void> look_at_records(Wallet& wallet);
+
+// Sees which of the wallet's calls are in a final block of MED. Returns the number of the account's next one.
+[[nodiscard]] Result<std::uint64_t> next_call(Wallet& wallet);
+// Hands all calls that wait to a node of MED. Which node does not matter, since what is final is looked up.
+[[nodiscard]] Result<void> submit_calls(Wallet& wallet);
+// Sees which calls are final, and hands in the others again.
+[[nodiscard]] Result<void> look_at_calls(Wallet& wallet);
+
+// Reads what stands in her index under a key after the newest anchored block.
+[[nodiscard]] Result<std::optional<Bytes>> stored_on_med(Wallet& wallet, const Bytes& key);
 
 }  // namespace caduceus

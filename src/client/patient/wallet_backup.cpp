@@ -1,15 +1,13 @@
 #include "client/patient/wallet_backup.h"
 
 #include "client/patient/patient_operations.h"
+#include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
-#include "core/roles/patient/patient_disputes.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_letters.h"
-#include "core/roles/patient/patient_notes.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_recovery.h"
-#include "core/roles/patient/patient_visits.h"
 
 namespace caduceus {
 namespace {

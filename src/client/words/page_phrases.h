@@ -1,6 +1,7 @@
-// Holds what is said about the pages and `caduceus try` (phrases.h).
+// Holds what is said on pages, and by the commands that serve them (phrases.h).
 #pragma once
 
+// What is said about the pages and `caduceus try`.
 #define CADUCEUS_PAGE_PHRASES(X)                                                                                                                                                                                 \
   /* What a hospital's node says when it begins. */                                                                                                                                                              \
   X(node_ports, "ports of SUP, MED, records", "SUP、MED 和病历的端口")                                                                                                                                           \
@@ -52,3 +53,136 @@
     "“{0}”不是最近一小时内发送到此处的文件：请重新选择文件")                                                                                                                                                     \
   X(page_bad_name, "\"{0}\" is no plain file name: it may have no /, and does not begin with a dot",                                                                                                             \
     "“{0}”不是普通的文件名：不能含有 /，也不能以点开头")
+
+// What is said about the pages of a house, where each person signs in.
+#define CADUCEUS_HOUSE_PHRASES(X)                                                                                                                                                                                                                                                           \
+  /* Who signs in. */                                                                                                                                                                                                                                                                       \
+  X(house_sign_in, "sign in first: this browser is not signed in, or was not used for long", "请先登录：本浏览器尚未登录，或长时间未使用")                                                                                                                                                  \
+  X(house_wrong, "the name or the passphrase is not right", "姓名或口令不正确")                                                                                                                                                                                                             \
+  X(house_wait, "too many wrong passphrases were typed: try again in {0} seconds", "口令输错次数过多：请在 {0} 秒后重试")                                                                                                                                                                   \
+  X(house_passphrase_short, "the passphrase is too short: take at least {0} characters, best some words that nobody guesses",                                                                                                                                                               \
+    "口令太短：至少需要 {0} 个字符，最好用几个别人猜不到的词")                                                                                                                                                                                                                              \
+  /* Security keys. */                                                                                                                                                                                                                                                                      \
+  X(house_key_refused, "the security key was not accepted: try again, with the key that you added here",                                                                                                                                                                                    \
+    "安全密钥未被接受：请用您在此处添加的密钥重试")                                                                                                                                                                                                                                         \
+  X(house_key_without_pin, "the security key asked for no PIN and no finger: give it a PIN first",                                                                                                                                                                                          \
+    "安全密钥没有要求 PIN 或指纹：请先为它设置 PIN")                                                                                                                                                                                                                                        \
+  X(house_key_copied, "somebody may have a copy of this security key, since it counts backwards: remove it, and tell your hospital",                                                                                                                                                        \
+    "此安全密钥的计数出现倒退，可能已被复制：请将其移除，并告知医院")                                                                                                                                                                                                                       \
+  X(house_key_late, "this took too long, or was done before: begin again", "等待时间过长，或已完成过：请重新开始")                                                                                                                                                                          \
+  X(house_key_elsewhere, "your security key works only where you added it: open this page as https://{0}",                                                                                                                                                                                  \
+    "您的安全密钥只能在添加时的地址使用：请以 https://{0} 打开本页")                                                                                                                                                                                                                        \
+  X(house_keys_full, "you have {0} security keys already: remove one first", "您已有 {0} 个安全密钥：请先移除一个")                                                                                                                                                                         \
+  X(house_keys_forgotten, "Who signs in with {0} needs the passphrase alone now, until a security key is added again.",                                                                                                                                                                     \
+    "{0} 的主人现在只凭口令即可登录，直到再次添加安全密钥。")                                                                                                                                                                                                                               \
+  X(house_no_keys, "there is no security key in {0}: give the folder of the person who lost it",                                                                                                                                                                                            \
+    "{0} 中没有安全密钥：请给出丢失密钥者的文件夹")                                                                                                                                                                                                                                         \
+  /* Who begins. */                                                                                                                                                                                                                                                                         \
+  X(house_begins_nobody, "invitations are not opened here: use yours by caduceus doctor start",                                                                                                                                                                                             \
+    "此处不能使用邀请码：请用 caduceus doctor start")                                                                                                                                                                                                                                       \
+  X(house_other_hospital, "this invitation is {0}'s: open it there", "这是 {0} 的邀请码：请到该院使用")                                                                                                                                                                                     \
+  X(house_begun_before, "{0} has begun here before: sign in by this name", "{0} 已在此处开始使用：请用此姓名登录")                                                                                                                                                                          \
+  /* The desk's clerks. */                                                                                                                                                                                                                                                                  \
+  X(clerks_passphrase, "the clerk's passphrase: ", "工作人员的口令：")                                                                                                                                                                                                                      \
+  X(clerk_signs_in, "{0} signs in to the desk's pages by this name and this passphrase.", "{0} 可用此姓名和口令登录工作台页面。")                                                                                                                                                           \
+  X(clerk_left, "{0} cannot sign in any more.", "{0} 不能再登录。")                                                                                                                                                                                                                         \
+  X(no_such_clerk, "no clerk signs in as {0}", "没有以 {0} 登录的工作人员")                                                                                                                                                                                                                 \
+  X(bad_clerks_name, "\"{0}\" is no name to sign in by: take letters a-z, digits, dots and dashes",                                                                                                                                                                                         \
+    "“{0}”不能用作登录名：请用字母 a-z、数字、点和连字符")                                                                                                                                                                                                                                  \
+  /* Who runs the pages. */                                                                                                                                                                                                                                                                 \
+  X(house_link, "pages for the house", "院内页面")                                                                                                                                                                                                                                          \
+  X(house_bad_place,                                                                                                                                                                                                                                                                        \
+    "--pages takes a port of this computer (7080), or an address and a port for all in the house (0.0.0.0:7443), not \"{0}\"",                                                                                                                                                              \
+    "--pages 须为本机端口（7080），或供院内使用的地址和端口（0.0.0.0:7443），而不是“{0}”")                                                                                                                                                                                                  \
+  X(house_needs_address,                                                                                                                                                                                                                                                                    \
+    "--pages-certificate, --pages-key and --doctors are for pages in the whole house: give --pages an address, too, as 0.0.0.0:7443",                                                                                                                                                       \
+    "--pages-certificate、--pages-key 和 --doctors 用于院内页面：请为 --pages 加上地址，例如 0.0.0.0:7443")                                                                                                                                                                                 \
+  X(house_needs_certificate,                                                                                                                                                                                                                                                                \
+    "other computers see the pages only over TLS: give --pages-certificate and --pages-key, PEM files of a certificate that browsers trust. " "It is for the name by which they are opened, as h1.example; your hospital's own authority gives one, or a public one such as Let's Encrypt", \
+    "其他电脑只能通过 TLS 打开页面：请用 --pages-certificate 和 --pages-key 给出浏览器信任的证书（PEM 文件）。证书须对应打开页面所用的名称，例如 " "h1.example；可由医院自己的证书机构或 Let's Encrypt 等公共机构签发")                                                                     \
+  X(house_place_taken, "the pages cannot be shown at {0}: {1}", "无法在 {0} 提供页面：{1}")                                                                                                                                                                                                 \
+  X(warn_certificate_ends,                                                                                                                                                                                                                                                                  \
+    "the certificate of the pages in the house is good until {0}, then browsers refuse them: renew {1}. Nothing has to be started anew",                                                                                                                                                    \
+    "院内页面的证书有效期至 {0}，此后浏览器将拒绝打开：请更新 {1}。无需重新启动")                                                                                                                                                                                                           \
+  X(warn_certificate_unread, "the certificate of the pages in the house cannot be read: {0}. Until it can, browsers get the one before",                                                                                                                                                    \
+    "无法读取院内页面的证书：{0}。在此之前，浏览器仍使用原来的证书")
+
+// What is said of receipts, and of the page that shows both chains to everybody.
+#define CADUCEUS_CHAIN_PHRASES(X)                                                                                                              \
+  /* A patient makes a receipt. */                                                                                                             \
+  X(receipt_not_made, "no receipt was made", "未能生成凭证")                                                                                   \
+  X(receipt_saved, "{0} shows anybody that the record is unchanged: caduceus verify {0} --genesis FILE, or any hospital's page /chain",        \
+    "{0} 可向任何人证明病历未被改动：caduceus verify {0} --genesis 文件，或任一医院的 /chain 页面")                                            \
+  X(receipt_may_lose, "No hospital has confirmed its block yet. Make another receipt in some minutes: that one counts for ever.",              \
+    "所在区块尚未得到医院确认。请几分钟后再生成一份，届时长期有效。")                                                                          \
+  X(too_long_for_receipt, "{0} is longer than {1} MB: there is no receipt of such a record", "{0} 超过 {1} MB：无法为其生成凭证")              \
+  /* What holds in a receipt. */                                                                                                               \
+  X(receipt_anchor_holds, "the hospitals: {0} signed block {1} of their chain, which confirms the public chain up to block {2}",               \
+    "医院：{0} 签署了共用链区块 {1}，确认公开链至区块 {2}")                                                                                    \
+  X(receipt_no_anchor, "the hospitals: none has confirmed this block yet", "医院：尚无医院确认该区块")                                         \
+  X(receipt_block_holds, "the block: {0}, of {1}, has its proof of work", "区块：{0}，{1}，工作量证明有效")                                    \
+  X(receipt_above_holds, "the way up: {0} more blocks lead from it to the confirmed one", "衔接：其后 {0} 个区块通向已确认的区块")             \
+  X(receipt_is_confirmed_block, "the way up: it is the confirmed block itself", "衔接：它就是已确认的区块")                                    \
+  X(receipt_other_block, "the way up: another block {0} is confirmed", "衔接：得到确认的是另一个区块 {0}")                                     \
+  X(receipt_proof_holds, "the place: the record stands in this block, by {0} of {1}", "位置：病历在该区块中，由 {1} 的 {0} 写入")              \
+  X(receipt_record_holds, "the record: its hash, with the salt, is the one in the block", "病历：其加盐哈希与区块中的一致")                    \
+  X(receipt_not_looked_at, "{0}: not checked, since it rests on what does not hold", "{0}：未核对，因为它所依据的部分无效")                    \
+  X(receipt_record, "the record", "病历")                                                                                                      \
+  X(receipt_proof, "the place", "位置")                                                                                                        \
+  X(receipt_block, "the block", "区块")                                                                                                        \
+  X(receipt_above, "the way up", "衔接")                                                                                                       \
+  X(receipt_anchor, "the hospitals", "医院")                                                                                                   \
+  /* What does not, by the part of the file. */                                                                                                \
+  X(receipt_of_other_kind, "this is no receipt, or not a whole one", "这不是凭证，或内容不完整")                                               \
+  X(receipt_of_other_version, "the receipt is of a newer format: upgrade this program", "凭证采用了更新的格式：请升级本程序")                  \
+  X(receipt_of_other_committee, "other hospitals signed than this program knows: upgrade it", "签名医院的组成与本程序所知不同：请升级")        \
+  X(receipt_of_other_network, "the receipt is of another consortium than this genesis", "凭证不属于此创世配置的联盟")                          \
+  X(receipt_anchor_fails, "the hospitals did not sign this", "医院签名无效")                                                                   \
+  X(receipt_block_fails, "the block was changed, or has no proof of work", "区块已被改动，或没有工作量证明")                                   \
+  X(receipt_above_fails, "the blocks do not lead to the one that the hospitals confirmed", "各区块未能通向医院所确认的区块")                   \
+  X(receipt_proof_fails, "the record does not stand in this block", "病历不在该区块中")                                                        \
+  X(receipt_record_fails, "the record was changed, or its salt", "病历或盐值已被改动")                                                         \
+  /* What all of it comes to. */                                                                                                               \
+  X(receipt_holds, "The record is unchanged since the hospitals confirmed it, {0}.", "自医院于 {0} 确认以来，病历未被改动。")                  \
+  X(receipt_is_open,                                                                                                                           \
+    "The record is unchanged, and in a block that may still lose its place. Only a newer receipt shows whether it kept it.",                   \
+    "病历未被改动，但所在区块仍可能被取代。需用更新的凭证才能确定。")                                                                          \
+  X(receipt_is_lost,                                                                                                                           \
+    "The record is unchanged, but its block lost its place: this receipt does not show that the record is on the chain. Ask for a newer one.", \
+    "病历未被改动，但所在区块已被取代：此凭证不能证明病历在链上。请索取更新的凭证。")                                                          \
+  X(receipt_fails, "This receipt shows nothing: {0}", "此凭证不能证明任何内容：{0}")                                                           \
+  /* The public door. */                                                                                                                       \
+  X(door_is_open, "both chains for everybody", "向所有人公开的两条链")                                                                         \
+  X(door_has_wallet, "the wallet for patients' phones", "患者手机上的钱包")                                                                    \
+  X(door_invites, "On a phone she needs only this link: {0}", "在手机上只需打开此链接：{0}")                                                   \
+  X(door_wants_url, "\"{0}\" is no address for phones: write https://h1.example, without a path",                                              \
+    "“{0}”不是可供手机访问的地址：请写成 https://h1.example，不带路径")                                                                        \
+  X(door_cannot_open, "the door {0} cannot be opened: {1}", "无法开放 {0}：{1}")                                                               \
+  X(door_wants_place, "\"{0}\" is no address of this computer: write 127.0.0.1:8080, 0.0.0.0:443 or [::]:443",                                 \
+    "“{0}”不是本机地址：请写 127.0.0.1:8080、0.0.0.0:443 或 [::]:443")                                                                         \
+  X(chain_too_many, "too many requests come from your address: wait a moment", "您的地址请求过多：请稍候")                                     \
+  X(chain_not_here, "there is no such block here, or not any more", "此处没有这个区块，或已不再保留")                                          \
+  X(chain_search_for, "search for a block's number, a hash of 64 digits, or a hospital's name", "请搜索区块编号、64 位哈希值或医院名称")       \
+  X(chain_not_read, "the chains cannot be read just now: try again in a moment", "暂时无法读取链数据：请稍后再试")                             \
+  /* caduceus try. */                                                                                                                          \
+  X(try_chains, "both chains, open to everybody", "两条链，对所有人公开")
+
+// What `caduceus try` says.
+#define CADUCEUS_TRY_PHRASES(X)                                                                                               \
+  X(try_begins, "A whole consortium begins on this computer: an authority, four hospitals, two chains, and invented people.", \
+    "正在本机启动一个完整的联盟：注册机构、四家医院、两条链，以及虚构的人物。")                                               \
+  X(try_hospitals, "the hospitals and both chains", "医院与两条链")                                                           \
+  X(try_people, "patients and doctors, and their records", "患者、医生及其病历")                                              \
+  X(try_pages, "their pages", "各自的页面")                                                                                   \
+  X(try_step, "  {0} … {1} s", "  {0}……{1} 秒")                                                                               \
+  X(try_ready, "Open these links in a browser:", "请在浏览器中打开：")                                                        \
+  X(try_patient, "{0}, a patient", "患者{0}")                                                                                 \
+  X(try_doctor, "{0}, a doctor in the emergency room of hospital h4", "h4 医院急诊科 {0}")                                    \
+  X(try_desk, "the desk of hospital h1", "h1 医院服务台")                                                                     \
+  X(try_then, "While you look, a doctor asks, she says yes, and an emergency happens: it appears by itself.",                 \
+    "浏览期间，会有医生提出请求、患者同意，还会发生一次急诊：页面会自动更新。")                                               \
+  X(try_lived, "All of it has happened now. Her scan for an emergency of your own: {0}",                                      \
+    "以上均已发生。可用于自行模拟急诊的扫描文件：{0}")                                                                        \
+  X(try_keeps, "{0} keeps everything: the same command goes on with it.", "全部内容保存在 {0}：再次运行同一命令即可继续。")   \
+  X(try_ends, "Ctrl-C ends it.", "按 Ctrl-C 结束。")                                                                          \
+  X(try_story_failed, "the story stopped: {0}", "情节中断：{0}")

@@ -5,21 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "client/words/chain_phrases.h"
-#include "client/words/common_messages.h"
-#include "client/words/custody_phrases.h"
-#include "client/words/desk_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
-#include "client/words/house_phrases.h"
-#include "client/words/invitation_phrases.h"
-#include "client/words/member_phrases.h"
+#include "client/words/office_phrases.h"
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
-#include "client/words/recovery_phrases.h"
-#include "client/words/try_phrases.h"
-#include "client/words/vault_phrases.h"
-#include "client/words/writing_phrases.h"
 
 namespace caduceus {
 

@@ -31,7 +31,7 @@ constexpr std::string_view changed_meanwhile_zh = "急诊病历目录刚刚在�
 constexpr std::string_view bad_import = "the file cannot be read as medical records: export it again from the program that made it";
 constexpr std::string_view bad_import_zh = "无法将该文件读作病历：请从原程序重新导出";
 
-constexpr auto words = std::to_array<RefusalWords>({
+constexpr auto refusal_sentences = std::to_array<RefusalWords>({
     // Files and texts.
     {"truncated", damaged, damaged_zh},
     {"trailing_bytes", damaged, damaged_zh},
@@ -345,6 +345,6 @@ constexpr auto words = std::to_array<RefusalWords>({
 
 }  // namespace
 
-std::span<const RefusalWords> all_refusal_words() { return words; }
+std::span<const RefusalWords> all_refusal_words() { return refusal_sentences; }
 
 }  // namespace caduceus

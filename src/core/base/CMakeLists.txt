@@ -1,8 +1,9 @@
-# test/secrets links its own declassify() in place of this one, which therefore is an object by itself.
+# test/secrets links its own declassify() in place of this one, which therefore is an object by itself. So is rng.cpp,
+# whose seeded generator must not be linked into the product.
 caduceus_library(base
-  HEADERS bytes.h check.h codec.h encoded.h identity.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h sort_by.h tail.h
-  SOURCES bytes.cpp check.cpp codec.cpp identity.cpp refusal.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
+  HEADERS bytes.h check.h codec.h identity.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h sort_by.h
+  SOURCES bytes.cpp check.cpp codec.cpp identity.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
   SEPARATE declassify.cpp rng.cpp
   USES tl::expected)
 
-caduceus_test(base TOGETHER bytes_test.cpp codec_test.cpp identity_test.cpp rng_test.cpp USES base)
+caduceus_test(base SOURCES codec_test.cpp identity_test.cpp rng_test.cpp USES base)

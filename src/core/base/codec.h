@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "core/base/bytes.h"
+#include "core/base/check.h"
 #include "core/base/number.h"
 #include "core/base/result.h"
 
@@ -306,6 +307,51 @@ struct Codec<std::optional<T>> {
     value.reset();
     return present ? caduceus::read(reader, value.emplace()) : Checked<void>{};
   }
+};
+
+// Tail lets a later release add a value at the end of an encoding. No byte stands for an absent value. So what older
+// programs wrote still decodes, and older programs know all of what they are sent without the value. It is the last
+// field of what is encoded by itself: a message, a value in a store, a file. REQUIRES: nothing follows the field, and T
+// has at least one byte.
+template <class T>
+struct Tail {
+  std::optional<T> value;
+  friend bool operator==(const Tail&, const Tail&) = default;
+};
+
+template <class T>
+struct Codec<Tail<T>> {
+  static void write(auto& writer, const Tail<T>& tail) {
+    if (tail.value) caduceus::write(writer, *tail.value);
+  }
+  static Checked<void> read(Reader& reader, Tail<T>& tail) {
+    tail.value.reset();
+    if (reader.left() == 0) return {};
+    T value{};
+    TRY_VOID(caduceus::read(reader, value));
+    tail.value = std::move(value);
+    return {};
+  }
+};
+
+// Encoded keeps a value of fixed size in its encoding: it is stored, hashed and passed on as it is, and decoded only
+// where it is used. Decoding a point costs more than everything else that is done with most transactions.
+template <class T, std::size_t Size>
+struct Encoded {
+  ByteArray<Size> bytes{};
+
+  static Encoded of(const T& value) {
+    const Bytes encoded = encode(value);
+    CHECK(encoded.size() == Size);
+    Encoded result;
+    std::ranges::copy(encoded, result.bytes.begin());
+    return result;
+  }
+  // Decodes the value. Errors: as decode<T>().
+  [[nodiscard]] Checked<T> value() const { return decode<T>(bytes); }
+
+  static auto fields(auto& self) { return std::tie(self.bytes); }
+  friend auto operator<=>(const Encoded&, const Encoded&) = default;
 };
 
 }  // namespace caduceus

@@ -1,5 +1,7 @@
+
 #include "core/base/result.h"
 
+#include "core/base/refusal.h"
 #include "core/base/shown_text.h"
 
 namespace caduceus {
@@ -52,5 +54,7 @@ std::string fill_places(std::string_view pattern, std::span<const std::string> v
   }
   return filled;
 }
+
+Refusal Refusal::of(Reject reason) { return {{std::string(name(reason))}, {std::string(explain(reason))}}; }
 
 }  // namespace caduceus

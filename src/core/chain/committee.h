@@ -1,6 +1,6 @@
 // Defines the replicas of SUP as signers (docs/protocol.md §3, §8). Each signs statements of its own, and the parts of
-// several add up to one signature. list_committee.h has the committee of a small consortium, bls_committee.h that of a
-// large or an old one; the simulator has a cheap stand-in, which most of its seeds use.
+// several add up to one signature. ListCommittee is the committee of a small consortium, BlsCommittee that of a large
+// or an old one; the simulator has a cheap stand-in, which most of its seeds use.
 #pragma once
 
 #include <span>
@@ -99,6 +99,112 @@ class CommitteeKey {
  public:
   virtual ~CommitteeKey() = default;
   [[nodiscard]] virtual SignaturePart sign(ByteView statement) const = 0;
+};
+
+// BlsCommittee serves a consortium of any size: BLS multi-signatures with keys that the hospitals made themselves.
+class BlsCommittee final : public Committee {
+ public:
+  // Takes the members' keys in the order of their places. REQUIRES: 1 to 1024 keys, none of them the identity (CHECK);
+  // the possession of each was proved.
+  explicit BlsCommittee(std::span<const G2> public_keys, EpochNumber epoch = 0);
+
+  [[nodiscard]] std::uint16_t size() const override { return static_cast<std::uint16_t>(public_keys_.size()); }
+  [[nodiscard]] Checked<void> verify(std::span<const Claim> claims) const override;
+  [[nodiscard]] Checked<SignaturePart> sum(std::span<const SignaturePart> parts) const override;
+
+ private:
+  [[nodiscard]] G2 key_of(const SignerSet& signers) const;  // Returns the sum of the signers' public keys.
+
+  std::vector<AffineG2> public_keys_;
+};
+
+class BlsCommitteeKey final : public CommitteeKey {
+ public:
+  explicit BlsCommitteeKey(BlsKey key) : key_(std::move(key)) {}
+  [[nodiscard]] SignaturePart sign(ByteView statement) const override { return {sign_part(key_, statement).encode()}; }
+
+ private:
+  BlsKey key_;
+};
+
+// Returns true if a claim's list has one signature for each of its signers, and `holds(place, statement, signature)`
+// for all of them.
+template <class Holds>
+[[nodiscard]] bool all_listed(const Claim& claim, std::size_t members, Holds holds) {
+  std::span<const Ed25519Signature> left = claim.sum.list;
+  if (left.empty()) return false;
+  for (std::size_t place = 0; place < members; ++place) {
+    for (const SignedStatement& one : claim.statements) {
+      if (!one.signers.contains(place)) continue;
+      if (left.empty() || !holds(place, one.statement, left.front())) return false;
+      left = left.subspan(1);
+    }
+  }
+  return left.empty();
+}
+
+// In a ListCommittee a sum is the list of its signers' Ed25519 signatures. A few of these are verified sooner than one
+// BLS signature.
+class ListCommittee final : public Committee {
+ public:
+  // Takes the members' keys in the order of their places. REQUIRES: 1 to SignaturePart::most_listed keys (CHECK).
+  explicit ListCommittee(std::vector<Bytes32> public_keys, EpochNumber epoch = 0);
+
+  [[nodiscard]] std::uint16_t size() const override { return static_cast<std::uint16_t>(public_keys_.size()); }
+  [[nodiscard]] Checked<void> verify(std::span<const Claim> claims) const override;
+  [[nodiscard]] Checked<SignaturePart> sum(std::span<const SignaturePart> parts) const override;
+
+ private:
+  std::vector<Bytes32> public_keys_;
+};
+
+class ListCommitteeKey final : public CommitteeKey {
+ public:
+  // Derives the key from a hospital's BLS key: its keystore has one secret for consensus, whichever committee it joins.
+  explicit ListCommitteeKey(const BlsKey& key);
+
+  [[nodiscard]] const Bytes32& public_key() const { return key_.public_key(); }
+  [[nodiscard]] SignaturePart sign(ByteView statement) const override { return {.list = {key_.sign(statement)}}; }
+
+ private:
+  Ed25519Key key_;
+};
+
+// ListKey is the key for lists of signatures. Its signature of the BLS key shows that its owner can vote by it.
+struct ListKey {
+  Bytes32 key{};  // Ed25519
+  Ed25519Signature possession{};
+
+  static auto fields(auto& self) { return std::tie(self.key, self.possession); }
+  friend bool operator==(const ListKey&, const ListKey&) = default;
+};
+
+// ConsensusKey is what everybody knows of a hospital's key for SUP (docs/protocol.md §2, §3).
+struct ConsensusKey {
+  G2 key;  // BLS
+  G1 possession;
+  std::optional<ListKey> for_lists = std::nullopt;  // hospitals that enrolled before there were lists have none
+
+  [[nodiscard]] static ConsensusKey of(const BlsKey& secret);
+  // Checks both proofs. Errors: Reject::possession_invalid.
+  [[nodiscard]] Checked<void> verify() const;
+  // Says whether the keys are those of this secret.
+  [[nodiscard]] bool is_of(const BlsKey& secret) const;
+  friend bool operator==(const ConsensusKey&, const ConsensusKey&) = default;
+};
+
+// The Ed25519 key stands first, after a byte with which no compressed point begins. Without it there are only the BLS
+// key and its proof.
+template <>
+struct Codec<ConsensusKey> {
+  static constexpr Byte before_ed25519 = 1;
+
+  static void write(auto& writer, const ConsensusKey& value) {
+    if (value.for_lists) caduceus::write(writer, std::pair(before_ed25519, *value.for_lists));
+    caduceus::write(writer, value.key);
+    caduceus::write(writer, value.possession);
+  }
+  static Checked<void> read(Reader& reader, ConsensusKey& value);
 };
 
 }  // namespace caduceus

@@ -1,7 +1,7 @@
 #include "core/chain/committee_chain.h"
 
 #include "test/attacks/refusal.h"
-#include "test/epochs.h"
+#include "test/sup_world.h"
 
 namespace caduceus {
 namespace {

@@ -1,6 +1,7 @@
+
 #include "core/chain/med_body.h"
 
-#include "core/chain/record_prover.h"
+#include "core/base/check.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus {
@@ -46,6 +47,19 @@ Checked<void> verify(const Bytes32& transactions, const TransactionHash& htxm, c
   if (hash_of(proof.terms) != htxm || proof.bundle.hospital != proof.terms.hospital) return reject(Reject::record_proof_other);
   TRY_VOID(verify(proof.bundle.records, htxm, proof.in_bundle));
   return verify(transactions, bundle_leaf(proof.bundle), proof.in_block);
+}
+
+RecordProof RecordProver::prove(std::size_t bundle, std::size_t record) {
+  CHECK(bundle < body_.bundles.items.size());
+  const Bundle& holder = body_.bundles.items[bundle];
+  CHECK(record < holder.records());
+  std::size_t place = record;
+  const RecordGroup* group = holder.groups.items.data();
+  while (place >= group->records.items.size()) place -= (group++)->records.items.size();
+  const RecordLine& line = group->records.items[place];
+  const Hashed& hashed = bundles_.try_emplace(bundle, holder).first->second;
+  return {
+      {group->doctor, holder.hospital, line.record, line.written}, hashed.records.prove(record), hashed.head, transactions_.prove(bundle)};
 }
 
 }  // namespace caduceus

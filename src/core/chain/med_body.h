@@ -2,6 +2,8 @@
 // client is shown a record.
 #pragma once
 
+#include <map>
+
 #include "core/chain/mblock_header.h"
 #include "core/chain/med_transaction.h"
 #include "core/trie/merkle_tree.h"
@@ -58,5 +60,26 @@ struct RecordProof {
 // Checks that the proof is of htxM, and leads to this root. Errors: Reject::record_proof_other if it is of another
 // record, or in another hospital's bundle, and merkle_….
 [[nodiscard]] Checked<void> verify(const Bytes32& transactions, const TransactionHash& htxm, const RecordProof& proof);
+
+// RecordProver proves many records of one block: its hash trees are built once.
+class RecordProver {
+ public:
+  explicit RecordProver(MedBody body) : body_(std::move(body)), transactions_(transaction_tree(body_)) {}
+
+  // Proves the record at this place of this bundle. REQUIRES: both are there (CHECK).
+  [[nodiscard]] RecordProof prove(std::size_t bundle, std::size_t record);
+
+ private:
+  struct Hashed {
+    explicit Hashed(const Bundle& bundle) : records(record_hashes(bundle)), head(head_of(bundle)) {}
+
+    MerkleTree records;
+    BundleHead head;
+  };
+
+  MedBody body_;
+  MerkleTree transactions_;
+  std::map<std::size_t, Hashed> bundles_;  // those that were asked about, by their places
+};
 
 }  // namespace caduceus

@@ -11,7 +11,7 @@ Checked<void> check_role(const Identity& identity, Role role) {
   return {};
 }
 
-constexpr std::array<Byte, 1> lambda{RecordTerms::lambda};
+constexpr std::array<Byte, 1> record_lambda{RecordTerms::lambda};
 
 }  // namespace
 
@@ -41,7 +41,7 @@ std::vector<TransactionHash> record_hashes(const Identity& hospital, const Recor
   std::vector<TransactionHash> hashes;
   hashes.reserve(group.records.items.size());
   for (const RecordLine& line : group.records.items) {
-    hashes.push_back(hash({lambda, doctor, issuer, line.record, big_endian(line.written.value())}));
+    hashes.push_back(hash({record_lambda, doctor, issuer, line.record, big_endian(line.written.value())}));
   }
   return hashes;
 }
@@ -63,7 +63,7 @@ BundleHead head_of(const Bundle& bundle) {
 }
 
 TransactionHash bundle_hash(const BundleHead& head) {
-  return hash({lambda, encode(head.hospital), head.records, big_endian(head.closed.value())});
+  return hash({record_lambda, encode(head.hospital), head.records, big_endian(head.closed.value())});
 }
 
 TransactionHash call_hash(const Call& call) {

@@ -3,7 +3,7 @@
 // signed_messages() says what each signature covers.
 #pragma once
 
-#include "core/base/encoded.h"
+#include "core/base/codec.h"
 #include "core/chain/sup_transaction.h"
 
 namespace caduceus {

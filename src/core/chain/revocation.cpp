@@ -1,6 +1,6 @@
 #include "core/chain/revocation.h"
 
-#include "core/crypto/keccak.h"
+#include "core/crypto/hash.h"
 
 namespace caduceus {
 

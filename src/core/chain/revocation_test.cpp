@@ -2,13 +2,13 @@
 
 #include <gmock/gmock.h>
 
-#include "core/crypto/keccak.h"
+#include "core/crypto/hash.h"
 #include "test/attacks/refusal.h"
 
 namespace caduceus {
 namespace {
 
-const Identity hospital{Role::hospital, {"h1"}, 1};
+const Identity employer{Role::hospital, {"h1"}, 1};
 const Identity lee{Role::doctor, {"lee"}, 1}, kim{Role::doctor, {"kim"}, 1};
 
 MATCHER_P(shows, entry, "accepted, with that entry") { return arg.has_value() && *arg == entry; }
@@ -25,22 +25,22 @@ TEST(revocation, entry_is_ethereums_rlp) {
 
 TEST(revocation, is_proved_or_disproved_under_a_root) {
   const RevocationEntry entry{Time(9), Height(3)};
-  const PatriciaTrie list = PatriciaTrie().put(revocation_key(hospital, lee), encode_entry(entry));
+  const PatriciaTrie list = PatriciaTrie().put(revocation_key(employer, lee), encode_entry(entry));
   const auto shown = [&](const Identity& doctor) {
-    return verify_revocation(list.root(), hospital, doctor, list.prove(revocation_key(hospital, doctor)));
+    return verify_revocation(list.root(), employer, doctor, list.prove(revocation_key(employer, doctor)));
   };
   EXPECT_THAT(shown(lee), shows(std::optional(entry)));
   EXPECT_THAT(shown(kim), shows(std::optional<RevocationEntry>()));
-  EXPECT_THAT(verify_revocation(list.root(), hospital, kim, {}), refused_as(Reject::trie_proof_short));
-  EXPECT_THAT(verify_revocation(empty_trie_root, hospital, lee, list.prove(revocation_key(hospital, lee))),
+  EXPECT_THAT(verify_revocation(list.root(), employer, kim, {}), refused_as(Reject::trie_proof_short));
+  EXPECT_THAT(verify_revocation(empty_trie_root, employer, lee, list.prove(revocation_key(employer, lee))),
               refused_as(Reject::trie_proof_long));
 }
 
 TEST(revocation, key_is_of_both_identities) {
-  Bytes both = encode(hospital);
+  Bytes both = encode(employer);
   const Bytes second = encode(lee);
   both.insert(both.end(), second.begin(), second.end());
-  EXPECT_EQ(revocation_key(hospital, lee), keccak256(both));
+  EXPECT_EQ(revocation_key(employer, lee), keccak256(both));
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+
 #include "core/chain/sup_transaction.h"
 
 #include "core/crypto/hash.h"
@@ -88,6 +89,15 @@ Checked<void> Codec<SupTransaction>::read(Reader& reader, SupTransaction& transa
   Byte lambda = 0;
   TRY_VOID(caduceus::read(reader, lambda));
   return read_kind(reader, lambda, transaction);
+}
+
+Bytes encode_body(const SupBody& body) { return body.is_empty() ? Bytes() : encode(body); }
+
+Checked<SupBody> decode_body(ByteView bytes) {
+  if (bytes.empty()) return SupBody();
+  TRY(SupBody body, decode<SupBody>(bytes));
+  if (body.is_empty()) return reject(Reject::not_canonical);
+  return body;
 }
 
 }  // namespace caduceus

@@ -8,7 +8,10 @@
 
 #include <variant>
 
-#include "core/chain/seat.h"
+#include "core/base/codec.h"
+#include "core/chain/committee_chain.h"
+#include "core/chain/mblock_header.h"
+#include "core/chain/sup_block.h"
 #include "core/crypto/aggregate_signature.h"
 #include "core/crypto/emergency.h"
 #include "core/crypto/hash.h"
@@ -200,7 +203,7 @@ struct SeatTransaction {
 };
 
 // CustodyTerms are the terms of tx_custody: a member's word about the master secrets, or the authority's when it hands
-// them over. core/sup/custody_words.h has the words.
+// them over. core/sup/custody.h has the words.
 struct CustodyTerms {
   static constexpr Byte lambda = 8;
 
@@ -271,5 +274,29 @@ struct Codec<SupTransaction> {
   // Errors: Reject::unknown_value for another λ.
   static Checked<void> read(Reader& reader, SupTransaction& transaction);
 };
+
+// SupBody is what a block of SUP carries (docs/protocol.md §8): transactions, evidence against replicas, and the
+// headers of MED's blocks that were observed.
+struct SupBody {
+  static constexpr std::size_t most_transactions = 4096;  // docs/protocol.md §10; with all else, most_body_bytes
+  static constexpr std::size_t most_evidence = 64;
+  static constexpr std::size_t most_observed = 1024;
+
+  List<SupTransaction, most_transactions> transactions;
+  List<Equivocation, most_evidence> evidence;
+  List<MblockHeader, most_observed> observed;  // parents first
+  // Names, for each piece of evidence, the place of the accused replica. Networks of genesis format 2 have it (R27). In
+  // others, the leader of the view is accused.
+  Tail<List<std::uint16_t, most_evidence, 1>> accused;
+
+  static auto fields(auto& self) { return std::tie(self.transactions, self.evidence, self.observed, self.accused); }
+  [[nodiscard]] bool is_empty() const { return transactions.items.empty() && evidence.items.empty() && observed.items.empty(); }
+  friend bool operator==(const SupBody&, const SupBody&) = default;
+};
+
+// Encodes a body. An empty body has no bytes, so that consensus sees that nothing hurries.
+[[nodiscard]] Bytes encode_body(const SupBody& body);
+// Decodes a body. Errors: as decode(), and Reject::not_canonical if there are bytes for an empty body.
+[[nodiscard]] Checked<SupBody> decode_body(ByteView bytes);
 
 }  // namespace caduceus

@@ -2,22 +2,21 @@
 
 #include <gmock/gmock.h>
 
-#include "core/chain/sup_body.h"
 #include "test/attacks/refusal.h"
 #include "test/sup_world.h"
 
 namespace caduceus {
 namespace {
 
-constexpr Time now{2'000'000};
+constexpr Time made_at{2'000'000};
 
 std::vector<SupTransaction> one_of_each(SupWorld& world) {
   const TransactionHash some = world.rng.bytes<32>();
-  return {world.emergency(world.doctor(0), now),
-          world.emergency(world.doctor(1), now, EmergencyKind::read),
-          world.revocation(world.doctor(0), RevocationAction::add, now + 1, now),
-          world.dispute(world.patient(0), some, now),
-          world.answer(world.hospital(0), some, now),
+  return {world.emergency(world.doctor(0), made_at),
+          world.emergency(world.doctor(1), made_at, EmergencyKind::read),
+          world.revocation(world.doctor(0), RevocationAction::add, made_at + 1, made_at),
+          world.dispute(world.patient(0), some, made_at),
+          world.answer(world.hospital(0), some, made_at),
           world.registration(world.hospital(0)),
           world.registration(world.doctor(0)),
           world.registration(world.patient(0))};
@@ -38,7 +37,7 @@ TEST(sup_transaction, has_one_encoding) {
 // The hash is computed by the formula on the page, so that no field is left out.
 TEST(sup_transaction, htx_covers_each_term_and_no_signature) {
   SupWorld world(2);
-  EmergencyTransaction transaction = world.emergency(world.doctor(0), now, EmergencyKind::read);
+  EmergencyTransaction transaction = world.emergency(world.doctor(0), made_at, EmergencyKind::read);
   const EmergencyTerms& terms = transaction.terms;
   const TransactionHash htx = hash_of(SupTransaction(transaction));
   EXPECT_EQ(htx, hash({Bytes{1}, Bytes{2}, encode(terms.doctor), encode(terms.hospital), terms.hur, encode(terms.marks),
@@ -50,8 +49,8 @@ TEST(sup_transaction, htx_covers_each_term_and_no_signature) {
 
 TEST(sup_transaction, equal_terms_of_two_kinds_have_two_hashes) {
   const Identity account{Role::patient_med, {"c"}, 1}, hospital{Role::hospital, {"c"}, 1};
-  EXPECT_NE(hash_of(DisputeTerms{account, {}, {}, now}), hash_of(DisputeAnswerTerms{account, {}, {}, now}));
-  EXPECT_NE(hash_of(DisputeAnswerTerms{account, {}, {}, now}), hash_of(DisputeAnswerTerms{hospital, {}, {}, now}));
+  EXPECT_NE(hash_of(DisputeTerms{account, {}, {}, made_at}), hash_of(DisputeAnswerTerms{account, {}, {}, made_at}));
+  EXPECT_NE(hash_of(DisputeAnswerTerms{account, {}, {}, made_at}), hash_of(DisputeAnswerTerms{hospital, {}, {}, made_at}));
 }
 
 TEST(sup_transaction, is_of_parties_that_make_such_a_one) {
@@ -59,16 +58,16 @@ TEST(sup_transaction, is_of_parties_that_make_such_a_one) {
   const Identity& doctor = world.doctor(0).identity();
   const Identity& hospital = world.hospital(0).identity();
   const auto refused = [](const auto& terms) { return decode<std::remove_cvref_t<decltype(terms)>>(encode(terms)); };
-  EmergencyTerms emergency = world.emergency_terms(world.doctor(0), now);
+  EmergencyTerms emergency = world.emergency_terms(world.doctor(0), made_at);
   EXPECT_TRUE(refused(emergency));
   emergency.doctor = hospital;
   EXPECT_THAT(refused(emergency), refused_as(Reject::transaction_parties));
-  emergency = world.emergency_terms(world.doctor(0), now);
+  emergency = world.emergency_terms(world.doctor(0), made_at);
   emergency.hospital = doctor;
   EXPECT_THAT(refused(emergency), refused_as(Reject::transaction_parties));
 
-  EXPECT_THAT(refused(DisputeTerms{doctor, {}, {}, now}), refused_as(Reject::transaction_parties));
-  EXPECT_THAT(refused(DisputeAnswerTerms{doctor, {}, {}, now}), refused_as(Reject::transaction_parties));
+  EXPECT_THAT(refused(DisputeTerms{doctor, {}, {}, made_at}), refused_as(Reject::transaction_parties));
+  EXPECT_THAT(refused(DisputeAnswerTerms{doctor, {}, {}, made_at}), refused_as(Reject::transaction_parties));
   EXPECT_THAT(refused(PatientRegistrationTerms{doctor, {}, {}}), refused_as(Reject::transaction_parties));
 
   RegistrationTerms registration = world.registration_terms(world.hospital(0));
@@ -84,17 +83,17 @@ TEST(sup_transaction, is_of_parties_that_make_such_a_one) {
 
 TEST(sup_transaction, an_opening_has_no_marks_and_a_reading_some) {
   SupWorld world(4);
-  EmergencyTerms terms = world.emergency_terms(world.doctor(0), now, EmergencyKind::read);
+  EmergencyTerms terms = world.emergency_terms(world.doctor(0), made_at, EmergencyKind::read);
   terms.kind = EmergencyKind::open;
   EXPECT_THAT(decode<EmergencyTerms>(encode(terms)), refused_as(Reject::emergency_kind));
-  terms = world.emergency_terms(world.doctor(0), now);
+  terms = world.emergency_terms(world.doctor(0), made_at);
   terms.kind = EmergencyKind::read;
   EXPECT_THAT(decode<EmergencyTerms>(encode(terms)), refused_as(Reject::emergency_kind));
 }
 
 TEST(sup_transaction, a_revocation_is_of_its_licence) {
   SupWorld world(5);
-  const RevocationTerms terms = world.revocation_terms(world.doctor(0), RevocationAction::add, now, now);
+  const RevocationTerms terms = world.revocation_terms(world.doctor(0), RevocationAction::add, made_at, made_at);
   const auto decoded = [&](auto change) {
     RevocationTerms changed = terms;
     change(changed);

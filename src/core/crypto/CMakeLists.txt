@@ -4,20 +4,18 @@ find_library(FEC fec REQUIRED)
 find_library(CRYPTOPP cryptopp REQUIRED)
 
 caduceus_library(crypto
-  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h certificateless_signature.h ed25519.h emergency.h encryption_factors.h fuzzy_extractor.h grant.h group.h
-          hadamard_reed_solomon.h hash.h hashed_identities.h index_key.h keccak.h key_agreement.h keystore.h licence.h multi_signature.h one_time_string.h openssl_check.h point_list.h record_body.h
-          registration.h request_proof.h sealing_key.h slot_ledger.h stream_pieces.h vault.h
-  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp ed25519.cpp emergency.cpp encryption_factors.cpp
-          fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp hashed_identities.cpp index_key.cpp keccak.cpp key_agreement.cpp keystore.cpp
-          licence.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp point_list.cpp record_body.cpp registration.cpp request_proof.cpp scalar.cpp sealing_key.cpp slot_ledger.cpp
-          stream_pieces.cpp vault.cpp
+  HEADERS aead.h aggregate_equation.h aggregate_signature.h answer.h certificateless_signature.h ed25519.h emergency.h fuzzy_extractor.h
+          grant.h group.h hash.h key_agreement.h keystore.h multi_signature.h one_time_string.h openssl_check.h point_list.h registration.h
+          sealing_key.h vault.h
+  SOURCES aead.cpp aggregate_equation.cpp aggregate_signature.cpp answer.cpp blst_access.h certificateless_signature.cpp ed25519.cpp
+          emergency.cpp fuzzy_extractor.cpp generator_table.cpp generator_table.h grant.cpp group.cpp hadamard_reed_solomon.cpp hash.cpp
+          keccak.cpp key_agreement.cpp keystore.cpp multi_signature.cpp one_time_string.cpp openssl_check.cpp point_list.cpp
+          registration.cpp scalar.cpp sealing_key.cpp vault.cpp
   USES base
   PRIVATE_USES blst OpenSSL::Crypto ${ARGON2} ${SODIUM} ${CRYPTOPP} ${FEC})
 
 caduceus_test(crypto
-  TOGETHER aead_test.cpp fuzzy_extractor_test.cpp group_test.cpp keccak_test.cpp keystore_test.cpp point_list_test.cpp secret_test.cpp sharing_test.cpp
-          slot_ledger_test.cpp vectors_aggregate_test.cpp vectors_emergency_test.cpp vectors_first_visit_test.cpp vectors_grant_test.cpp vectors_hash_test.cpp
-          vectors_index_key_test.cpp
-          vectors_registration_test.cpp vectors_sealing_test.cpp vectors_vault_test.cpp
-  SOURCES record_body_test.cpp
+  SOURCES aead_test.cpp answer_test.cpp fuzzy_extractor_test.cpp group_test.cpp keystore_test.cpp one_time_string_test.cpp
+          point_list_test.cpp secret_test.cpp sharing_test.cpp vectors_aggregate_test.cpp vectors_emergency_test.cpp
+          vectors_first_visit_test.cpp vectors_grant_test.cpp vectors_hash_test.cpp vectors_registration_test.cpp vectors_vault_test.cpp
   USES crypto nlohmann_json::nlohmann_json)

@@ -10,9 +10,8 @@
 #include <vector>
 
 #include "core/crypto/answer.h"
-#include "core/crypto/licence.h"
+#include "core/crypto/certificateless_signature.h"
 #include "core/crypto/registration.h"
-#include "core/crypto/request_proof.h"
 
 namespace caduceus {
 
@@ -55,7 +54,7 @@ struct EmergencyRequest {
 };
 
 Bytes32 request_hash(const EmergencyRequest& request);
-// Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in request_proof.h.
+// Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in certificateless_signature.h.
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const EmergencyRequest& request);
 
 // Keeps the doctor's side of one request.

@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "core/crypto/answer.h"
+#include "core/crypto/certificateless_signature.h"
 #include "core/crypto/key_agreement.h"
-#include "core/crypto/licence.h"
-#include "core/crypto/request_proof.h"
+#include "core/crypto/registration.h"
 
 namespace caduceus {
 
@@ -78,7 +78,7 @@ struct GrantRequest {
 
 // Returns H(request).
 Bytes32 request_hash(const GrantRequest& request);
-// Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in request_proof.h.
+// Checks that the doctor signed the request, for whoever looks at it later. Errors: those of verify() in certificateless_signature.h.
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& doctor, const GrantRequest& request);
 
 // Keeps the doctor's side of one request until the answer is opened.
@@ -93,7 +93,7 @@ class GrantRequester {
   // Opens an answer that has every record. What the records hash to is still to be compared with the chain.
   // Errors: answer_records, point_is_identity, gt_is_one, and those of open_body().
   [[nodiscard]] Checked<std::vector<RecordBody>> open(const Answer& answer) const;
-  // Returns sk_j of the records asked for, in their order, of an answer with this T_a: for bodies that come in pieces (record_body.h), and for
+  // Returns sk_j of the records asked for, in their order, of an answer with this T_a: for bodies that come in pieces (answer.h), and for
   // answers in which a record is missing.
   [[nodiscard]] Checked<std::vector<SecretKey>> record_keys(const G1& t_a) const;
   // Erases b, once no repeated answer is waited for any more.

@@ -1,8 +1,7 @@
-#include "core/crypto/hadamard_reed_solomon.h"
-
 #include <bit>
 
 #include "core/base/check.h"
+#include "core/crypto/fuzzy_extractor.h"
 
 extern "C" {
 #include <fec.h>

@@ -1,9 +1,11 @@
-// The hashes of docs/protocol.md §1. Each takes a sequence of byte strings, each preceded by its length, under a tag of its own.
+// Has the hashes of docs/protocol.md §1, and that of tries. Each of the former takes a sequence of byte strings, each
+// preceded by its length, under a tag of its own.
 #pragma once
 
 #include <initializer_list>
 #include <span>
 
+#include "core/base/bytes.h"
 #include "core/base/secret.h"
 #include "core/crypto/group.h"
 
@@ -43,5 +45,8 @@ inline SecretKey derive_key(KeyHash which, std::string_view label, std::initiali
 
 // MAC(k, x1, …, xn): HMAC-SHA-256 over seq(x1, …, xn).
 Bytes32 mac(const SecretKey& key, std::initializer_list<ByteView> parts);
+
+// Keccak-256, the hash of Ethereum's tries: Keccak as it was submitted, whose padding is not that of SHA3-256.
+Bytes32 keccak256(ByteView bytes);
 
 }  // namespace caduceus

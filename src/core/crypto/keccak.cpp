@@ -1,6 +1,6 @@
-#include "core/crypto/keccak.h"
-
 #include <cryptopp/keccak.h>
+
+#include "core/crypto/hash.h"
 
 namespace caduceus {
 

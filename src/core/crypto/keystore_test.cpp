@@ -1,25 +1,30 @@
+// Tests keystores, and compares sealing and keystores with Node's and @noble/hashes'.
 #include "core/crypto/keystore.h"
 
 #include <gtest/gtest.h>
+
+#include "core/crypto/aead.h"
+#include "core/crypto/hash.h"
+#include "test/vectors.h"
 
 namespace caduceus {
 namespace {
 
 constexpr Argon2Cost cheap{.memory = 64, .passes = 1, .lanes = 1};
 
-SecretBytes text(std::string_view words) { return SecretBytes(as_bytes(words)); }
+SecretBytes secret_text(std::string_view words) { return SecretBytes(as_bytes(words)); }
 
 Bytes sealed() {
   SeededRng rng(1);
-  return seal_keystore(text("the keys"), text("open sesame"), cheap, rng);
+  return seal_keystore(secret_text("the keys"), secret_text("open sesame"), cheap, rng);
 }
 
 TEST(keystore, opens_with_its_passphrase_only) {
-  const auto content = open_keystore(sealed(), text("open sesame"));
+  const auto content = open_keystore(sealed(), secret_text("open sesame"));
   ASSERT_TRUE(content);
   EXPECT_EQ(as_text(content->expose()), "the keys");
-  EXPECT_EQ(open_keystore(sealed(), text("open sesam")).error(), Reject::keystore_passphrase);
-  EXPECT_EQ(open_keystore(sealed(), text("")).error(), Reject::keystore_passphrase);
+  EXPECT_EQ(open_keystore(sealed(), secret_text("open sesam")).error(), Reject::keystore_passphrase);
+  EXPECT_EQ(open_keystore(sealed(), secret_text("")).error(), Reject::keystore_passphrase);
 }
 
 TEST(keystore, an_empty_content_and_an_empty_passphrase_are_a_keystore_too) {
@@ -32,9 +37,9 @@ TEST(keystore, an_empty_content_and_an_empty_passphrase_are_a_keystore_too) {
 TEST(keystore, the_least_cost_opens_with_any_number_of_lanes) {
   SeededRng rng(1);
   for (const std::uint32_t lanes : {1U, 2U, 16U}) {
-    const Bytes file = seal_keystore(text("the keys"), text("open sesame"), {8 * lanes, 1, lanes}, rng);
-    EXPECT_TRUE(open_keystore(file, text("open sesame"))) << lanes;
-    EXPECT_EQ(open_keystore(file, text("open sesam")).error(), Reject::keystore_passphrase);
+    const Bytes file = seal_keystore(secret_text("the keys"), secret_text("open sesame"), {8 * lanes, 1, lanes}, rng);
+    EXPECT_TRUE(open_keystore(file, secret_text("open sesame"))) << lanes;
+    EXPECT_EQ(open_keystore(file, secret_text("open sesam")).error(), Reject::keystore_passphrase);
   }
 }
 
@@ -42,11 +47,11 @@ TEST(keystore, a_file_cannot_ask_for_more_than_a_machine_has) {
   const auto with = [](std::size_t offset, Byte value) {
     Bytes file = sealed();
     file[offset] = value;
-    return open_keystore(file, text("open sesame")).error();
+    return open_keystore(file, secret_text("open sesame")).error();
   };
   EXPECT_EQ(with(0, 'X'), Reject::keystore_format);
   EXPECT_EQ(with(7, '2'), Reject::keystore_format);
-  EXPECT_EQ(open_keystore(Bytes(200, 'x'), text("open sesame")).error(), Reject::keystore_format);
+  EXPECT_EQ(open_keystore(Bytes(200, 'x'), secret_text("open sesame")).error(), Reject::keystore_format);
   EXPECT_EQ(with(8, 0x7f), Reject::keystore_parameters);   // memory
   EXPECT_EQ(with(12, 0x7f), Reject::keystore_parameters);  // passes
   EXPECT_EQ(with(15, 0), Reject::keystore_parameters);
@@ -59,9 +64,47 @@ TEST(keystore, every_changed_byte_is_refused) {
   for (std::size_t i = 0; i < file.size(); ++i) {
     Bytes changed = file;
     changed[i] ^= 1;
-    EXPECT_FALSE(open_keystore(changed, text("open sesame"))) << i;
+    EXPECT_FALSE(open_keystore(changed, secret_text("open sesame"))) << i;
+  }
+}
+
+TEST(SealingVectors, short_messages) {
+  for (const auto& v : load_vectors("sealing").at("short")) {
+    const SecretKey key(value_at<Bytes32>(v, "key"));
+    ScriptedRng rng;
+    rng.bytes(bytes_at(v, "nonce"));
+    EXPECT_EQ(to_hex(seal(key, bytes_at(v, "associated_data"), bytes_at(v, "plaintext"), rng)), text_at(v, "sealed")) << text_at(v, "what");
+    EXPECT_EQ(to_hex(open(key, bytes_at(v, "associated_data"), bytes_at(v, "sealed"))->expose()), text_at(v, "plaintext"));
+  }
+}
+
+TEST(SealingVectors, streams) {
+  for (const auto& v : load_vectors("sealing").at("streams")) {
+    Bytes plain(v.at("plaintext_length").get<std::size_t>());
+    for (std::size_t i = 0; i < plain.size(); ++i) plain[i] = static_cast<Byte>(7 * i + 3);
+    ASSERT_EQ(to_hex(sha256(plain)), text_at(v, "plaintext_sha256"));
+    const SecretKey key(value_at<Bytes32>(v, "key"));
+    ScriptedRng rng;
+    rng.bytes(bytes_at(v, "prefix"));
+    const Bytes sealed = seal_stream(key, bytes_at(v, "associated_data"), plain, rng);
+    EXPECT_EQ(sealed.size(), v.at("sealed_length"));
+    EXPECT_EQ(to_hex(sha256(sealed)), text_at(v, "sealed_sha256"));
+    EXPECT_TRUE(std::ranges::equal(open_stream(key, bytes_at(v, "associated_data"), sealed)->expose(), plain));
+  }
+}
+
+TEST(SealingVectors, keystores) {
+  for (const auto& v : load_vectors("sealing").at("keystores")) {
+    const SecretBytes password(bytes_at(v, "password"));
+    const SecretBytes contents(bytes_at(v, "contents"));
+    ScriptedRng rng;
+    rng.bytes(bytes_at(v, "salt")).bytes(bytes_at(v, "nonce"));
+    const Argon2Cost cost{v.at("memory_kib"), v.at("passes"), v.at("lanes")};
+    EXPECT_EQ(to_hex(seal_keystore(contents, password, cost, rng)), text_at(v, "keystore")) << text_at(v, "what");
+    EXPECT_EQ(to_hex(open_keystore(bytes_at(v, "keystore"), password)->expose()), text_at(v, "contents"));
   }
 }
 
 }  // namespace
+
 }  // namespace caduceus

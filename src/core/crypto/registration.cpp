@@ -18,7 +18,7 @@ bool same_pairing(const G1& a, const G2& b, const G1& c, const G2& d) {
 }
 
 template <class P>
-Secret<P> multiply(const Secret<Scalar>& scalar, const P& point) {
+Secret<P> secret_product(const Secret<Scalar>& scalar, const P& point) {
   Secret<P> product(point);
   product.expose() *= scalar.expose();
   return product;
@@ -76,12 +76,13 @@ Checked<void> verify_request(const G1& ppub, const RegistrationRequest& request)
 
 AgreementKey extract_agreement_key(const Secret<Scalar>& master, const Identity& identity) {
   const Bytes id = encode(identity);
-  return {identity, multiply(master, hash_to_g1(PointHash::key_agreement, {id})), multiply(master, hash_to_g2({id}))};
+  return {identity, secret_product(master, hash_to_g1(PointHash::key_agreement, {id})), secret_product(master, hash_to_g2({id}))};
 }
 
 AggregateKey extract_aggregate_key(const Secret<Scalar>& master, const Identity& identity) {
   const Bytes id = encode(identity);
-  return {identity, multiply(master, hash_to_g1(PointHash::signature0, {id})), multiply(master, hash_to_g1(PointHash::signature1, {id}))};
+  return {identity, secret_product(master, hash_to_g1(PointHash::signature0, {id})),
+          secret_product(master, hash_to_g1(PointHash::signature1, {id}))};
 }
 
 Checked<IssuedKeys> issue_keys(const MasterSecrets& secrets, const SystemParameters& parameters, const RegistrationRequest& request,
@@ -128,6 +129,32 @@ Checked<IdentityKeys> accept_keys(const SystemParameters& parameters, const Pend
       {identity, issued.agreement_g1.copy(), issued.agreement_g2.copy()},
       std::move(aggregate),
   };
+}
+
+Checked<void> Licence::check() const {
+  if (hospital.role != Role::hospital || doctor.role != Role::doctor) return reject(Reject::licence_parties);
+  if (device >= devices_per_signer) return reject(Reject::licence_device);
+  if (expires <= issued) return reject(Reject::licence_period);
+  return {};
+}
+
+Checked<void> check_licence(const VerificationKey& hospital, const Licence& licence, Time now) {
+  TRY_VOID(licence.check());
+  if (licence.hospital != hospital.identity) return reject(Reject::licence_issuer);
+  if (now < licence.issued) return reject(Reject::licence_not_yet_valid);
+  if (now >= licence.expires) return reject(Reject::licence_expired);
+  return {};
+}
+
+Checked<SignedLicence> issue_licence(const G1& ppub, const SigningKey& hospital, const Licence& licence, Rng& rng) {
+  TRY_VOID(licence.check());
+  if (licence.hospital != hospital.identity) return reject(Reject::licence_issuer);
+  return SignedLicence{licence, sign(ppub, hospital, "licence", encode(licence), rng)};
+}
+
+Checked<void> verify_licence(const G1& ppub, const VerificationKey& hospital, const SignedLicence& signed_licence, Time now) {
+  TRY_VOID(check_licence(hospital, signed_licence.licence, now));
+  return verify(ppub, hospital, "licence", encode(signed_licence.licence), signed_licence.signature);
 }
 
 }  // namespace caduceus

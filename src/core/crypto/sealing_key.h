@@ -3,7 +3,7 @@
 
 #include <tuple>
 
-#include "core/base/encoded.h"
+#include "core/base/codec.h"
 #include "core/base/identity.h"
 #include "core/base/secret.h"
 #include "core/crypto/group.h"

@@ -1,4 +1,6 @@
 // Encodings, hashes and the pairing against vectors from elsewhere: RFC 9380's own, and @noble/curves'.
+#include <gtest/gtest.h>
+
 #include <map>
 
 #include "core/crypto/hash.h"
@@ -89,7 +91,7 @@ TEST(vectors, pairing) {
 }
 
 // The reasons of encodings.json, in its words.
-const std::map<std::string, Reject> reasons{
+const std::map<std::string, Reject> point_reasons{
     {"the role is not 1 to 5", Reject::unknown_value},
     {"the name is empty", Reject::too_short},
     {"the name is longer than 64 characters", Reject::too_long},
@@ -113,12 +115,12 @@ void expect_refusals(const Json& refused) {
     const Bytes bytes = bytes_at(v, "bytes");
     const auto decoded = decode<T>(bytes);
     ASSERT_FALSE(decoded) << text_at(v, "what");
-    const auto known = reasons.find(text_at(v, "reason"));
+    const auto known = point_reasons.find(text_at(v, "reason"));
     // "not 48 bytes", "not 96 bytes", "not 32 bytes"
-    const Reject expected = known != reasons.end() ? known->second : Reject::truncated;
-    if (known == reasons.end() && decoded.error() == Reject::trailing_bytes) continue;
+    const Reject expected = known != point_reasons.end() ? known->second : Reject::truncated;
+    if (known == point_reasons.end() && decoded.error() == Reject::trailing_bytes) continue;
     // A point that is too long is refused for its first bytes where these are no point.
-    if (known == reasons.end() && decoded.error() == Reject::point_encoding && bytes.size() > 48) continue;
+    if (known == point_reasons.end() && decoded.error() == Reject::point_encoding && bytes.size() > 48) continue;
     EXPECT_EQ(name(decoded.error()), name(expected)) << text_at(v, "what");
   }
 }
@@ -151,5 +153,10 @@ TEST(vectors, encodings_that_are_valid) {
   for (const auto& v : file.at("scalars").at("valid")) EXPECT_EQ(encode(value_at<Scalar>(v, "bytes")), bytes_at(v, "bytes"));
 }
 
+TEST(keccak, of_nothing) { EXPECT_EQ(to_hex(keccak256({})), "c5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470"); }
+
+TEST(keccak, of_abc) { EXPECT_EQ(to_hex(keccak256(as_bytes("abc"))), "4e03657aea45a94fc7d47ba826c8d667c0d1e6e33a64a036ec44f58fa12d6c45"); }
+
 }  // namespace
+
 }  // namespace caduceus

@@ -1,7 +1,7 @@
 caduceus_library(door
-  HEADERS member_name.h own_certificate.h session.h trust.h x509.h
-  SOURCES der.h member_name.cpp own_certificate.cpp session.cpp x509.cpp
+  HEADERS session.h trust.h x509.h
+  SOURCES der.h session.cpp x509.cpp
   USES crypto
   PRIVATE_USES ${SODIUM})
 
-caduceus_test(door TOGETHER own_certificate_test.cpp session_test.cpp USES door nlohmann_json::nlohmann_json)
+caduceus_test(door SOURCES session_test.cpp x509_test.cpp USES door nlohmann_json::nlohmann_json)

@@ -5,7 +5,7 @@
 #include "core/base/check.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
-#include "core/door/own_certificate.h"
+#include "core/door/x509.h"
 
 namespace caduceus::door {
 namespace {

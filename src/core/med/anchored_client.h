@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "core/med/light_client.h"
-#include "core/med/request.h"
+#include "core/med/query.h"
 
 namespace caduceus::med {
 

@@ -4,7 +4,7 @@
 
 #include "core/med/header_tree.h"
 #include "core/med/signing.h"
-#include "core/med/transition.h"
+#include "core/med/state.h"
 
 namespace caduceus::med {
 

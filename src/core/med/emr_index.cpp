@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
-#include "core/trie/trie_draft.h"
+#include "core/trie/trie_update.h"
 
 namespace caduceus::med {
 namespace {
@@ -50,6 +50,12 @@ struct Operation {
 };
 
 }  // namespace
+
+const Contract* find_contract(std::string_view name) {
+  static constexpr std::array contracts{emr_index};
+  const auto found = std::ranges::find(contracts, name, &Contract::name);  // NOLINT(readability-qualified-auto): no pointer in libc++
+  return found == contracts.end() ? nullptr : &*found;
+}
 
 // The key begins with a hash, so that keys have one length: an account's entries stand together, after its record.
 Bytes index_record_key(std::string_view index_key) {

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/med/transition.h"
+#include "core/med/state.h"
 #include "test/attacks/refusal.h"
 #include "test/med_world.h"
 

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "core/base/check.h"
-#include "core/med/asert.h"
 #include "core/med/pow.h"
 
 namespace caduceus::med {

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "core/chain/med_parameters.h"
+#include "core/chain/mblock_header.h"
 
 namespace caduceus::med {
 

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/med/header_tree.h"
-#include "test/med_miner.h"
+#include "test/med_world.h"
 
 namespace caduceus::med {
 namespace {

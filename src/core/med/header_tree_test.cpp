@@ -2,7 +2,7 @@
 
 #include "core/crypto/hash.h"
 #include "test/attacks/refusal.h"
-#include "test/med_miner.h"
+#include "test/med_world.h"
 
 namespace caduceus::med {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "core/med/signing.h"
-#include "core/med/transition.h"
+#include "core/med/state.h"
 
 namespace caduceus::med {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/chain/med_body.h"
-#include "core/crypto/slot_ledger.h"
+#include "core/crypto/one_time_string.h"
 
 namespace caduceus::med {
 

@@ -1,25 +1,40 @@
 caduceus_library(roles
-  HEADERS access_log.h card.h comparison_request.h emergency_reasons.h handover_request.h index_entry_id.h issuing_request.h letter.h mailbox.h
-          newcomer.h newcomer_request.h record_request.h recovery_code.h sealed_backup.h tables.h token_name.h vault_request.h
-  SOURCES access_log.cpp card.cpp comparison_request.cpp index_entry_id.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp
-          recovery_code.cpp sealed_backup.cpp tables.cpp
+  HEADERS access_log.h emergency_reasons.h handover_request.h letter.h mailbox.h newcomer.h newcomer_request.h record_request.h
+          sealed_backup.h tables.h vault_request.h
+  SOURCES access_log.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp sealed_backup.cpp tables.cpp vault_request.cpp
   USES med sup)
 
-add_subdirectory(hospital)
-add_subdirectory(doctor)
-add_subdirectory(patient)
+caduceus_library(hospital_roles
+  HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
+          hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
+          hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h
+  SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
+          hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
+          hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp
+  USES roles)
+
+caduceus_library(doctor_roles
+  HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
+          doctor/vault_opening.h
+  SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
+          doctor/vault_opening.cpp
+  USES roles)
+
+caduceus_library(patient_roles
+  HEADERS patient/patient.h patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
+          patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h
+  SOURCES patient/patient.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
+          patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
+          patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp
+  USES roles)
 
 caduceus_test(roles
-  SOURCES doctor/doctor_test.cpp doctor/doctor_written_test.cpp hospital/hospital_shares_test.cpp
-  TOGETHER access_log_test.cpp letter_test.cpp mailbox_test.cpp tables_test.cpp hospital/hospital_test.cpp
-           hospital/hospital_disputes_test.cpp hospital/hospital_readmission_test.cpp
-           hospital/verified_licences_test.cpp doctor/doctor_cases_test.cpp patient/patient_index_test.cpp
-           recovery_code_test.cpp sealed_backup_test.cpp doctor/doctor_pin_test.cpp
-           hospital/hospital_deliveries_test.cpp hospital/hospital_emergency_test.cpp
-           hospital/hospital_patient_names_test.cpp hospital/hospital_pins_test.cpp
-           hospital/hospital_restoring_test.cpp hospital/hospital_sealed_backups_test.cpp
-           patient/patient_access_list_test.cpp patient/patient_index_keywords_test.cpp
-           patient/patient_letters_test.cpp patient/patient_matching_test.cpp
-           patient/patient_recovery_test.cpp patient/patient_test.cpp
+  SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
+          doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
+          hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
+          hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
+          hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
+          patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
+          patient/patient_recovery_test.cpp patient/patient_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")

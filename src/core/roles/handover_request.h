@@ -2,7 +2,7 @@
 // closes"): requests of record_request.h, and their answers.
 #pragma once
 
-#include "core/base/tail.h"
+#include "core/base/codec.h"
 #include "core/roles/letter.h"
 
 namespace caduceus::roles {

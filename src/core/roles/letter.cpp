@@ -1,9 +1,19 @@
+
 #include "core/roles/letter.h"
 
+#include "core/base/check.h"
 #include "core/crypto/aead.h"
 
 namespace caduceus::roles {
 namespace {
+
+Bytes statement(const Card& card) {
+  Writer writer;
+  write(writer, card.patient);
+  write(writer, card.sealing);
+  write(writer, card.relay);
+  return writer.take();
+}
 
 constexpr std::string_view letter_use = "letter";
 constexpr std::string_view erasure_purpose = "erasure";
@@ -19,6 +29,21 @@ Bytes letter_statement(const T& signed_one) {
 Bytes grant_parties(const Identity& patient, const Identity& doctor) { return encode(std::pair(patient, doctor)); }
 
 }  // namespace
+
+Card make_card(const G1& ppub, const SigningKey& patient, const SealingKey& sealing, const Identity& relay, Rng& rng) {
+  CHECK(sealing.identity == patient.identity);
+  Card card{patient.verification_key(), publish(sealing, rng), relay, {}};
+  card.signature = sign(ppub, patient, "card", statement(card), rng);
+  return card;
+}
+
+Checked<void> verify(const G1& ppub, const Card& card) {
+  const bool is_whole =
+      card.patient.identity.role == Role::patient && card.sealing.identity == card.patient.identity && card.relay.role == Role::hospital;
+  if (!is_whole) return reject(Reject::card_parties);
+  TRY_VOID(verify(ppub, card.patient, "card", statement(card), card.signature));
+  return verify(card.sealing);
+}
 
 SealedGrant seal_grant(const Identity& patient, const Identity& doctor, const AgreedKeys& keys, const GrantContent& content, Rng& rng) {
   return {{seal(keys.to_initiator, grant_parties(patient, doctor), encode_secret(content).expose(), rng)}};

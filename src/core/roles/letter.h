@@ -1,5 +1,6 @@
-// What patients, doctors and hospitals write to each other: signed by who writes, sealed to who reads, relayed by a hospital (mailbox.h) that can do
-// neither. Every letter may come twice, late, or never; each reader takes it so.
+// Defines what patients, doctors and hospitals write to each other, and how they find each other. A letter is signed by
+// who writes, sealed to who reads, and relayed by a hospital (mailbox.h) that can do neither. Every letter may come
+// twice, late, or never; each reader takes it so.
 //
 //   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion
 //   patient → doctor    Reply, Ack                                 SealedGrant, GrantDenied
@@ -9,11 +10,39 @@
 #include <variant>
 
 #include "core/chain/med_transaction.h"
+#include "core/crypto/certificateless_signature.h"
+#include "core/crypto/sealing_key.h"
 #include "core/roles/access_log.h"
-#include "core/roles/card.h"
 #include "core/roles/mailbox.h"
 
 namespace caduceus::roles {
+
+// Whom a letter can be written to: his key, where it is sealed to, and the hospital that keeps his mail.
+struct Party {
+  VerificationKey key;
+  G1 sealing;      // E
+  Identity relay;  // a hospital's is itself, a doctor's the one it belongs to
+
+  static auto fields(auto& self) { return std::tie(self.key, self.sealing, self.relay); }
+};
+
+// A hospital or a doctor is known by its account on SUP; a patient by the card that she carries and hands over (card,
+// QR code, wristband), since nothing public names her (docs/protocol.md §1, §2).
+struct Card {
+  VerificationKey patient;   // ID_C, L_C
+  SealingPublicKey sealing;  // E with its proof
+  Identity relay;            // which hospital keeps her mail
+  Signature signature;       // hers, "card", over what stands before it
+
+  static auto fields(auto& self) { return std::tie(self.patient, self.sealing, self.relay, self.signature); }
+  [[nodiscard]] Party party() const { return {patient, sealing.key, relay}; }
+};
+
+// `sealing` is the signer's own (CHECK).
+[[nodiscard]] Card make_card(const G1& ppub, const SigningKey& patient, const SealingKey& sealing, const Identity& relay, Rng& rng);
+// That one person made it, who was enrolled as this patient. Whether L_C is the registered one (R3), her account on SUP says:
+// patient_key_hash(). Reject::card_parties, signature_…, possession_of_sealing_key.
+[[nodiscard]] Checked<void> verify(const G1& ppub, const Card& card);
 
 // A doctor asks for consent. The words are for the patient to read; which records, she says.
 struct GrantQuestion {

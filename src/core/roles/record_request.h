@@ -2,8 +2,8 @@
 // who may ask it; anybody else is refused as caller_other. docs/formats.md, "Records".
 #pragma once
 
+#include "core/base/codec.h"
 #include "core/base/refusal.h"
-#include "core/base/tail.h"
 #include "core/crypto/vault.h"
 #include "core/med/signing.h"
 #include "core/roles/handover_request.h"

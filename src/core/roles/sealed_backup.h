@@ -1,14 +1,44 @@
-// Sealed backups (docs/protocol.md, "Recovery"): what a patient must not lose, under keys that follow from her recovery
-// code, at hospitals that can neither read it nor learn from it whose it is; and what these are asked about them, by who
-// shows no certificate.
+// Seals backups under a recovery code (docs/protocol.md, "Recovery"). What a patient must not lose lies under keys that
+// follow from her code, at hospitals that can neither read it nor learn from it whose it is. These are asked about it
+// by who shows no certificate.
 #pragma once
 
-#include "core/base/encoded.h"
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "core/base/codec.h"
 #include "core/base/refusal.h"
+#include "core/base/secret.h"
 #include "core/crypto/multi_signature.h"
-#include "core/roles/recovery_code.h"
 
 namespace caduceus::roles {
+
+// RecoveryCode is 128 random bits that a patient keeps on paper. Who has them opens her sealed backup.
+//
+//   000G-40R4-0M30-E209-185G-R38E-1WHQ
+using RecoveryCode = Secret<ByteArray<16>>;
+
+// Writes a code as seven groups of four characters, of which the last two check the others.
+[[nodiscard]] SecretBytes text_of(const RecoveryCode& code);
+
+// What is wrong with a code that somebody typed.
+struct Mistyped {
+  std::size_t characters = 0;  // that it has; a code has 28
+  // The group to look at, from 1 on, if one character is wrong. Otherwise several are, or two changed places.
+  std::optional<std::size_t> group;
+};
+// Reads a code as people write it: in either case, with any blanks and hyphens, O for 0, and I or L for 1.
+[[nodiscard]] tl::expected<RecoveryCode, Mistyped> read_code(ByteView text);
+
+// What a QR code has, and what who recovers her wallet may type: the code, and addresses of hospitals, "h1.example:7013".
+struct RecoveryText {
+  SecretBytes code;
+  std::vector<std::string> addresses;  // whatever has a colon
+};
+[[nodiscard]] SecretBytes text_of(const RecoveryCode& code, const std::vector<std::string>& addresses);
+[[nodiscard]] RecoveryText read_recovery_text(ByteView text);
 
 // All that follows from a code.
 struct BackupKeys {

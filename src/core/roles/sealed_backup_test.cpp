@@ -2,8 +2,108 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
+#include "core/base/rng.h"
+
 namespace caduceus::roles {
 namespace {
+
+std::string written(const RecoveryCode& code) { return std::string(as_text(text_of(code).expose())); }
+// Reads a text again as the code of these bytes; or says what is wrong with it.
+bool reads_as(const std::string& text, const RecoveryCode& code) {
+  const auto read = read_code(as_bytes(text));
+  return read && read->expose() == code.expose();
+}
+Mistyped wrong_in(const std::string& text) {
+  const auto read = read_code(as_bytes(text));
+  EXPECT_FALSE(read) << text;
+  return read ? Mistyped{} : read.error();
+}
+
+// Computed by a program in another language, from the rule in docs/protocol.md.
+TEST(recovery_code, is_written_as_the_specification_says) {
+  RecoveryCode code;
+  for (Byte i = 0; i < 16; ++i) code.expose()[i] = i;
+  EXPECT_EQ(written(code), "000G-40R4-0M30-E209-185G-R38E-1WHQ");
+  code.expose().fill(0xff);
+  EXPECT_EQ(written(code), "ZZZZ-ZZZZ-ZZZZ-ZZZZ-ZZZZ-ZZZZ-ZWZW");
+}
+
+TEST(recovery_code, is_read_however_people_write_it) {
+  SeededRng rng(1);
+  for (int i = 0; i < 100; ++i) {
+    const RecoveryCode code(rng.bytes<16>());
+    std::string text = written(code);
+    EXPECT_TRUE(reads_as(text, code));
+    std::ranges::replace(text, '-', ' ');
+    std::ranges::replace(text, '0', 'O');
+    std::ranges::replace(text, '1', 'l');
+    EXPECT_TRUE(reads_as(text, code)) << text;
+    std::ranges::transform(text, text.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+    EXPECT_TRUE(reads_as(" " + text + "\r\n", code)) << text;
+    std::erase(text, ' ');
+    text.insert(4, "\u2013");  // a phone makes a dash of a hyphen
+    EXPECT_TRUE(reads_as(text, code)) << text;
+  }
+}
+
+TEST(recovery_code, one_wrong_character_is_found) {
+  SeededRng rng(2);
+  const std::string right = written(RecoveryCode(rng.bytes<16>()));
+  for (std::size_t at = 0; at < right.size(); ++at) {
+    if (right[at] == '-') continue;
+    for (const char other : std::string("0123456789ABCDEFGHJKMNPQRSTVWXYZU?")) {
+      if (other == right[at]) continue;
+      std::string text = right;
+      text[at] = other;
+      const Mistyped wrong = wrong_in(text);
+      EXPECT_EQ(wrong.characters, 28U);
+      EXPECT_EQ(wrong.group, at / 5 + 1) << text;
+    }
+  }
+}
+
+TEST(recovery_code, two_characters_that_changed_places_are_noticed) {
+  SeededRng rng(3);
+  for (int i = 0; i < 50; ++i) {
+    std::string right = written(RecoveryCode(rng.bytes<16>()));
+    std::erase(right, '-');
+    for (std::size_t a = 0; a < right.size(); ++a) {
+      for (std::size_t b = a + 1; b < right.size(); ++b) {
+        if (right[a] == right[b]) continue;
+        std::string text = right;
+        std::swap(text[a], text[b]);
+        EXPECT_FALSE(wrong_in(text).group) << text;
+      }
+    }
+  }
+}
+
+TEST(recovery_code, has_28_characters) {
+  SeededRng rng(4);
+  const std::string right = written(RecoveryCode(rng.bytes<16>()));
+  EXPECT_EQ(wrong_in("").characters, 0U);
+  EXPECT_EQ(wrong_in(right.substr(0, right.size() - 1)).characters, 27U);
+  EXPECT_EQ(wrong_in(right + "0").characters, 29U);
+  EXPECT_EQ(wrong_in(std::string(100'000, '7')).characters, 100'000U);
+}
+
+TEST(recovery_code, comes_with_addresses) {
+  SeededRng rng(5);
+  const RecoveryCode code(rng.bytes<16>());
+  const SecretBytes qr = text_of(code, {"h1.example:7013", "[2001:db8::1]:7023"});
+  const RecoveryText scanned = read_recovery_text(qr.expose());
+  EXPECT_TRUE(reads_as(std::string(as_text(scanned.code.expose())), code));
+  EXPECT_EQ(scanned.addresses, (std::vector<std::string>{"h1.example:7013", "[2001:db8::1]:7023"}));
+
+  std::string groups = written(code);
+  std::ranges::replace(groups, '-', ' ');
+  const RecoveryText typed = read_recovery_text(as_bytes("h2:1\n" + groups + "\n"));
+  EXPECT_TRUE(reads_as(std::string(as_text(typed.code.expose())), code));
+  EXPECT_EQ(typed.addresses, std::vector<std::string>{"h2:1"});
+  EXPECT_TRUE(read_recovery_text({}).addresses.empty());
+}
 
 struct sealed_backup : testing::Test {
   SeededRng rng{1};
@@ -86,4 +186,5 @@ TEST_F(sealed_backup, who_knows_the_locator_alone_replaces_nothing) {
 }
 
 }  // namespace
+
 }  // namespace caduceus::roles

@@ -1,11 +1,21 @@
-// Defines what patients and doctors ask a hospital about a keyslot of version 3 (docs/protocol.md §13, "Over the records
-// port"). These messages travel inside AskVaultHolder; comparison_request.h has those of an opening.
+// Defines how patients and doctors get at a patient's vault: what they ask the holders in order to keep and to open a
+// keyslot of version 3 (docs/protocol.md §13, "Over the records port"), and which entries of the index its key leads to.
+// The messages travel inside AskVaultHolder.
 #pragma once
 
 #include "core/crypto/hash.h"
+#include "core/crypto/vault.h"
 #include "core/roles/record_request.h"
+#include "core/threshold/comparison.h"
 
 namespace caduceus::roles {
+
+using EntryId = ByteArray<16>;
+
+// Says where a patient's entries stand in the EMR index (docs/protocol.md §5): who has VK finds all of them, who has
+// not sees random ids.
+// Of her n-th entry, from 0: the first 16 bytes of Hsk(VK, n), label "entry-id".
+[[nodiscard]] EntryId entry_id(const VaultKey& vault, std::uint32_t n);
 
 // EncodedSlot is a threshold::MatchingSlot as it is stored and hashed. Four templates take 788,000 bytes.
 using EncodedSlot = Blob<1, 800'000>;
@@ -35,5 +45,36 @@ struct AskOpenings {
 // SlotRequest is encoded as the VaultRequest of the same content. A wallet needs no other.
 using SlotRequest = std::variant<KeepSlot, AskSlot, AskOpenings>;
 [[nodiscard]] inline AskVaultHolder about_slot(const SlotRequest& request) { return {{encode(request)}}; }
+
+// Gives the slot that MED names to a holder that lacks it. Answered by Done.
+struct BringSlot {
+  EmergencyRequest request;  // of kind "open", to this holder
+  EncodedSlot slot;
+  static auto fields(auto& self) { return std::tie(self.request, self.slot); }
+};
+// Asks for the first round. Answered by HolderAnswer, which is a threshold::Blinding.
+struct BeginComparison {
+  EmergencyRequest request;  // of kind "open", to this holder; its nonce is the guess's id
+  std::uint64_t round = 0;   // of the sharing that the doctor knows
+  threshold::OpeningRequest opening;
+  static auto fields(auto& self) { return std::tie(self.request, self.round, self.opening); }
+};
+// Carries the quorum's blindings in their order, as many as fit into one message. Answered by Done until the holder has
+// k of them, and then by HolderAnswer, which is a threshold::OpeningPart.
+struct FinishComparison {
+  static constexpr std::size_t most_blindings = 8;
+
+  TransactionHash htxu{};
+  List<threshold::Blinding, most_blindings, 1> blindings;
+  static auto fields(auto& self) { return std::tie(self.htxu, self.blindings); }
+};
+
+using VaultRequest = std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison>;
+[[nodiscard]] inline AskVaultHolder about_vault(const VaultRequest& request) { return {{encode(request)}}; }
+
+// Verifies a slot as that of the patient whose account on SUP has this hash of her key.
+// Errors: Reject::patient_unknown; as decode() and threshold::load_slot().
+[[nodiscard]] Checked<threshold::LoadedSlot> load_slot_of(const G1& ppub, const Identity& patient, const Bytes32& key_hash,
+                                                          const EncodedSlot& slot, const threshold::Spread& spread = threshold::in_turn);
 
 }  // namespace caduceus::roles

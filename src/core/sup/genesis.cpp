@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "core/chain/bls_committee.h"
-#include "core/chain/list_committee.h"
+#include "core/chain/committee.h"
 #include "core/crypto/hash.h"
 #include "core/sup/rules.h"
 #include "core/sup/seating.h"

@@ -7,12 +7,12 @@
 #include <tuple>
 
 #include "core/base/codec.h"
-#include "core/chain/consensus_key.h"
-#include "core/chain/med_parameters.h"
+#include "core/chain/committee.h"
+#include "core/chain/mblock_header.h"
 #include "core/chain/sup_signing.h"
 #include "core/sup/anchoring.h"
 #include "core/sup/message.h"
-#include "core/sup/timing.h"
+#include "core/sup/pacemaker.h"
 
 namespace caduceus::sup {
 

@@ -16,8 +16,8 @@
 #include <set>
 #include <string>
 
-#include "core/chain/sup_body.h"
 #include "core/chain/sup_signing.h"
+#include "core/chain/sup_transaction.h"
 #include "core/sup/ledger.h"
 
 namespace caduceus::sup {

@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "core/base/tail.h"
+#include "core/base/codec.h"
 #include "core/chain/committee_chain.h"
 #include "core/sup/ledger.h"
 
@@ -110,7 +110,7 @@ struct SnapshotPart {
 };
 
 // A QuorumCertificate alone shows how the sender of a TIMEOUT came into its view (R18). AskEpochs and EpochEnds are for
-// a replica's host (epoch_gossip.h).
+// a replica's host (catching_up.h).
 using Message = std::variant<Proposal, Vote, Timeout, FetchRequest, FetchResponse, SnapshotOffer, SnapshotRequest, SnapshotPart,
                              QuorumCertificate, Order, AskEpochs, EpochEnds>;
 

@@ -1,16 +1,34 @@
-// Keeps the view that a replica is in, and says how long the replica stays there (docs/protocol.md §8, Timer).
+// Keeps the view that a replica is in, and says how long the replica waits for what (docs/protocol.md §8, Timer; §10).
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
+#include <tuple>
 
 #include "core/base/number.h"
 
 namespace caduceus::sup {
 
+// Timing is a part of genesis. All times are in milliseconds.
+struct Timing {
+  std::uint64_t base = 2000;  // ≥ 4 × the greatest expected one-way delay plus execution
+  std::uint64_t idle = 2000;  // an empty block is proposed after this time
+  std::uint64_t flush = 50;   // how long transactions wait for others to fill their block
+  std::uint64_t ahead = 2000; // how far a block's time may lie before the voter's clock
+  // Δ: a block of MED is held for this time before it is proposed to be observed (R17.2).
+  std::uint64_t observe = 2000;
+
+  static auto fields(auto& self) { return std::tie(self.base, self.idle, self.flush, self.ahead, self.observe); }
+  friend bool operator==(const Timing&, const Timing&) = default;
+};
+
 // Returns how long a view may take, in ms, from when its leader should propose: base · 2^min(⌊u/(n+4)⌋, 4), where u =
 // current view − view of the newest committed block.
-std::uint64_t view_patience(std::uint64_t base, std::size_t n, View current, View committed);
+inline std::uint64_t view_patience(std::uint64_t base, std::size_t n, View current, View committed) {
+  const std::uint64_t uncommitted = current.value() - std::min(current, committed).value();
+  return base << std::min<std::uint64_t>(uncommitted / (n + 4), 4);
+}
 
 class Pacemaker {
  public:

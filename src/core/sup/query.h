@@ -2,10 +2,13 @@
 // state comes with its proof: the client needs to trust genesis only.
 #pragma once
 
+#include <functional>
 #include <variant>
 
 #include "core/base/refusal.h"
-#include "core/sup/snapshot.h"
+#include "core/chain/mblock_header.h"
+#include "core/chain/sup_block.h"
+#include "core/sup/state.h"
 #include "core/trie/trie_proof.h"
 
 namespace caduceus::sup {
@@ -88,5 +91,18 @@ struct ClientAnswer {
 // Returns an entry's value, and how far nothing follows it. REQUIRES: the entry's commit was verified. Errors: as
 // verify() of a TrieProof.
 [[nodiscard]] Checked<ProvenStep> verify_step(const AskProof& question, const ProvenEntry& entry);
+
+// The Sblock that confirmed a block of MED, and the proof that SUP committed it, are found by a few headers, however
+// long the chain is. A hospital reads them from its store, a wallet asks a node for them.
+// HeaderAt returns the committed header of this height. Nothing: it is above the newest, or not kept.
+using HeaderAt = std::function<Result<std::optional<SupHeader>>(Height)>;
+
+// Returns the lowest Sblock after which MED was final up to this block's height. Looks at steps that double, from the
+// Sblock that the block names. Nothing: there is none yet, or it is not kept. Errors: those of `header_at`.
+[[nodiscard]] Result<std::optional<SupHeader>> find_anchoring(const MblockHeader& block, const HeaderAt& header_at);
+
+// Proves that the Sblock of this height is committed, or the next one above it whose views do so. Nothing: none of those
+// that are committed does, so the newest proof of all is the one to take. Errors: those of `header_at`.
+[[nodiscard]] Result<std::optional<CommitProof>> prove_commit(Height from, unsigned depth, const HeaderAt& header_at);
 
 }  // namespace caduceus::sup

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
-#include "core/sup/epoch_gossip.h"
+#include "core/sup/catching_up.h"
 
 namespace caduceus::sup {
 namespace {

@@ -15,12 +15,10 @@
 
 #include "core/base/check.h"
 #include "core/sup/block_tree.h"
-#include "core/sup/fetch.h"
+#include "core/sup/catching_up.h"
 #include "core/sup/pacemaker.h"
 #include "core/sup/quorum.h"
 #include "core/sup/rules.h"
-#include "core/sup/state_sync.h"
-#include "core/sup/timing.h"
 
 namespace caduceus::sup {
 

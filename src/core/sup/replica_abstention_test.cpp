@@ -1,3 +1,8 @@
+// Tests replicas that lose their disks and come back as from a backup, alone and in simulated clusters:
+// docs/protocol.md, "Restored hospitals".
+#include <gtest/gtest.h>
+
+#include "test/sim/sup_cluster.h"
 #include "test/sup_replica.h"
 
 namespace caduceus::sup {
@@ -122,5 +127,32 @@ TEST_F(replica_abstention, does_not_take_its_own_old_signatures_for_anothers) {
   EXPECT_FALSE(replica_->abstention()->is_another_seen);
 }
 
+sim::SupSetup setup_of(std::uint64_t seed) {
+  sim::SupSetup setup = sim::draw_setup(seed);
+  setup.faults.crash = setup.faults.restored = true;
+  setup.real_signatures = setup.real_ledger = false;
+  return setup;
+}
+
+TEST(restored, replicas_keep_agreement_and_go_on) {
+  std::uint64_t heights = 0;
+  for (std::uint64_t seed = 1; seed <= 150; ++seed) {
+    const sim::SupReport report = sim::simulate(setup_of(seed));
+    ASSERT_EQ(report.end, sim::SupEnd::ok) << "seed " << seed << ": " << report.why;
+    heights += report.height;
+  }
+  EXPECT_GT(heights, 150U * 4U);
+}
+
+TEST(restored, without_the_wait_a_replica_contradicts_itself) {
+  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+    sim::SupSetup setup = setup_of(seed);
+    setup.plant = sim::Plant::restore_without_wait;
+    if (sim::simulate(setup).end == sim::SupEnd::broken) return;
+  }
+  FAIL() << "not found in 1,000 seeds";
+}
+
 }  // namespace
+
 }  // namespace caduceus::sup

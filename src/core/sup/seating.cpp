@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/sup/custody.h"
-#include "core/sup/custody_rules.h"
 
 namespace caduceus::sup {
 namespace {
@@ -181,3 +180,21 @@ std::vector<Motion> motions_in(const TrieDraft& state, std::span<const Seat> sea
 }
 
 }  // namespace caduceus::sup
+
+namespace caduceus {
+
+const HeldKey* seated_key(std::span<const HeldKey> keys, const Roster& roster, const Identity& self) {
+  const auto place = roster.place_of(self);
+  const auto found = place ? std::ranges::find(keys, roster.seats[*place].key, &HeldKey::public_key) : keys.end();
+  return found == keys.end() ? nullptr : &*found;
+}
+
+const HeldKey* coming_key(std::span<const HeldKey> keys, const CommitteeChain& committees, const Identity& self) {
+  if (keys.empty()) return nullptr;
+  for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
+    if (seated_key(keys.last(1), committees.at(epoch), self) != nullptr) return nullptr;
+  }
+  return &keys.back();
+}
+
+}  // namespace caduceus

@@ -1,9 +1,10 @@
-// Holds the rules by which a tx_member changes SUP's state (docs/protocol.md §14): who approves what, and when an epoch
-// ends.
+// Holds the rules by which a tx_member changes SUP's state (docs/protocol.md §14): who approves what, when an epoch ends,
+// and which of a hospital's own consensus keys then has its seat.
 #pragma once
 
+#include "core/chain/committee_chain.h"
 #include "core/sup/state_entries.h"
-#include "core/trie/trie_draft.h"
+#include "core/trie/trie_update.h"
 
 namespace caduceus::sup {
 
@@ -14,7 +15,7 @@ constexpr std::uint64_t approval_life = std::uint64_t{30} * 86'400'000;
 // Nobody leaves a committee of this size. An expulsion may leave one less: the thief was no help either.
 constexpr std::size_t fewest_seats = 4;
 
-// CustodyRules are what the rules of tx_custody need of genesis (custody_rules.h).
+// CustodyRules are what the rules of tx_custody need of genesis (custody.h).
 struct CustodyRules {
   NetworkId net{};
   SystemParameters parameters;
@@ -56,3 +57,22 @@ void add_approvals(std::vector<Motion>& motions, const Identity& member, const A
 [[nodiscard]] std::vector<Motion> motions_in(const TrieDraft& state, std::span<const Seat> seats, Time now);
 
 }  // namespace caduceus::sup
+
+namespace caduceus {
+
+// HeldKey is one of a hospital's consensus keys: that of its seat, or one that is to come.
+struct HeldKey {
+  BlsKey key;
+  Time made;
+  std::optional<Time> rotates;  // when the hospital is to rotate to this key
+
+  static auto fields(auto& self) { return std::tie(self.key, self.made, self.rotates); }
+  [[nodiscard]] EncodedG2 public_key() const { return EncodedG2::of(key.public_key); }
+};
+
+// Returns the key among these that has the hospital's seat, or null.
+[[nodiscard]] const HeldKey* seated_key(std::span<const HeldKey> keys, const Roster& roster, const Identity& self);
+// Returns the newest key if it has never had the hospital's seat, or null. REQUIRES: the oldest key comes first.
+[[nodiscard]] const HeldKey* coming_key(std::span<const HeldKey> keys, const CommitteeChain& committees, const Identity& self);
+
+}  // namespace caduceus

@@ -1,8 +1,8 @@
 #include "core/sup/seating.h"
 
 #include "test/attacks/refusal.h"
-#include "test/epochs.h"
 #include "test/sup_steps.h"
+#include "test/sup_world.h"
 
 namespace caduceus::sup {
 namespace {

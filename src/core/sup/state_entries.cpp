@@ -1,6 +1,6 @@
 #include "core/sup/state_entries.h"
 
-#include "core/crypto/keccak.h"
+#include "core/crypto/hash.h"
 
 namespace caduceus::sup {
 namespace {

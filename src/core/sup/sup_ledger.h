@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "core/sup/body_check.h"
 #include "core/sup/mempool.h"
 #include "core/sup/observations.h"
+#include "core/sup/verifier.h"
 
 namespace caduceus::sup {
 
-// StateArchive is the host's store of states. It opens what for_each_node_only_in() gave it (core/trie/trie_store.h) by
+// StateArchive is the host's store of states. It opens what for_each_node_only_in() gave it (core/trie/patricia_trie.h) by
 // SupState::open().
 class StateArchive {
  public:

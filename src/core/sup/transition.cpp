@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/base/check.h"
-#include "core/sup/custody_rules.h"
+#include "core/sup/custody.h"
 #include "core/trie/merkle_tree.h"
 
 namespace caduceus::sup {

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/crypto/keccak.h"
+#include "core/crypto/hash.h"
 #include "test/attacks/refusal.h"
 #include "test/sup_steps.h"
 

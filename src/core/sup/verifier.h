@@ -1,11 +1,38 @@
-// Verifies messages (docs/protocol.md §8). Nothing else does. It needs no state of a replica, so it runs on any thread.
+// Verifies messages, and the bodies in them (docs/protocol.md §8). Nothing else does. It needs no state of a replica,
+// so it runs on any thread.
 #pragma once
 
+#include "core/chain/sup_signing.h"
+#include "core/chain/sup_transaction.h"
 #include "core/sup/rules.h"
 
 namespace caduceus::sup {
 
-// BodyCheck checks what needs no state of a block's body: its signatures (body_check.h).
+// Returns whom each piece of a body's evidence accuses. Errors: Reject::not_canonical if the body does not name one
+// replica for each piece, or names replicas where the rules say who is accused; sender_unknown if nobody has the named
+// place.
+[[nodiscard]] Checked<std::vector<Place>> accused(const Rules& rules, std::size_t replicas, const SupBody& body);
+
+// Checks a body without a state: all signatures of its transactions as one batch, and those of its evidence.
+// SupBodyCheck has one owner, its verifier: each thread that verifies has its own.
+class SupBodyCheck {
+ public:
+  // REQUIRES: all arguments outlive this object.
+  SupBodyCheck(const NetworkId& net, const Committee& committee, const Rules& rules, TransactionVerifier& transactions, Rng& rng)
+      : net_(net), committee_(committee), rules_(rules), transactions_(transactions), rng_(rng) {}
+
+  // Checks a body. Errors: as decode_body(), accused(), TransactionVerifier::verify() and verify() of evidence.
+  [[nodiscard]] Checked<void> operator()(ByteView body);
+
+ private:
+  NetworkId net_;
+  const Committee& committee_;
+  const Rules& rules_;
+  TransactionVerifier& transactions_;
+  Rng& rng_;
+};
+
+// BodyCheck checks what needs no state of a block's body: its signatures (SupBodyCheck).
 using BodyCheck = std::function<Checked<void>(ByteView body)>;
 
 class Verifier {
@@ -23,7 +50,7 @@ class Verifier {
   // for proposals the body check's. A sender without a seat may only ask. The quorum that certified a fetched block has checked its body.
   [[nodiscard]] Checked<Verified<Message>> verify(Place sender, Message message) const;
 
-  // Verifies a quorum's votes of one view and block, which `self` collected (unverified_votes.h), by their sum.
+  // Verifies a quorum's votes of one view and block, which `self` collected (quorum.h), by their sum.
   // Everybody else will look at this sum, too. Errors: Reject::multi_signature_invalid, point_…, if some of the votes
   // are false.
   [[nodiscard]] Checked<Verified<QuorumCertificate>> certify(Place self, std::span<const Vote> votes) const;

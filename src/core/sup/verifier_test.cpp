@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/chain/bls_committee.h"
+#include "core/chain/committee.h"
 
 namespace caduceus::sup {
 namespace {

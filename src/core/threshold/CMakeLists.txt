@@ -1,10 +1,10 @@
 caduceus_library(threshold
-  HEADERS comparison.h dealing.h guess.h issuing.h matching_slot.h products.h proof.h shared_secret.h vault_holder.h
-  SOURCES comparison.cpp dealing.cpp guess.cpp issuing.cpp matching_slot.cpp products.cpp proof.cpp shared_secret.cpp vault_holder.cpp
+  HEADERS comparison.h dealing.h guess.h issuing.h matching_slot.h proof.h shared_secret.h
+  SOURCES comparison.cpp dealing.cpp guess.cpp issuing.cpp matching_slot.cpp proof.cpp shared_secret.cpp
   USES crypto
   PRIVATE_USES chain)
 
 caduceus_test(threshold
-  TOGETHER costs_test.cpp dealing_test.cpp issuing_test.cpp matching_attacks_test.cpp matching_test.cpp proof_test.cpp stepped_test.cpp
-           ${CMAKE_SOURCE_DIR}/test/threshold_vectors_test.cpp
-  USES threshold threshold_world chain nlohmann_json::nlohmann_json)
+  SOURCES dealing_test.cpp issuing_test.cpp matching_test.cpp proof_test.cpp stepped_test.cpp
+          ${CMAKE_SOURCE_DIR}/test/threshold_vectors_test.cpp
+  USES threshold threshold_world sup nlohmann_json::nlohmann_json)

@@ -1,7 +1,8 @@
 // Tests a guess against every distance that is near enough, by k holders in two rounds (docs/protocol.md,
 // "The comparison"). The doctor gets x·C at the true distance, and random points at all others.
 //
-// This file has the arithmetic and the doctor's side. A holder answers through vault_holder.h only.
+// Comparison has the arithmetic and the doctor's side. A holder answers through begin_comparison() and
+// finish_comparison() only.
 #pragma once
 
 #include "core/threshold/guess.h"
@@ -64,5 +65,46 @@ struct Comparison {
   // one. Errors: Reject::holder_unknown, holders_too_few, biometrics_differ.
   [[nodiscard]] Checked<VaultKey> open_vault(const LoadedSlot& slot, const Secret<Scalar>& reply_secret, std::span<const Row> parts) const;
 };
+
+struct OpeningRequest {
+  Guess guess;
+  ScanProof proof;
+
+  static auto fields(auto& self) { return std::tie(self.guess, self.proof); }
+};
+
+// CommittedOpening is what a holder knows of a committed tx_ur of kind "open".
+struct CommittedOpening {
+  Identity doctor;
+  Bytes32 requested{};         // hUR
+  std::uint16_t attempts = 0;  // that this holder has begun under the tx_ur
+};
+
+// Returns hUR = H(ID_C, nonce32), where the nonce is the guess's id.
+Bytes32 opening_hash(const Identity& patient, const Guess& guess);
+
+// ComparisonSession is a holder's memory between the rounds. The blinding goes to the doctor.
+// It never reaches a disk.
+struct ComparisonSession {
+  Comparison comparison;
+  Blinding blinding;
+  Row row;
+  OneTimeScalars factors;
+};
+
+// Decides whether a holder takes part. The committed tx_ur fixes the guess, so it buys one guess from all holders
+// together, whatever their disks forget. A holder makes the count of attempts and the entry of its access log durable
+// before its Blinding leaves.
+//
+// Answers the first round, and counts the attempt in `committed`. A tx_ur has as many attempts as there are holders,
+// since each other holder can spoil one.
+// REQUIRES: caller, licence, age and daily limits are checked as in §7; MED names the slot; `rng` never repeats.
+// Errors: Reject::emergency_other_request, emergency_parties, emergency_used; as verify_scan() and Comparison::of().
+[[nodiscard]] Checked<ComparisonSession> begin_comparison(const SharedSecret& secret, const KeyShare& share, const LoadedSlot& slot,
+                                                          CommittedOpening& committed, const OpeningRequest& request, Rng& rng);
+
+// Answers the second round. The session is used up, whatever the outcome.
+// Errors: Reject::nonce_unknown, holder_unknown, holders_too_few, blinding_proof; as G1::decode().
+[[nodiscard]] Checked<OpeningPart> finish_comparison(const KeyShare& share, ComparisonSession& session, const Blindings& quorum, Rng& rng);
 
 }  // namespace caduceus::threshold

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/crypto/registration.h"
-#include "core/threshold/products.h"
+#include "core/threshold/proof.h"
 
 namespace caduceus::threshold {
 

@@ -1,11 +1,8 @@
 caduceus_library(trie
-  HEADERS merkle_tree.h nibbles.h patricia_trie.h rlp.h trie_draft.h trie_node.h trie_proof.h trie_store.h
-          trie_update.h
-  SOURCES merkle_tree.cpp nibbles.cpp patricia_trie.cpp rlp.cpp trie_beginning.cpp trie_draft.cpp trie_node.cpp
-          trie_proof.cpp trie_store.cpp trie_update.cpp
+  HEADERS merkle_tree.h patricia_trie.h rlp.h trie_node.h trie_proof.h trie_update.h
+  SOURCES merkle_tree.cpp patricia_trie.cpp rlp.cpp trie_node.cpp trie_proof.cpp trie_update.cpp
   USES crypto)
 
 caduceus_test(trie
-  TOGETHER merkle_tree_test.cpp patricia_trie_test.cpp rlp_test.cpp trie_beginning_test.cpp trie_node_test.cpp
-           trie_proof_test.cpp trie_store_test.cpp vectors_trie_test.cpp
+  SOURCES merkle_tree_test.cpp patricia_trie_test.cpp rlp_test.cpp trie_node_test.cpp trie_proof_test.cpp vectors_trie_test.cpp
   USES trie vectors nlohmann_json::nlohmann_json)

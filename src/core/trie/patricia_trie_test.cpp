@@ -1,8 +1,11 @@
 #include "core/trie/patricia_trie.h"
 
 #include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <map>
 
 #include "test/attacks/refusal.h"
 #include "test/tries.h"
@@ -156,5 +159,190 @@ TEST(patricia_trie, old_versions_stay_as_they_were) {
   });
 }
 
+struct Version {
+  PatriciaTrie trie;
+  Entries entries;
+};
+
+std::vector<PatriciaTrie> tries_of(const std::vector<Version>& versions) {
+  std::vector<PatriciaTrie> out;
+  for (const Version& version : versions) out.push_back(version.trie);
+  return out;
+}
+
+// Lives through a history with forks, of versions in memory and of versions out of the store. After each step the store
+// has the nodes of the kept versions, and no other.
+void live(std::uint64_t seed, bool reopen) {
+  SCOPED_TRACE(seed);
+  EditSource source(seed);
+  MemoryTrieStore store;
+  std::vector<Version> kept(1);
+  const auto pick = [&] { return source.rng().below(kept.size()); };
+  for (int round = 0; round < 40; ++round) {
+    const Version& parent = kept[pick()];
+    const Edits edits = source.some(parent.entries);
+    Version next{updated(parent.trie, edits), parent.entries};
+    edit(next.entries, edits);
+    // Nodes that are there already may be put again. The parent alone would do as well as all versions.
+    const std::vector<PatriciaTrie> others = round % 2 == 0 ? std::vector{parent.trie} : tries_of(kept);
+    store.put(next.trie, others);
+    if (reopen) next.trie = PatriciaTrie(next.trie.root(), store);
+    kept.push_back(std::move(next));
+    if (kept.size() > 5) {
+      const std::size_t place = pick();
+      const PatriciaTrie dropped = kept[place].trie;
+      kept.erase(kept.begin() + static_cast<std::ptrdiff_t>(place));
+      store.erase(dropped, tries_of(kept));
+    }
+    MemoryTrieStore expected;
+    for (const Version& version : kept) expected.put(version.trie, {});
+    ASSERT_EQ(store.nodes, expected.nodes);
+    for (const Version& version : kept) ASSERT_EQ(content(PatriciaTrie(version.trie.root(), store)), version.entries);
+  }
+}
+
+TEST(trie_store, keeps_exactly_what_kept_versions_need) {
+  for (std::uint64_t seed = 0; seed < 60; ++seed) live(seed, false);
+}
+
+TEST(trie_store, versions_out_of_the_store_do_as_those_in_memory) {
+  for (std::uint64_t seed = 0; seed < 60; ++seed) live(seed, true);
+}
+
+// Two equal leaves have one hash. The one that stays must not go with the other.
+TEST(trie_store, equal_nodes_at_different_places_are_two) {
+  const Bytes value(40, 7);
+  const PatriciaTrie both = updated({}, Edits{{text("1 key"), value}, {text("2 key"), value}, {text("3"), text("other")}});
+  MemoryTrieStore store;
+  store.put(both, {});
+  const PatriciaTrie one = both.remove(text("1 key"));
+  store.put(one, {&both, 1});
+  store.erase(both, {&one, 1});
+  EXPECT_EQ(PatriciaTrie(one.root(), store).get(text("2 key")), value);
+}
+
+// The way down in `upper` is inside an extension where `lower` has an extension equal to it.
+TEST(trie_store, equal_nodes_above_and_below_are_two) {
+  const Bytes value(40, 7);
+  const PatriciaTrie upper = updated({}, Edits{{{0x11, 0x11, 0xaa}, value}, {{0x11, 0x11, 0xbb}, value}});
+  const PatriciaTrie lower = updated({}, Edits{{{0x11, 0x11, 0x11, 0xaa}, value}, {{0x11, 0x11, 0x11, 0xbb}, value}, {{0x12}, value}});
+  ASSERT_EQ(lower.prove(Bytes{0x11, 0x11, 0x11, 0xaa}).nodes.items.at(2), upper.prove(Bytes{0x11, 0x11, 0xaa}).nodes.items.at(0));
+  MemoryTrieStore store;
+  store.put(upper, {});
+  store.put(lower, {&upper, 1});
+  EXPECT_EQ(content(PatriciaTrie(lower.root(), store)), content(lower));
+}
+
+TEST(trie_store, reads_only_where_a_key_leads) {
+  class Counting final : public TrieStore {
+   public:
+    explicit Counting(const MemoryTrieStore& nodes) : nodes_(nodes) {}
+    [[nodiscard]] Bytes load(const TrieNodeKey& key) const override {
+      ++loads;
+      return nodes_.load(key);
+    }
+    mutable std::size_t loads = 0;
+
+   private:
+    const MemoryTrieStore& nodes_;
+  };
+  Entries model;
+  EditSource source(3);  // these are as good as hashes
+  while (model.size() < 1000) edit(model, source.some(model));
+  const PatriciaTrie trie = updated({}, model);
+  MemoryTrieStore nodes;
+  nodes.put(trie, {});
+  const Counting store(nodes);
+  const PatriciaTrie stored(trie.root(), store);
+  EXPECT_EQ(store.loads, 0U);
+  const Bytes key = source.key_of(model);
+  EXPECT_EQ(stored.get(key), trie.get(key));
+  const std::size_t depth = trie.prove(key).nodes.items.size();
+  EXPECT_EQ(store.loads, depth);
+  // A version that an update made has the nodes in memory that the update passed.
+  const PatriciaTrie next = stored.put(key, text("new"));
+  store.loads = 0;
+  EXPECT_EQ(next.get(key), text("new"));
+  EXPECT_EQ(store.loads, 0U);
+  EXPECT_EQ(next.root(), trie.put(key, text("new")).root());
+}
+
+TEST(trie_store, a_changed_node_stops_the_process) {
+  const PatriciaTrie trie = updated({}, Edits{{text("a"), Bytes(50, 1)}, {text("b"), Bytes(50, 2)}});
+  MemoryTrieStore store;
+  store.put(trie, {});
+  store.nodes.begin()->second.back() ^= 1;
+  EXPECT_DEATH(static_cast<void>(PatriciaTrie(trie.root(), store).get(text("a"))), "hash");
+}
+
+using Entries = std::map<Bytes, Bytes>;
+
+PatriciaTrie trie_of(const Entries& entries) {
+  PatriciaTrie trie;
+  for (const auto& [key, value] : entries) trie = trie.put(key, value);
+  return trie;
+}
+
+// Makes keys of one to three bytes from a small alphabet: some begin as others do, and some part at their last
+// half-byte.
+Entries any_entries() {
+  Entries entries;
+  const auto count = *rc::gen::inRange<std::size_t>(1, 40);
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto key = *rc::gen::nonEmpty(rc::gen::container<Bytes>(rc::gen::element<Byte>(0x00, 0x01, 0x10, 0x11, 0xf0)));
+    const auto size = *rc::gen::element<std::size_t>(1, 40);
+    entries[Bytes(key.begin(), key.begin() + static_cast<std::ptrdiff_t>(std::min<std::size_t>(key.size(), 3)))] =
+        Bytes(size, *rc::gen::arbitrary<Byte>());
+  }
+  return entries;
+}
+
+bool is_beginning(const Entries& begun, const PatriciaTrie& whole) {
+  const Bytes& last = begun.rbegin()->first;
+  return trie_of(begun).check_beginning(whole.root(), last, whole.prove(last)).has_value();
+}
+
+RC_GTEST_PROP(trie_beginning, every_first_part_is_one, ()) {
+  const Entries all = any_entries();
+  const PatriciaTrie whole = trie_of(all);
+  Entries begun;
+  for (const auto& entry : all) {
+    begun.insert(entry);
+    RC_ASSERT(is_beginning(begun, whole));
+  }
+}
+
+RC_GTEST_PROP(trie_beginning, one_entry_more_less_or_changed_before_the_last_makes_it_none, ()) {
+  const Entries all = any_entries();
+  const PatriciaTrie whole = trie_of(all);
+  const auto size = *rc::gen::inRange<std::size_t>(1, all.size() + 1);
+  Entries begun(all.begin(), std::next(all.begin(), static_cast<std::ptrdiff_t>(size)));
+  const Bytes last = begun.rbegin()->first;
+
+  Entries more = begun;
+  const Bytes key =
+      *rc::gen::suchThat(rc::gen::container<Bytes>(rc::gen::element<Byte>(0x00, 0x01, 0x10, 0x11, 0x12)),
+                         [&](const Bytes& one) { return !one.empty() && one.size() < 6 && one < last && !all.contains(one); });
+  more[key] = {1};
+  RC_ASSERT(!is_beginning(more, whole));
+
+  const auto which = std::next(begun.begin(), *rc::gen::inRange<std::ptrdiff_t>(0, static_cast<std::ptrdiff_t>(size)));
+  Entries changed = begun;
+  changed[which->first].push_back(0);
+  RC_ASSERT(!is_beginning(changed, whole));
+  if (which->first == last) return;
+  begun.erase(which);
+  RC_ASSERT(!is_beginning(begun, whole));
+}
+
+TEST(trie_beginning, of_nothing_or_by_another_keys_proof_is_refused) {
+  const PatriciaTrie whole = trie_of({{{1}, Bytes(40, 1)}, {{2}, Bytes(40, 2)}});
+  const Bytes first{1}, second{2};
+  EXPECT_FALSE(PatriciaTrie().check_beginning(whole.root(), first, whole.prove(first)));
+  EXPECT_FALSE(whole.check_beginning(whole.root(), second, whole.prove(first)));
+  EXPECT_FALSE(whole.check_beginning(empty_trie_root, first, {}));
+}
+
 }  // namespace
+
 }  // namespace caduceus

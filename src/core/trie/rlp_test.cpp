@@ -14,7 +14,7 @@ std::string string_hex(std::string_view text) {
   return to_hex(out);
 }
 
-Bytes list_of(std::initializer_list<std::string_view> strings) {
+Bytes list_of_strings(std::initializer_list<std::string_view> strings) {
   Bytes items, out;
   for (const auto string : strings) write_rlp(items, as_bytes(string));
   write_rlp_list_header(out, items.size());
@@ -37,9 +37,9 @@ Checked<RlpItem> item_of(const std::string& hex, std::size_t zeros = 0) {
 // These are the examples of Ethereum's specification.
 TEST(rlp, examples_of_ethereum) {
   EXPECT_EQ(string_hex("dog"), "83646f67");
-  EXPECT_EQ(to_hex(list_of({"cat", "dog"})), "c88363617483646f67");
+  EXPECT_EQ(to_hex(list_of_strings({"cat", "dog"})), "c88363617483646f67");
   EXPECT_EQ(string_hex(""), "80");
-  EXPECT_EQ(to_hex(list_of({})), "c0");
+  EXPECT_EQ(to_hex(list_of_strings({})), "c0");
   EXPECT_EQ(string_hex(std::string_view("\0", 1)), "00");
   EXPECT_EQ(string_hex("\x0f"), "0f");
   EXPECT_EQ(string_hex("Lorem ipsum dolor sit amet, consectetur adipisicing elit").substr(0, 8), "b8384c6f");
@@ -53,8 +53,8 @@ TEST(rlp, lengths_at_the_limits_of_their_forms) {
   EXPECT_EQ(string_hex(std::string(255, 'a')).substr(0, 6), "b8ff61");
   EXPECT_EQ(string_hex(std::string(256, 'a')).substr(0, 8), "b9010061");
   EXPECT_EQ(string_hex(std::string(65536, 'a')).substr(0, 10), "ba01000061");
-  EXPECT_EQ(to_hex(list_of({std::string(54, 'a')})).substr(0, 4), "f7b6");
-  EXPECT_EQ(to_hex(list_of({std::string(55, 'a')})).substr(0, 6), "f838b7");
+  EXPECT_EQ(to_hex(list_of_strings({std::string(54, 'a')})).substr(0, 4), "f7b6");
+  EXPECT_EQ(to_hex(list_of_strings({std::string(55, 'a')})).substr(0, 6), "f838b7");
 }
 
 TEST(rlp, reads_what_it_writes) {
@@ -68,7 +68,7 @@ TEST(rlp, reads_what_it_writes) {
     EXPECT_TRUE(std::ranges::equal(*again, string)) << length;
     EXPECT_TRUE(rest.empty());
   }
-  const Bytes list = list_of({"cat", "", "dog"});
+  const Bytes list = list_of_strings({"cat", "", "dog"});
   ByteView items = decode_rlp_list(list).value();
   EXPECT_EQ(as_text(read_rlp_string(items).value()), "cat");
   EXPECT_EQ(as_text(read_rlp_string(items).value()), "");
@@ -98,7 +98,7 @@ TEST(rlp, what_is_cut_off_or_too_long_is_refused) {
 }
 
 TEST(rlp, strings_and_lists_are_told_apart) {
-  const Bytes list = list_of({"cat"});
+  const Bytes list = list_of_strings({"cat"});
   ByteView rest = list;
   EXPECT_THAT(read_rlp_string(rest), refused_as(Reject::rlp_list));
   EXPECT_THAT(decode_rlp_list(from_hex("83646f67").value()), refused_as(Reject::rlp_string));

@@ -179,4 +179,17 @@ TrieNodePtr update_trie(const TrieNodePtr& root, const TrieStore* store, std::sp
   return is_sorted ? Update(store).apply(root, 0, changes) : Update(store).apply(root, 0, sorted(changes));
 }
 
+std::optional<Bytes> TrieDraft::get(const Bytes& key) const {
+  const auto changed = changes_.find(key);
+  if (changed == changes_.end()) return base_.get(key);
+  return changed->second.empty() ? std::nullopt : std::optional(changed->second);
+}
+
+PatriciaTrie TrieDraft::updated() const {
+  std::vector<TrieChange> changes;
+  changes.reserve(changes_.size());
+  for (const auto& [key, value] : changes_) changes.push_back({key, value});
+  return base_.updated(changes);
+}
+
 }  // namespace caduceus

@@ -15,16 +15,13 @@ set_source_files_properties(schema.S PROPERTIES OBJECT_DEPENDS "${schema};${tabl
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
 
 caduceus_library(fhir
-  HEADERS bundle.h bundle_reader.h emr.h file.h ips.h json_encoding.h json_file.h json_resources.h json_text.h media_type.h names.h operation_outcome.h
-          patients.h records.h references.h resource.h resource_copies.h summary.h tables.h validate.h version.h visits.h
-  SOURCES bundle.cpp bundle_reader.cpp file.cpp ips.cpp json_encoding.cpp json_file.cpp json_resources.cpp json_text.cpp media_type.cpp names.cpp
-          operation_outcome.cpp patients.cpp records.cpp references.cpp resource.cpp resource_copies.cpp schema.S summary.cpp tables.cpp validate.cpp
-          version.cpp visits.cpp
+  HEADERS bundle.h bundle_reader.h file.h ips.h json_text.h references.h resource.h summary.h validate.h visits.h
+  SOURCES bundle.cpp bundle_reader.cpp file.cpp ips.cpp json_text.cpp names.cpp references.cpp resource.cpp schema.S summary.cpp
+          validate.cpp visits.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_test(fhir
-  SOURCES media_type_test.cpp summary_test.cpp
-  TOGETHER bundle_test.cpp file_test.cpp ips_test.cpp json_file_test.cpp json_text_test.cpp names_test.cpp patients_test.cpp
-           resource_test.cpp validate_test.cpp visits_test.cpp
+  SOURCES bundle_test.cpp file_test.cpp ips_test.cpp json_text_test.cpp references_test.cpp resource_test.cpp summary_test.cpp
+          validate_test.cpp visits_test.cpp
   USES fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")

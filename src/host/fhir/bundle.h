@@ -1,13 +1,48 @@
 // Import of FHIR R4 as JSON: one patient's resources, however a file holds them, become medical records. docs/commands.md
 #pragma once
 
+#include <filesystem>
 #include <functional>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
 
+#include "core/base/bytes.h"
 #include "core/base/result.h"
-#include "host/fhir/emr.h"
-#include "host/fhir/operation_outcome.h"
 
 namespace caduceus::fhir {
+
+// A medical record as it is imported, before it is salted, hashed and signed (docs/protocol.md §5).
+struct Emr {
+  std::string title;       // one line, for people: "2012-03-01 Encounter for problem (procedure)"
+  std::string date;        // as FHIR writes it; empty when it is not known
+  std::string media_type;
+  std::vector<std::string> keywords;  // at most 64, each of 1 to 64 bytes of UTF-8, none twice: those of an index entry
+  std::string encounter;   // its id; empty when there is none
+  std::string patient;     // her name; empty when the file does not say it
+  std::string advice;      // what would make more of the file; mostly empty
+  // Its bytes, or the file that holds them: an image may be larger than memory.
+  std::variant<Bytes, std::filesystem::path> content;
+};
+
+// What is wrong with a resource, as FHIR says it: https://hl7.org/fhir/R4/operationoutcome.html.
+struct Issue {
+  std::string code;         // of FHIR's IssueType: structure, value, required, duplicate, …
+  std::string diagnostics;  // for people
+  // FHIRPath of what is at fault: Observation.component[2].valueQuantity; empty when the text is no JSON.
+  std::string expression;
+  // Whether the resource can be read all the same: R4 is broken beside the point.
+  bool is_minor = false;
+};
+
+// There is at least one issue. Minor ones are warnings, the others errors.
+struct OperationOutcome {
+  std::vector<Issue> issues;
+
+  // The resource, as JSON.
+  [[nodiscard]] std::string to_json() const;
+};
 
 inline constexpr std::size_t most_bundle_size = std::size_t{64} << 20;
 inline constexpr std::size_t most_entries = 50'000;
@@ -39,5 +74,10 @@ using Progress = std::function<void(std::size_t done, std::size_t all)>;
 // file's. The same bytes make the same records. Reject::json_structure, json_depth, fhir_size, fhir_resource,
 // fhir_resources, fhir_records.
 [[nodiscard]] Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress = {});
+
+// Imports a JSON file as somebody brings it: in whatever encoding, FHIR or not.
+// Nothing when there is no FHIR in it. Failure: there is, and no record comes of it; the message says why and what to
+// do, and follows "cannot import FILE: ".
+[[nodiscard]] Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress = {});
 
 }  // namespace caduceus::fhir

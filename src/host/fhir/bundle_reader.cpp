@@ -4,10 +4,11 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <ranges>
 
 #include "core/base/shown_text.h"
 #include "host/fhir/json_text.h"
-#include "host/fhir/tables.h"
+#include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
 
 namespace caduceus::fhir {
@@ -15,10 +16,49 @@ namespace {
 
 using nlohmann::json;
 
+constexpr std::array<std::string_view, 3> version_names{"DSTU2", "STU3", "R5"};
+
+void for_each_word(std::string_view words, const auto& take) {
+  while (!words.empty()) {
+    const std::size_t end = std::min(words.find(' '), words.size());
+    if (end > 0) take(words.substr(0, end));
+    words.remove_prefix(std::min(end + 1, words.size()));
+  }
+}
+
+bool has_shape(const json& value, std::string_view shape) {
+  if (shape == "text") return value.is_string();
+  if (shape == "one") return value.is_object();
+  return shape.empty() || value.is_array();
+}
+
+// How many of these it has: "comment context interpretation:one", where a member that R4 has too is told by its shape.
+std::ptrdiff_t count(const json& resource, std::string_view members) {
+  std::ptrdiff_t found = 0;
+  for_each_word(members, [&](std::string_view word) {
+    const std::size_t colon = std::min(word.find(':'), word.size()), dot = std::min(word.rfind('.', colon), colon);
+    const std::string_view shape = word.substr(std::min(colon + 1, word.size()));
+    const std::string_view name = dot == colon ? word.substr(0, colon) : word.substr(dot + 1, colon - dot - 1);
+    bool has_one = false;
+    for_each_at(resource, word.substr(0, dot == colon ? 0 : dot), [&](const json& parent) {
+      const auto member = parent.find(name);
+      has_one = has_one || (member != parent.end() && has_shape(*member, shape));
+    });
+    if (has_one) ++found;
+  });
+  return found;
+}
+
+bool has_type(const json& version, std::string_view name) {
+  bool is_there = false;
+  for_each_word(version.at("types").get_ref<const std::string&>(), [&](std::string_view word) { is_there = is_there || word == name; });
+  return is_there;
+}
+
 constexpr std::size_t most_members = 1000;
 
 // The value of a member, if there is one.
-std::optional<std::string_view> member(const std::vector<Member>& members, std::string_view name) {
+std::optional<std::string_view> find_member(const std::vector<Member>& members, std::string_view name) {
   const auto found = std::ranges::find(members, name, &Member::name);
   return found == members.end() ? std::nullopt : std::optional(found->value);
 }
@@ -32,7 +72,7 @@ std::optional<std::string> string_in(std::string_view text) {
 
 std::optional<std::string> string_of(std::string_view object, std::string_view name) {
   const auto members = members_named(object, {&name, 1});
-  return members ? string_in(member(*members, name).value_or("")) : std::nullopt;
+  return members ? string_in(find_member(*members, name).value_or("")) : std::nullopt;
 }
 
 // R4's uri; an empty one stands for none.
@@ -51,6 +91,29 @@ std::string members_of_document(std::string_view bundle) {
 }
 
 }  // namespace
+
+bool is_type_elsewhere(std::string_view name) {
+  return std::ranges::any_of(other_versions(), [&](const json& version) { return has_type(version, name); });
+}
+
+void VersionGuess::add(const json& resource) {
+  const auto type = resource.find("resourceType");
+  if (type == resource.end() || !type->is_string()) return;
+  const auto& name = type->get_ref<const std::string&>();
+  for (std::size_t i = 0; i < version_names.size(); ++i) {
+    const json& version = other_versions().at(version_names[i]);
+    if (has_type(version, name)) ++lead_[i];
+    const auto members = version.find(name);
+    if (name == "types" || members == version.end()) continue;
+    lead_[i] += count(resource, members->at(0).get_ref<const std::string&>());
+    lead_[i] -= count(resource, members->at(1).get_ref<const std::string&>());
+  }
+}
+
+std::string_view VersionGuess::other_than_r4() const {
+  const auto most = std::ranges::max_element(lead_);
+  return *most > 0 ? version_names[static_cast<std::size_t>(most - lead_.begin())] : std::string_view();
+}
 
 std::string name_of(const std::string& type, const std::string& id) {
   std::string name = shown_text(type, 64);
@@ -77,20 +140,20 @@ Checked<void> BundleReader::take_all(std::span<const std::string_view> resources
 Checked<void> BundleReader::take_bundle(std::string_view text, std::size_t part, const std::size_t* outer_entry) {
   constexpr std::array<std::string_view, 5> wanted{"type", "entry", "link", "total", "timestamp"};
   TRY(const std::vector<Member> members, members_named(text, wanted));
-  const auto entries = elements_of(member(members, "entry").value_or("[]"), most_entries);
+  const auto entries = elements_of(find_member(members, "entry").value_or("[]"), most_entries);
   if (!entries) return reject(entries.error() == Reject::too_long ? Reject::fhir_resources : entries.error());
   entries_ += entries->size();
   if (entries_ > most_entries) return reject(Reject::fhir_resources);
 
-  const std::string type = string_in(member(members, "type").value_or("")).value_or("");
+  const std::string type = string_in(find_member(members, "type").value_or("")).value_or("");
   if (type == "document") {
     part = parts_.size();
     parts_.emplace_back();
     parts_.back().is_document = true;
     parts_.back().members = members_of_document(text);
-    parts_.back().timestamp = string_in(member(members, "timestamp").value_or("")).value_or("");
+    parts_.back().timestamp = string_in(find_member(members, "timestamp").value_or("")).value_or("");
   }
-  look_for_more_pages(member(members, "link").value_or(""), type == "searchset" ? member(members, "total").value_or("") : "",
+  look_for_more_pages(find_member(members, "link").value_or(""), type == "searchset" ? find_member(members, "total").value_or("") : "",
                       entries->size());
   for (std::size_t i = 0; i < entries->size(); ++i) {
     TRY_VOID(take_entry((*entries)[i], outer_entry == nullptr ? i : *outer_entry, part));
@@ -122,17 +185,17 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
     refuse("", entry, "", part, {{"structure", "an entry is a JSON object", place}});
     return {};
   }
-  const auto resource = member(*members, "resource");
-  const std::string status = string_of(member(*members, "response").value_or("{}"), "status").value_or("");
+  const auto resource = find_member(*members, "resource");
+  const std::string status = string_of(find_member(*members, "response").value_or("{}"), "status").value_or("");
   if (status.starts_with('4') || status.starts_with('5')) {
     warn(entry, "", "the server did not give what was asked for here: " + shown_text(status, 64));
   }
   if (!resource) return {};  // it asks for something, or answers
-  if (string_of(member(*members, "search").value_or("{}"), "mode") == "outcome") {
+  if (string_of(find_member(*members, "search").value_or("{}"), "mode") == "outcome") {
     warn(entry, "OperationOutcome", "what the server said of the search is in no record");
     return {};
   }
-  const auto full_url = string_in(member(*members, "fullUrl").value_or(R"("")"));
+  const auto full_url = string_in(find_member(*members, "fullUrl").value_or(R"("")"));
   if (!full_url || !is_uri(*full_url)) {
     ++imported_.resources;
     refuse(*resource, entry, "", part, {{"value", "its fullUrl is no URI", place + ".fullUrl"}});

@@ -3,13 +3,71 @@
 #pragma once
 
 #include <functional>
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/base/rng.h"
+#include "host/fhir/references.h"
 #include "host/fhir/summary.h"
 
 namespace caduceus::fhir {
+
+// Copies resources out of several records of one patient into one bundle. Each comes with all that it refers to in its
+// record, and all of them are about one Patient.
+class ResourceCopies {
+ public:
+  // `bundle` returns a record's FHIR, as JSON. REQUIRES: the rng outlives the copies.
+  ResourceCopies(std::function<std::string(std::size_t source)> bundle, Rng& rng);
+
+  // Takes the Patient at this place as her whom all is about. Of one that R4's schema refuses, her name and day of birth
+  // are taken; without any, neither is known. REQUIRES: nothing else was taken.
+  void take_patient(std::size_t source, std::size_t entry);
+  // Takes the resource at this place, and returns the fullUrl of its copy. Nothing: R4's schema refuses it, or it names
+  // her by an identifier that her Patient does not have.
+  std::optional<std::string> take(std::size_t source, std::size_t entry);
+
+  struct Copy {
+    std::string full_url;  // "urn:uuid:…"
+    std::string text;
+    std::optional<std::size_t> source;  // nothing: she was made here
+  };
+  // Returns the copies, the Patient first, each under its own fullUrl and id. What a reference means that leads out of
+  // its record is not known, and it stays as it is.
+  [[nodiscard]] std::vector<Copy> finish() &&;
+
+ private:
+  // The resources of a record, each at its place in the bundle. What is no resource has no type.
+  struct Record {
+    std::vector<Accepted> resources;
+    References references;
+    std::set<std::string> hers;  // references to a Patient who is not in the bundle
+  };
+  struct Taken {
+    std::size_t source, entry;
+    std::string full_url;
+  };
+
+  Record& record(std::size_t source);
+  [[nodiscard]] static Record read(std::string_view bundle);
+  [[nodiscard]] bool names_her(const Resource& resource);
+  [[nodiscard]] std::optional<std::string> renamed(std::size_t source, const Accepted& from, const std::string& reference);
+  [[nodiscard]] Copy copy(const Taken& taken);
+  [[nodiscard]] Copy copy_of_patient();
+
+  std::function<std::string(std::size_t)> bundle_;
+  Rng& rng_;
+  std::map<std::size_t, Record> records_;
+  std::string patient_url_;
+  std::optional<Taken> patient_;
+  std::vector<Taken> taken_;  // in the order in which they were met
+  std::map<std::string, std::optional<std::string>> urls_;  // by fullUrl and text: several records have the same doctor
+};
+
+// Returns a new "urn:uuid:…".
+[[nodiscard]] std::string new_uuid(Rng& rng);
 
 // A record that a summary was made of.
 struct IpsRecord {

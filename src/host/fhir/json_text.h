@@ -1,10 +1,11 @@
-// Where the values of a JSON text stand in it. FHIR's numbers have the precision that they are written with (1.50 is
-// not 1.5), and what is hashed and signed should be what came: so a record keeps its text, and only what is asked of it
-// is parsed.
+// Reads JSON as text, without parsing it: how it is encoded, and where its values stand. FHIR's numbers have the
+// precision that they are written with (1.50 is not 1.5), and what is hashed and signed should be what came: so a
+// record keeps its text, and only what is asked of it is parsed.
 //
 // Brackets and strings are looked at here, down to 64 levels. Whether a value is well formed says its parser.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -13,6 +14,17 @@
 #include "core/base/result.h"
 
 namespace caduceus::fhir {
+
+// How a text is written in bytes. JSON is UTF-8; what a Windows shell or an old program wrote is another.
+enum class Encoding : std::uint8_t { utf8, utf16le, utf16be, windows_1252, gb18030 };
+
+// Told by its first bytes, or by whether its characters are those of UTF-8; a few may be damaged, and one cut off at
+// the end. UTF-8 and UTF-16 are certain; the other two are what such bytes most often are.
+[[nodiscard]] Encoding encoding_of(std::string_view text);
+[[nodiscard]] std::string_view name_of(Encoding encoding);
+
+// UTF-16 as UTF-8, without a byte order mark; half of a surrogate pair becomes U+FFFD.
+[[nodiscard]] std::string utf8_of_utf16(std::string_view text, Encoding encoding);
 
 inline constexpr std::size_t most_json_depth = 64;
 
@@ -36,5 +48,12 @@ struct Member {
 
 // The end of the string or literal that begins at `at`; npos when it has none.
 [[nodiscard]] std::size_t end_of_scalar(std::string_view text, std::size_t at);
+
+// Finds FHIR resources wherever they stand in a JSON text: in a list, one a line, or inside what another program wraps
+// around them.
+// The outermost objects that have a text as resourceType, in their order. The text may be several JSON values one after
+// another, as NDJSON is. Takes time in proportion to the text. Errors: json_structure, json_depth as members_of();
+// fhir_resources: more than `most`.
+[[nodiscard]] Checked<std::vector<std::string_view>> resources_in(std::string_view text, std::size_t most);
 
 }  // namespace caduceus::fhir

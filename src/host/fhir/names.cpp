@@ -1,12 +1,10 @@
-#include "host/fhir/names.h"
-
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 #include <optional>
 
 #include "core/base/shown_text.h"
-#include "host/fhir/tables.h"
+#include "host/fhir/resource.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -46,7 +44,7 @@ bool is_east_asian(std::string_view name) {
   return true;
 }
 
-std::string name_of(const json& patient) {
+std::string name_of_patient(const json& patient) {
   const json& names = member(patient, "name");
   if (!names.is_array() || names.empty()) return {};
   const auto official = std::ranges::find_if(names, [](const json& name) { return text_at(name, "/use") == "official"; });
@@ -67,7 +65,7 @@ constexpr std::array named_by{"code", "medicationCodeableConcept", "vaccineCode"
                               "type", "reaction.substance",        "ingredient.itemCodeableConcept"};
 
 std::string title_of(const json& resource, const std::string& type) {
-  if (type == "Patient") return name_of(resource);
+  if (type == "Patient") return name_of_patient(resource);
   std::string title = type == "Composition" ? shown_text(text_at(resource, "/title"), most_title) : "";
   for (const char* path : named_by) {
     for_each_at(resource, path, [&](const json& concept_) {

@@ -1,5 +1,10 @@
 #include "host/fhir/references.h"
 
+#include <algorithm>
+#include <set>
+
+#include "core/base/shown_text.h"
+
 namespace caduceus::fhir {
 namespace {
 
@@ -10,6 +15,27 @@ std::string_view base_of(std::string_view full_url) {
   const std::size_t id = full_url.rfind('/');
   const std::size_t type = id == std::string_view::npos || id == 0 ? std::string_view::npos : full_url.rfind('/', id - 1);
   return has_address(full_url) && type != std::string_view::npos ? full_url.substr(0, type + 1) : std::string_view();
+}
+
+bool names_a_patient(std::string_view reference) {
+  return reference.starts_with("Patient/") || reference.starts_with("Patient?") || reference.find("/Patient/") != std::string_view::npos ||
+         reference.find("/Patient?") != std::string_view::npos;
+}
+
+// "system|value" of a conditional reference, Patient?identifier=system|value; or that of the link itself.
+std::string identifier_of(const PatientLink& link) {
+  constexpr std::string_view by = "Patient?identifier=";
+  const std::size_t at = link.reference.find(by);
+  if (at == std::string::npos) return link.identifier;
+  const std::string wanted = link.reference.substr(at + by.size());
+  return wanted.find('|') == std::string::npos ? "|" + wanted : wanted;
+}
+
+// An identifier without a system says nothing: two hospitals may both have a patient 123.
+bool has_common(const std::vector<std::string>& identifiers, const std::vector<std::string>& others) {
+  return std::ranges::any_of(identifiers, [&](const std::string& identifier) {
+    return !identifier.starts_with('|') && std::ranges::find(others, identifier) != others.end();
+  });
 }
 
 }  // namespace
@@ -41,6 +67,81 @@ std::optional<std::size_t> References::find(const std::string& reference, const 
   const auto found = by_name_.find(is_absolute ? wanted.substr(type + 1) : wanted);
   if (found == by_name_.end() || (is_absolute && found->second.has_address)) return {};
   return found->second.index;
+}
+
+Patients::Patients(const std::vector<Accepted>& all, const References& references) : all_(all), references_(references) {
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (const std::string& identifier : all[i].resource.identifiers) {
+      by_identifier_.emplace(identifier, i);
+      by_identifier_.emplace(identifier.substr(identifier.find('|')), i);  // a link may leave out the system
+    }
+  }
+  std::set<std::size_t> meant;
+  for (const Accepted& one : all) {
+    for (const PatientLink& link : one.resource.patients) {
+      const auto patient = link.is_about ? found(link, one) : std::nullopt;
+      if (patient) meant.insert(*patient);
+      const bool is_first = named_ == PatientLink{} && link.is_about && !patient;
+      if (is_first && (names_a_patient(link.reference) || link.reference.starts_with("urn:") || link.reference.empty()))
+        named_ = {absolute(link.reference, one.full_url), link.identifier, true};
+    }
+  }
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i].resource.type == "Patient" && (!patient_ || (!meant.contains(*patient_) && meant.contains(i)))) patient_ = i;
+  }
+}
+
+std::optional<std::size_t> Patients::found(const PatientLink& link, const Accepted& from) const {
+  if (const auto index = references_.find(link.reference, from.full_url)) {
+    return all_[*index].resource.type == "Patient" ? index : std::nullopt;
+  }
+  const auto known = by_identifier_.find(identifier_of(link));
+  return known == by_identifier_.end() ? std::nullopt : std::optional(known->second);
+}
+
+bool Patients::is_she(std::size_t index) const {
+  return index == *patient_ || has_common(all_[index].resource.identifiers, all_[*patient_].resource.identifiers);
+}
+
+Patients::Whose Patients::whose(const PatientLink& link, const Accepted& from) const {
+  if (const auto patient = found(link, from)) return is_she(*patient) ? Whose::hers : Whose::anothers;
+  if (link.reference.starts_with('#') || references_.find(link.reference, from.full_url)) return Whose::nobodys;
+  if (!patient_) {
+    const std::string identifier = identifier_of(link);
+    const bool is_known = !identifier.empty() && identifier == identifier_of(named_);
+    if (is_known || (!link.reference.empty() && absolute(link.reference, from.full_url) == named_.reference)) return Whose::hers;
+  }
+  if (names_a_patient(link.reference)) return Whose::anothers;
+  return link.reference.empty() || link.reference.starts_with("urn:") ? Whose::unclear : Whose::nobodys;
+}
+
+std::string Patients::why_not_hers(std::size_t index) const {
+  const Accepted& one = all_[index];
+  if (one.resource.type == "Patient" && !is_she(index)) return "a file is of one patient, and this is another one";
+  const PatientLink *others = nullptr, *unclear = nullptr;
+  bool is_hers = false;
+  const auto look = [&](bool is_about) {
+    for (const PatientLink& link : one.resource.patients) {
+      if (link.is_about != is_about) continue;
+      const Whose said = whose(link, one);
+      is_hers = is_hers || said == Whose::hers;
+      if (said == Whose::anothers) others = &link;
+      if (said == Whose::unclear && is_about) unclear = &link;
+    }
+  };
+  look(true);
+  const bool is_about_nobody = !is_hers && others == nullptr && unclear == nullptr;
+  if (is_about_nobody) look(false);
+  if (is_hers && (is_about_nobody || others == nullptr)) return {};
+  if (others == nullptr) others = unclear;
+  if (others == nullptr) return {};
+  return "about another patient than the file's: " + shown_text(others->reference.empty() ? others->identifier : others->reference, 100);
+}
+
+bool is_one_person(const Accepted& one, const Accepted& other) {
+  const bool is_one_place = one.full_url == other.full_url || !one.full_url.starts_with("http") || !other.full_url.starts_with("http");
+  return (!one.resource.id.empty() && one.resource.id == other.resource.id && is_one_place) ||
+         has_common(one.resource.identifiers, other.resource.identifiers);
 }
 
 }  // namespace caduceus::fhir

@@ -1,16 +1,60 @@
-// A resource that was accepted: its text, and what is asked of it to put records together and to name them.
+// Reads a resource that was accepted: its text, and what is asked of it to put records together and to name them.
+// R4's tables say where a resource names its patient, and what tells other versions of FHIR.
 #pragma once
 
+#include <compare>
 #include <cstdint>
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "host/fhir/names.h"
-
 namespace caduceus::fhir {
+
+// R4's JSON schema does not say where resources name patients, nor how other versions of FHIR differ. Tables do, which
+// tools/fhir_schema.mjs makes.
+// Where a resource of some type refers to patients: paths below it, such as "participant.actor".
+struct PatientPaths {
+  std::vector<std::string> about;  // whom it is about
+  std::vector<std::string> beside;  // who else of R4's patient compartment: who measured, who told, who paid
+};
+// A type outside the compartment has `patient` and `subject`.
+[[nodiscard]] const PatientPaths& patient_paths(std::string_view type);
+
+// Calls `take` with each value at a dotted path below a value. Of an array, on the way or at the end, every element is
+// taken.
+void for_each_at(const nlohmann::json& value, std::string_view path, const std::function<void(const nlohmann::json&)>& take);
+
+// The object {"DSTU2": …, "STU3": …, "R5": …}: versions.json.
+[[nodiscard]] const nlohmann::json& other_versions();
+
+constexpr std::size_t most_title = 160;  // bytes of what a record or a patient is called
+
+// What people search by, in the order in which an emergency wants to know it.
+enum class KeywordKind : std::uint8_t { allergy, condition, medication, procedure };
+struct Keyword {
+  KeywordKind kind;
+  std::string text;  // 1 to 64 bytes
+  friend auto operator<=>(const Keyword&, const Keyword&) = default;
+};
+
+// What a resource is called, for people, and what they search it by.
+struct Names {
+  std::string title;              // a display, a patient's name; empty when nothing names it
+  std::string withdrawn;          // why it does not hold: "entered in error", "not taken"; empty when it does
+  std::vector<Keyword> keywords;  // none when it does not hold
+  // The reference to the Medication that it is about, when that is another resource: the keywords are that one's, or
+  // else this display.
+  std::string medicine, medicine_display;
+};
+
+// Of any resource that was read, however it is written. A contained Medication is looked into.
+[[nodiscard]] Names names_of(const nlohmann::json& resource);
+
+// The text at a JSON pointer, or an empty one.
+[[nodiscard]] std::string text_at(const nlohmann::json& value, const char* pointer);
 
 // Of a date, dateTime or instant that R4 allows: seconds since 1970, at the beginning of the day, month or year where
 // there is no more; UTC where there is no zone. Nothing for any other text.

@@ -7,9 +7,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
-#include "host/fhir/names.h"
 #include "host/fhir/resource.h"
-#include "host/fhir/tables.h"
 
 namespace caduceus::fhir {
 namespace {

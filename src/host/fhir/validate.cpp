@@ -17,7 +17,7 @@
 
 #include "core/base/shown_text.h"
 #include "host/fhir/json_text.h"
-#include "host/fhir/tables.h"
+#include "host/fhir/resource.h"
 
 // schema.S
 extern "C" const char caduceus_fhir_schema[], caduceus_fhir_schema_end[];

@@ -6,7 +6,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "host/fhir/operation_outcome.h"
+#include "host/fhir/bundle.h"
 
 namespace caduceus::fhir {
 

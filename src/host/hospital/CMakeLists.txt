@@ -1,8 +1,6 @@
 caduceus_library(hospital
-  HEADERS hospital_node.h local_chains.h
-  SOURCES hospital_node.cpp local_chains.cpp
+  HEADERS hospital_node.h
+  SOURCES hospital_node.cpp
   USES med_node records sup_node)
 
-caduceus_test(hospital
-  TOGETHER hospital_node_test.cpp
-  USES hospital consortium faulty_disk sim)
+caduceus_test(hospital SOURCES hospital_node_test.cpp USES hospital consortium faulty_disk sim)

@@ -5,7 +5,7 @@
 
 #include <atomic>
 
-#include "core/med/request.h"
+#include "core/med/query.h"
 #include "host/store/memory_store.h"
 #include "test/med_light.h"
 #include "test/net_world.h"
@@ -18,7 +18,7 @@ using med::Reply;
 using test::doctor;
 using test::hospital;
 
-constexpr NetworkId net{7};
+constexpr NetworkId followed_net{7};
 
 // GatedStore is a disk that writes when the test lets it.
 class GatedStore final : public store::Store {
@@ -62,7 +62,7 @@ class light_node : public testing::Test {
     for (const MblockHeader& header : miner.chain(node.chain.back(), blocks, 1000)) node.chain.push_back(header);
   }
   void anchor(std::size_t height) {
-    node.anchors.push_back(hospitals.anchor(net, node.chain.at(height), Height(10 * (node.anchors.size() + 1))));
+    node.anchors.push_back(hospitals.anchor(followed_net, node.chain.at(height), Height(10 * (node.anchors.size() + 1))));
   }
   static Bytes answer(std::uint64_t number, const med::Response& response) {
     return *frame_of(Channel::answer, med::ClientResponse{number, response});
@@ -90,7 +90,7 @@ class light_node : public testing::Test {
     LightNode::Events events;
     events.on_answer = [this](const auto& answer) { answers.push_back(answer); };
     events.on_found = [this](std::uint64_t find, const auto& where) { found.emplace(find, where); };
-    auto opened = LightNode::open(world.loop, {hospitals.chain(net), miner.parameters, miner.genesis}, nodes, store, events);
+    auto opened = LightNode::open(world.loop, {hospitals.chain(followed_net), miner.parameters, miner.genesis}, nodes, store, events);
     ASSERT_TRUE(opened) << opened.error().message;
     light = *std::move(opened);
     auto options = world.options(doctor(1), nodes, LightNode::limits());

@@ -27,7 +27,7 @@ class LightStore {
   // Returns all that has to be durable before the output leaves.
   [[nodiscard]] static store::Batch batch_of(const med::LightClient::Output& output);
   // Returns the header of a final block, or nothing above the newest. A store that lost or changed the header halts the
-  // process (halt.h).
+  // process (system.h).
   [[nodiscard]] std::optional<MblockHeader> header_at(Height height) const;
 
  private:

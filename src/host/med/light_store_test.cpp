@@ -10,7 +10,7 @@
 namespace caduceus {
 namespace {
 
-constexpr NetworkId net{7};
+constexpr NetworkId stored_net{7};
 
 class light_store : public testing::Test {
  protected:
@@ -38,9 +38,9 @@ class light_store : public testing::Test {
     output.anchor = anchor;
     ASSERT_TRUE(store.write(LightStore::batch_of(output)));
   }
-  [[nodiscard]] CommitProof anchor(const MblockHeader& of) const { return hospitals.anchor(net, of, Height(10)); }
+  [[nodiscard]] CommitProof anchor(const MblockHeader& of) const { return hospitals.anchor(stored_net, of, Height(10)); }
   void expect_refused(const std::string& why) {
-    const auto opened = LightStore::open(store, net, genesis);
+    const auto opened = LightStore::open(store, stored_net, genesis);
     ASSERT_FALSE(opened);
     EXPECT_NE(opened.error().message.find(why), std::string::npos) << opened.error().message;
   }
@@ -52,16 +52,16 @@ class light_store : public testing::Test {
 
 TEST_F(light_store, begins_with_the_genesis_block_and_goes_on_where_it_was) {
   {
-    const auto fresh = LightStore::open(store, net, genesis);
+    const auto fresh = LightStore::open(store, stored_net, genesis);
     ASSERT_TRUE(fresh);
     EXPECT_EQ(fresh->recent(), std::vector{genesis});
     EXPECT_FALSE(fresh->anchor());
   }
   const auto all = chain(40, "m1");
   keep(store, std::span(all).subspan(1, 4), anchor(all[4]));
-  EXPECT_EQ(LightStore::open(store, net, genesis)->recent(), std::vector(all.begin(), all.begin() + 5));
+  EXPECT_EQ(LightStore::open(store, stored_net, genesis)->recent(), std::vector(all.begin(), all.begin() + 5));
   keep(store, std::span(all).subspan(5), anchor(all[40]));
-  const auto opened = LightStore::open(store, net, genesis);
+  const auto opened = LightStore::open(store, stored_net, genesis);
   ASSERT_TRUE(opened);
   EXPECT_EQ(opened->recent(), std::vector(all.end() - 11, all.end()));
   EXPECT_EQ(opened->anchor(), anchor(all[40]));
@@ -70,12 +70,12 @@ TEST_F(light_store, begins_with_the_genesis_block_and_goes_on_where_it_was) {
 }
 
 TEST_F(light_store, refuses_what_does_not_belong_together) {
-  ASSERT_TRUE(LightStore::open(store, net, genesis));
+  ASSERT_TRUE(LightStore::open(store, stored_net, genesis));
   const auto all = chain(20, "m1");
   keep(store, std::span(all).subspan(1), anchor(all[19]));
   expect_refused("the store's certificate is not of its newest header");
   keep(store, {}, anchor(all[20]));
-  ASSERT_TRUE(LightStore::open(store, net, genesis));
+  ASSERT_TRUE(LightStore::open(store, stored_net, genesis));
   EXPECT_FALSE(LightStore::open(store, {8}, genesis));
 
   store::Batch batch;
@@ -96,7 +96,7 @@ TEST_F(light_store, takes_fewer_than_250_bytes_of_disk_a_header) {
   {
     const auto disk = store::open_rocks_store(folder.path() / "light", LightStore::columns);
     ASSERT_TRUE(disk);
-    ASSERT_TRUE(LightStore::open(**disk, net, genesis));
+    ASSERT_TRUE(LightStore::open(**disk, stored_net, genesis));
     for (std::size_t from = 1; from <= blocks; from += 1000) keep(**disk, std::span(all).subspan(from, 1000), anchor(all[from + 999]));
   }
   ASSERT_TRUE(store::open_rocks_store(folder.path() / "light", LightStore::columns));  // its log becomes tables

@@ -12,7 +12,6 @@
 #include "test/med_world.h"
 #include "test/memory_in_use.h"
 #include "test/net_world.h"
-#include "test/tls_probe.h"
 
 namespace caduceus {
 namespace {

@@ -1,6 +1,6 @@
-#include "host/med/med_answers.h"
-
 #include <gtest/gtest.h>
+
+#include "host/med/med_node.h"
 
 namespace caduceus {
 namespace {

@@ -3,10 +3,20 @@
 #include <iostream>
 
 #include "host/runtime/epoch_files.h"
-#include "host/runtime/halt.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
+
+std::size_t size_of_answer(const med::Message& message) {
+  using namespace med;
+  if (const auto* items = std::get_if<GetItems>(&message)) return items->items.items.size();
+  if (std::holds_alternative<GetSblock>(message)) return 1;
+  const bool is_long = std::holds_alternative<GetBody>(message) || std::holds_alternative<GetSketch>(message) ||
+                       std::holds_alternative<GetParts>(message) || std::holds_alternative<AskHeaders>(message) ||
+                       std::holds_alternative<AskEpochs>(message);
+  return is_long ? 256 : 0;
+}
 
 // Limits what a peer may send before it is decoded. A peer that sends faster has to wait.
 constexpr std::size_t most_unverified = 2 * med::most_message_bytes;
@@ -23,6 +33,24 @@ std::size_t size_of(const med::Job& job) {
 }
 
 }  // namespace
+
+bool MedAnswers::admit(med::Peer peer, const med::Message& message) {
+  const std::size_t size = size_of_answer(message);
+  if (size == 0) return true;
+  std::size_t& open = open_[peer];
+  if (open + size > most) return false;
+  open += size;
+  admitted_[peer] += size;
+  return true;
+}
+
+void MedAnswers::sent(const Parts& parts) {
+  for (const auto& [peer, size] : parts) {
+    const auto found = open_.find(peer);
+    found->second -= size;
+    if (found->second == 0) open_.erase(found);
+  }
+}
 
 MedTerms MedTerms::of(const sup::Genesis& genesis) {
   return {genesis.network(), genesis.med, genesis.first_mblock(), genesis.authority.parameters, genesis.committees()};

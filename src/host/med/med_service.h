@@ -1,8 +1,8 @@
-// Does what a node of MED does for those who ask it (core/med/request.h).
+// Does what a node of MED does for those who ask it (core/med/query.h).
 #pragma once
 
-#include "core/chain/record_prover.h"
-#include "core/med/request.h"
+#include "core/chain/med_body.h"
+#include "core/med/query.h"
 #include "core/sup/query.h"
 #include "host/med/med_node.h"
 

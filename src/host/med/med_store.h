@@ -7,7 +7,7 @@
 
 #include "core/med/anchored_client.h"
 #include "core/med/node.h"
-#include "host/runtime/trie_nodes.h"
+#include "host/runtime/stored_value.h"
 
 namespace caduceus {
 
@@ -49,7 +49,7 @@ class MedStore final : public med::Archive {
   // now on.
   std::vector<std::pair<MblockHash, med::State>> written(const med::Output& output);
 
-  // These read for med::Archive. A store that lost or changed what it was given halts the node (halt.h).
+  // These read for med::Archive. A store that lost or changed what it was given halts the node (system.h).
   [[nodiscard]] std::optional<MedBody> body(const MblockHash& block) const override;
   [[nodiscard]] std::optional<MblockHeader> header_at(Height height) const override;
   [[nodiscard]] std::optional<Height> height_of(const MblockHash& block) const override;

@@ -5,7 +5,7 @@
 
 #include "core/med/pow.h"
 #include "host/med/med_check.h"
-#include "host/runtime/halt.h"
+#include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/med_light.h"
 #include "test/med_world.h"

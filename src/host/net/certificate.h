@@ -1,5 +1,5 @@
 // Makes and reads the PKG's X.509 certificates, whose name is an identity. docs/formats.md, "Certificates", has their
-// bytes. core/door/own_certificate.h makes those that need no PKG.
+// bytes. core/door/x509.h makes those that need no PKG.
 //
 //   newcomer                        PKG
 //   key = make_tls_key()

@@ -1,5 +1,5 @@
 // Writes and reads the name in a certificate, which takes no OpenSSL.
-#include "core/door/member_name.h"
+#include "core/door/x509.h"
 #include "host/net/certificate.h"
 
 namespace caduceus {

@@ -129,7 +129,7 @@ Result<void> Client::State::connect(bool is_door, std::chrono::milliseconds time
   const auto newest = connect(found, Purpose::client, deadline);
   if (newest || !session || !session->is_purpose_refused()) return newest;
   // The program there is of release 0.1.0. It may close the next connections unread, if they are less than 50 ms apart
-  // (bans.h).
+  // (callers.h).
   constexpr std::chrono::milliseconds pause{60};
   while (true) {
     const auto older = connect(found, Purpose::client_1, deadline);

@@ -5,8 +5,8 @@
 #include <map>
 
 #include "core/base/check.h"
+#include "host/net/callers.h"
 #include "host/net/frame.h"
-#include "host/net/places.h"
 
 namespace caduceus {
 namespace {

@@ -1,11 +1,10 @@
 // Tests peers whose programs are of different releases: which messages they agree on, and how they find out.
 #include <gtest/gtest.h>
 
-#include "host/net/bans.h"
-#include "host/net/listener.h"
+#include "host/net/callers.h"
 #include "host/net/tls_connection.h"
+#include "host/net/tls_switchboard.h"
 #include "test/net_world.h"
-#include "test/tls_probe.h"
 
 namespace caduceus {
 namespace {

@@ -3,7 +3,6 @@
 
 #include "test/memory_in_use.h"
 #include "test/net_world.h"
-#include "test/tls_probe.h"
 
 namespace caduceus {
 namespace {

@@ -9,13 +9,13 @@
 #include <system_error>
 
 #include "core/base/check.h"
-#include "core/door/own_certificate.h"
+#include "core/door/x509.h"
 
 namespace caduceus {
 namespace {
 
 // These are the purposes' names as ALPN has them, each with its length before it.
-constexpr std::array<std::string_view, 5> protocols{
+constexpr std::array<std::string_view, 5> alpn_names{
     "\x0f" "caduceus-peer/2",
     "\x0f" "caduceus-peer/1",
     "\x11" "caduceus-client/2",
@@ -57,7 +57,7 @@ void on_message(int is_ours, int /*version*/, int type, const void* /*bytes*/, s
 // several.
 int select_protocol(SSL* /*session*/, const unsigned char** out, unsigned char* out_size, const unsigned char* in, unsigned int in_size,
                     void* /*unused*/) {
-  for (const std::string_view protocol : protocols) {
+  for (const std::string_view protocol : alpn_names) {
     const ByteView ours = as_bytes(protocol);
     unsigned char* found = nullptr;
     const int outcome = SSL_select_next_proto(&found, out_size, ours.data(), static_cast<unsigned>(ours.size()), in, in_size);
@@ -152,7 +152,7 @@ TlsSession::TlsSession(const TlsContext& context, int descriptor, Side side, Pur
     SSL_set_accept_state(session_.get());
     return;
   }
-  const std::string_view asked = protocols.at(static_cast<std::size_t>(purpose));
+  const std::string_view asked = alpn_names.at(static_cast<std::size_t>(purpose));
   CHECK(SSL_set_alpn_protos(session_.get(), as_bytes(asked).data(), static_cast<unsigned int>(asked.size())) == 0);
   SSL_set_connect_state(session_.get());
 }
@@ -272,9 +272,9 @@ std::optional<Purpose> TlsSession::purpose() const {
   unsigned int size = 0;
   SSL_get0_alpn_selected(session_.get(), &name, &size);
   const std::string_view chosen = as_text({name, size});
-  const auto* const found = std::ranges::find(protocols, chosen, [](std::string_view protocol) { return protocol.substr(1); });
-  if (found == protocols.end()) return std::nullopt;
-  return static_cast<Purpose>(found - protocols.begin());
+  const auto* const found = std::ranges::find(alpn_names, chosen, [](std::string_view protocol) { return protocol.substr(1); });
+  if (found == alpn_names.end()) return std::nullopt;
+  return static_cast<Purpose>(found - alpn_names.begin());
 }
 
 }  // namespace caduceus

@@ -1,16 +1,80 @@
-// Declares the transport that start_tls_transport() makes. tls_arrivals.cpp finds a place for whoever connects;
-// tls_transport.cpp does all else.
+// Declares the transport that start_tls_transport() makes, and whom it knows: its configured peers, and the connections
+// of clients. tls_arrivals.cpp finds a place for whoever connects; tls_transport.cpp does all else. Only sources of
+// this folder include this header.
 #pragma once
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <functional>
+#include <memory>
+#include <string>
 #include <unordered_map>
+#include <vector>
 
-#include "host/net/bans.h"
-#include "host/net/listener.h"
-#include "host/net/party.h"
+#include "core/base/result.h"
+#include "host/net/callers.h"
+#include "host/net/tls_connection.h"
 #include "host/net/tls_transport.h"
 
 namespace caduceus {
+
+// Accepts connections on an address.
+class Listener : public std::enable_shared_from_this<Listener> {
+ public:
+  using Accepted = std::function<void(boost::asio::ip::tcp::socket)>;
+  using Trouble = std::function<void(const std::string&)>;
+
+  // Listens on an address; if it is a name, on all addresses of this machine. Neither function is called after close().
+  // Failure: which address cannot be used, and what to do.
+  static Result<std::shared_ptr<Listener>> open(boost::asio::io_context& loop, const std::string& address, Accepted accepted,
+                                                Trouble trouble);
+  Listener(boost::asio::io_context& loop, Accepted accepted, Trouble trouble);
+
+  // Accepts connections, until there is trouble. Then it has to be called again.
+  void accept();
+  void close();
+  [[nodiscard]] std::uint16_t port() const;
+
+ private:
+  boost::asio::ip::tcp::acceptor acceptor_;
+  Accepted accepted_;
+  Trouble trouble_;
+  bool accepts_ = false;
+};
+
+// Party is whoever frames go to.
+struct Party {
+  FrameQueue queue;
+  Caller who;
+  std::shared_ptr<TlsConnection> connection{};  // established, or null
+  bool queued = false;                          // stands in the list of those to be flushed
+  std::uint64_t answers = 0;                    // counts the frames that a client was sent
+  bool is_door = false;
+};
+
+struct ConfiguredPeer : Party {
+  std::string address;
+  std::shared_ptr<Dialler> dialler{};  // null if the peer dials us
+  std::string trouble{};               // the trouble that was told already
+  unsigned protocol = 1;               // of the newest connection, as Transport::protocol() says
+};
+
+// The name by which bans know somebody, and logs.
+std::string ban_name(const Caller& who, const std::string& address);
+std::string ban_name(const Party& party);
+
+// Makes the party of a client that has just connected. Failure: such a client is not served.
+Result<Party> admit_client(const TlsTransportOptions& options, TlsConnection& connection, const Caller& who);
+
+// Returns the network that somebody calls from (callers.h). Empty: nobody is there.
+std::string network_of(const Party* party);
+
+// Returns what a connected client has of the places for clients.
+Place place_of(const Party& client);
+
+// Checks the configured peers. Failure: an address cannot be used; a peer is oneself, or stands there twice.
+Result<void> check_peers(const std::vector<PeerAddress>& peers, const Subject& self);
 
 class TlsSwitchboard final : public TlsTransport, public TlsConnection::Owner {
  public:

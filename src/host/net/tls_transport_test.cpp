@@ -5,7 +5,6 @@
 #include <gtest/gtest.h>
 
 #include "test/net_world.h"
-#include "test/tls_probe.h"
 
 namespace caduceus {
 namespace {

@@ -73,7 +73,7 @@ class Transport {
   // comes back.
   [[nodiscard]] virtual unsigned protocol(PeerId peer) const = 0;
 
-  // Returns the network that a client calls from (caller_network.h), for limits on who shows no certificate. Empty: the
+  // Returns the network that a client calls from (callers.h), for limits on who shows no certificate. Empty: the
   // client is gone, or there are no networks.
   [[nodiscard]] virtual std::string network_of(PeerId /*peer*/) { return {}; }
 

@@ -4,9 +4,64 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_enrolment.h"
-#include "host/records/part_collector.h"
+#include "core/sup/custody.h"
+#include "host/records/key_issuer.h"
 
 namespace caduceus {
+
+// Carries both rounds of an enrolment to the holders, for the front (docs/protocol.md §12, "Enrolment by k holders"). All
+// holders that are connected are asked for nonces, and the first k that answer issue: one that is down costs no time.
+class PartCollector {
+ public:
+  // Then gets IssuedParts or a Refusal, once.
+  using Then = std::function<void(const roles::NewcomerAnswer&)>;
+
+  // Is how long a round waits for a holder. A holder may itself wait for a block.
+  static constexpr std::chrono::milliseconds patience{KeyIssuer::block_patience + 2'000};
+  // A holder that gave nonces and then no part is asked only if the others are too few, for this many ms. Several such
+  // holders could otherwise use up the time of every request.
+  static constexpr std::uint64_t shunning = 600'000;
+
+  // `hospitals` are the transport's configured peers. REQUIRES: all outlive the collector.
+  PartCollector(RecordContext& context, const std::vector<Identity>& hospitals, KeyIssuer& own);
+
+  // Collects parts from others than the liars of this round. No attempt begins after `until`. REQUIRES: SUP has a custody.
+  // Errors: Reject::holders_too_few; what k holders have refused.
+  void collect(roles::AskNonces ask, std::vector<threshold::HolderNumber> liars, Time until, Then then);
+  void on_response(PeerId from, const roles::NumberedResponse& response);
+
+ private:
+  struct Collection;
+  using Shared = std::shared_ptr<Collection>;
+  struct Asked {
+    Shared collection;
+    threshold::HolderNumber holder = 0;
+    PeerId peer;  // 0 for this hospital
+  };
+
+  void attempt(const Shared& collection);
+  [[nodiscard]] bool is_shunned(const Identity& hospital) const;
+  void ask_for_parts(const Shared& collection);
+  // Begins a round: what was asked before is not waited for any more.
+  void begin_round(const Shared& collection);
+  template <class Request>
+  void ask(const Shared& collection, threshold::HolderNumber holder, const Request& request);
+  void hear(std::uint64_t number, PeerId from, const roles::RecordResponse& response);
+  // Goes on after a round in which not enough holders have answered.
+  void fall_short(const Shared& collection);
+  void end(const Shared& collection, const roles::NewcomerAnswer& answer);
+  void forget_asked(const Shared& collection);
+  [[nodiscard]] const sup::Custody& custody();
+
+  RecordContext& context_;
+  const std::vector<Identity>& hospitals_;
+  KeyIssuer& own_;
+  Bytes encoded_custody_;  // of which custody_ was decoded, which takes a subgroup check for each commitment
+  sup::Custody custody_;
+  std::map<std::uint64_t, Asked> asked_;  // by the request's number
+  std::uint64_t last_number_;
+  std::map<Identity, Time> shunned_;  // until when
+};
 
 class EnrolmentFront {
  public:

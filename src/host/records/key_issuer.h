@@ -2,7 +2,7 @@
 // k holders"). Nothing is written: nonces live in memory, and end with the first request for them.
 #pragma once
 
-#include "core/roles/issuing_request.h"
+#include "core/roles/newcomer.h"
 #include "core/sup/seating.h"
 #include "host/records/daily_budget.h"
 #include "host/records/record_context.h"

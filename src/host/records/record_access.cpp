@@ -1,6 +1,41 @@
+
 #include "host/records/record_access.h"
 
 namespace caduceus {
+
+Checked<StandingOnSup> standing_of(RecordContext& context, const Identity& doctor, const Licence& licence) {
+  TRY(roles::Party known, context.party_of(doctor));
+  TRY(VerificationKey issuer, context.key_of(licence.hospital));
+  // A doctor is revoked by his own hospital, so another's licence is none.
+  if (known.relay != licence.hospital) return reject(Reject::request_licence);
+  return StandingOnSup{std::move(known.key), std::move(issuer), context.chains().sup().is_revoked(licence.hospital, doctor)};
+}
+
+Checked<EmergencyView> emergency_view(RecordContext& context, const Identity& caller, const EmergencyRequest& request) {
+  if (request.licence.licence.doctor != caller) return reject(Reject::caller_other);
+  TRY(StandingOnSup doctor, standing_of(context, caller, request.licence.licence));
+  return EmergencyView{context.now(),
+                       context.chains().heights().sup_time,
+                       context.chains().sup().emergency_request(request.htxu),
+                       std::move(doctor.key),
+                       std::move(doctor.issuer),
+                       doctor.is_revoked};
+}
+
+Checked<void> check_still_licensed(RecordContext& context, const Licence& licence) {
+  const Time now = context.now();
+  if (distance(now, context.chains().heights().sup_time) > request_window) return reject(Reject::sup_behind);
+  if (now >= licence.expires) return reject(Reject::licence_expired);
+  if (context.chains().sup().is_revoked(licence.hospital, licence.doctor)) return reject(Reject::doctor_revoked);
+  return {};
+}
+
+Checked<void> check_still_in_time(RecordContext& context, const Licence& licence, Time committed) {
+  if (distance(context.now(), committed) > emergency_life) return reject(Reject::emergency_expired);
+  return check_still_licensed(context, licence);
+}
+
+Bytes about_emergency(const TransactionHash& htxu) { return encode(std::pair(Byte{5}, htxu)); }
 
 ConsentedAccess::ConsentedAccess(RecordContext& context, GrantRequest request, HospitalView view, std::shared_ptr<const roles::Visit> visit,
                                  roles::VerifiedLicences& licences)
@@ -49,6 +84,44 @@ Checked<std::optional<roles::LogEntry>> EmergencyAccess::record(roles::WriteSet&
 Checked<Answer> EmergencyAccess::answer(std::span<const RecordBody* const> bodies) const {
   if (request_.kind == EmergencyKind::open) return accepted_->answer_keyslot(encode(*read_.keyslot));
   return RecordAccess::answer(bodies);
+}
+
+void ConsentBatches::add(Request request) {
+  waiting_.push_back(std::move(request));
+  if (std::exchange(is_gathering_, true)) return;
+  // Jobs begin in their order: this empty one comes back when a worker has time.
+  context_.work([](RecordContext::Worker& /*own*/) { return true; },
+                [this](bool /*is_done*/) {
+                  is_gathering_ = false;
+                  check_waiting();
+                });
+  check_waiting();
+}
+
+void ConsentBatches::check_waiting() {
+  const std::size_t size = std::min(most_in_batch, (waiting_.size() + context_.workers() - 1) / context_.workers());
+  std::vector<Request> batch;
+  for (Request& one : std::exchange(waiting_, {})) {
+    batch.push_back(std::move(one));
+    if (batch.size() == size) check(std::exchange(batch, {}));
+  }
+  if (!batch.empty()) check(std::move(batch));
+}
+
+void ConsentBatches::check(std::vector<Request> requests) {
+  const auto batch = std::make_shared<const std::vector<Request>>(std::move(requests));
+  context_.work(
+      [batch](RecordContext::Worker& own) {
+        std::vector<ConsentClaim> claims;
+        for (const Request& one : *batch) claims.push_back(one.claim);
+        const bool are_verified = claims.size() > 1 && are_consented(claims, own.random);
+        std::vector<Checked<void>> found;
+        for (const Request& one : *batch) found.push_back(one.check(are_verified, own.random));
+        return found;
+      },
+      [batch](const std::vector<Checked<void>>& found) {
+        for (std::size_t i = 0; i < found.size(); ++i) (*batch)[i].then(found[i]);
+      });
 }
 
 }  // namespace caduceus

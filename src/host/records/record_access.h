@@ -1,16 +1,38 @@
-// A doctor's request between its arrival and its answer: by the patient's consent (docs/protocol.md §6), or in an emergency by what SUP has
-// committed (§7). Both go the same way, which record_answers.h leads:
-//
-//   worker: check()  →  loop: record() in a step  →  disk  →  persisted()  →  worker: answer(), or record_key() of what is streamed
+// Checks a doctor's right to what he asks for of a patient's (docs/protocol.md §6, §7): his standing, which is read
+// from SUP's state, and her consent or an emergency. REQUIRES: the functions that take a context are called on the
+// loop.
 #pragma once
 
+#include "core/crypto/grant.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_sharing.h"
-#include "core/roles/hospital/verified_licences.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {
 
+// StandingOnSup is what SUP says of a doctor and of who licensed him.
+struct StandingOnSup {
+  VerificationKey key;
+  VerificationKey issuer;
+  bool is_revoked = false;
+};
+// Errors: Reject::account_unknown, request_licence.
+[[nodiscard]] Checked<StandingOnSup> standing_of(RecordContext& context, const Identity& doctor, const Licence& licence);
+// Errors: Reject::caller_other if the request is another doctor's; as standing_of().
+[[nodiscard]] Checked<EmergencyView> emergency_view(RecordContext& context, const Identity& caller, const EmergencyRequest& request);
+
+// Errors: Reject::sup_behind (a revocation may not be known here), licence_expired, doctor_revoked.
+[[nodiscard]] Checked<void> check_still_licensed(RecordContext& context, const Licence& licence);
+// Checks the same of an emergency that SUP committed at this time. Errors: also Reject::emergency_expired.
+[[nodiscard]] Checked<void> check_still_in_time(RecordContext& context, const Licence& licence, Time committed);
+
+// Names the turn that the requests under one tx_ur take.
+[[nodiscard]] Bytes about_emergency(const TransactionHash& htxu);
+
+// A doctor's request between its arrival and its answer: by the patient's consent (docs/protocol.md §6), or in an emergency by what SUP has
+// committed (§7). Both go the same way, which record_answers.h leads:
+//
+//   worker: check()  →  loop: record() in a step  →  disk  →  persisted()  →  worker: answer(), or record_key() of what is streamed
 class RecordAccess {
  public:
   // The context outlives it.
@@ -88,6 +110,36 @@ class EmergencyAccess final : public RecordAccess {
   roles::EmergencyRead read_;
   std::optional<AcceptedEmergency> accepted_;
   EmergencyMemory kept_;  // goes to the disk: what accepted_ asks to be remembered, masked
+};
+
+// Checks requests together while workers are busy (docs/protocol.md §6, R11): their consents take a third of the time, and
+// their uses go to the disk in one write. A request waits here only as long as it would wait for a worker.
+class ConsentBatches {
+ public:
+  struct Request {
+    ConsentClaim claim;
+    // Checks all of the request on a worker; its claim, too, unless that is verified.
+    std::function<Checked<void>(bool is_claim_verified, Rng& random)> check;
+    // Hears on the loop what check() found.
+    std::function<void(const Checked<void>&)> then;
+  };
+
+  // REQUIRES: the context outlives it.
+  explicit ConsentBatches(RecordContext& context) : context_(context) {}
+
+  void add(Request request);
+
+ private:
+  // Limits what one forged request makes others check again, and how long one waits for the others.
+  static constexpr std::size_t most_in_batch = 32;
+
+  // Divides what waits among the workers.
+  void check_waiting();
+  void check(std::vector<Request> requests);
+
+  RecordContext& context_;
+  std::vector<Request> waiting_;
+  bool is_gathering_ = false;
 };
 
 }  // namespace caduceus

@@ -2,11 +2,10 @@
 
 #include <iostream>
 
-#include "core/roles/hospital/hospital_counts.h"
-#include "core/roles/hospital/hospital_patient_names.h"
+#include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
-#include "core/roles/hospital/hospital_record_list.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "host/runtime/stored_value.h"
 #include "host/store/durable_file.h"
 

@@ -2,7 +2,7 @@
 // on order, and tells newcomers which network this is.
 #pragma once
 
-#include "core/roles/hospital/hospital_erasure.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "host/records/record_letters.h"
 #include "host/records/record_streams.h"
 

@@ -1,6 +1,6 @@
 #include "host/records/record_answers.h"
 
-#include "host/records/doctor_standing.h"
+#include "host/records/record_access.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
 

@@ -2,7 +2,6 @@
 // record that is not here any more leaves an empty body.
 #pragma once
 
-#include "host/records/consent_batches.h"
 #include "host/records/record_access.h"
 #include "host/records/record_letters.h"
 #include "host/records/record_streams.h"

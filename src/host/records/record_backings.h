@@ -1,12 +1,14 @@
-// Stands for the hospital's own doctors when they ask SUP for access in an emergency (docs/protocol.md §7, R23). A
-// backing has two steps, because each signer contributes a nonce: the hospital draws its nonce, then both sign.
+// Answers for the emergency requests of a hospital's own doctors: before them to SUP, and after them to the patient.
 #pragma once
 
-#include "core/roles/hospital/hospital_pins.h"
+#include "core/roles/hospital/hospital_backing.h"
 #include "host/records/record_context.h"
+#include "host/records/record_letters.h"
 
 namespace caduceus {
 
+// Stands for the hospital's own doctors when they ask SUP for access in an emergency (docs/protocol.md §7, R23). A
+// backing has two steps, because each signer contributes a nonce: the hospital draws its nonce, then both sign.
 class RecordBackings {
  public:
   explicit RecordBackings(RecordContext& context) : context_(context) {}
@@ -40,6 +42,21 @@ class RecordBackings {
 
   RecordContext& context_;
   std::map<TransactionHash, Begun> begun_;  // by htxU
+};
+
+// Answers patients who dispute an emergency request that this hospital backed (docs/protocol.md §7).
+class RecordDisputes {
+ public:
+  RecordDisputes(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
+
+  void on(RecordCall call, const roles::DisputeWords& words);
+  void on(RecordCall call, const roles::DisputedRecords& records);
+  void on(RecordCall call, const roles::AskDisputes& ask);
+  void on(RecordCall call, const roles::AnswerDispute& answer);
+
+ private:
+  RecordContext& context_;
+  RecordLetters& letters_;
 };
 
 }  // namespace caduceus

@@ -1,5 +1,5 @@
 // How a hospital makes sure of its doctor before it stands for him in an emergency (docs/protocol.md R23).
-#include "core/roles/hospital/hospital_pins.h"
+#include "core/roles/hospital/hospital_backing.h"
 #include "test/node/records_world.h"
 
 namespace caduceus {

@@ -6,20 +6,114 @@
 //     write for many → loop: answer
 #pragma once
 
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <mutex>
+
+#include "core/base/number.h"
+#include "core/base/rng.h"
+#include "core/crypto/group.h"
 #include "core/crypto/registration.h"
+#include "core/crypto/vault.h"
+#include "core/med/node.h"
 #include "core/roles/hospital/hospital_deliveries.h"
-#include "core/roles/hospital/hospital_visits.h"
+#include "core/roles/hospital/hospital_patients.h"
 #include "core/sup/genesis.h"
-#include "host/records/answer_masks.h"
-#include "host/records/chain_access.h"
+#include "core/sup/query.h"
+#include "core/sup/rules.h"
+#include "core/sup/state.h"
 #include "host/records/record_store.h"
 #include "host/runtime/channel.h"
 #include "host/runtime/flow_control.h"
-#include "host/runtime/keyed_queue.h"
 #include "host/runtime/runtime.h"
 #include "host/runtime/sealed_tables.h"
+#include "host/store/store.h"
 
 namespace caduceus {
+
+// What a hospital's record keeping asks of both chains, which its own node holds. REQUIRES: every call is made on the loop.
+class ChainAccess {
+ public:
+  enum class Fate : std::uint8_t { absent, in_block, final };
+  struct Heights {
+    Height sup;  // newest committed block
+    Time sup_time;
+    Height med;  // newest block
+    Height med_final;  // newest anchored one
+    std::optional<sup::Abstention> abstention;  // of its replica of SUP, restored from a backup
+  };
+
+  ChainAccess() = default;
+  ChainAccess(const ChainAccess&) = delete;
+  ChainAccess& operator=(const ChainAccess&) = delete;
+  virtual ~ChainAccess() = default;
+
+  // Returns the state after SUP's newest committed block here.
+  [[nodiscard]] virtual const sup::SupState& sup() const = 0;
+  [[nodiscard]] virtual Heights heights() const = 0;
+  // Submits as SUP's clients do (core/sup/query.h): `then` gets Committed once a quorum has it on disk, or why not.
+  virtual void submit(SupTransaction transaction, std::function<void(const sup::Reply&)> then) = 0;
+  // Signs an encoded sup::CustodyWord by the key of the hospital's seat, and submits it. Without that key `then` gets
+  // Reject::seat_signer.
+  virtual void speak(Bytes word, std::function<void(const sup::Reply&)> then) = 0;
+
+  // Returns a patient's account on MED, which takes a tenth of a second to compute. Any thread may call it.
+  [[nodiscard]] virtual Identity account_of(const NetworkId& net, const Identity& patient) const { return med_account(net, patient); }
+  // Errors: those of med::Mempool::add().
+  [[nodiscard]] virtual Checked<med::ItemId> publish(med::SignedItem item) = 0;
+  // Says where a record is on MED's best branch here.
+  [[nodiscard]] virtual Fate fate_of(const TransactionHash& htxm) const = 0;
+  // Returns H(Keyslot) that MED names under a patient's account: the one after the newest block here, and the one before it for as long as no
+  // final block has the new one. A patient without an index has none.
+  [[nodiscard]] virtual std::vector<Bytes32> keyslots_of(const Identity& account) const = 0;
+  // Tells whether MED will never have what this signer signs under this slot: it is used, its epoch is over, or the signer retired.
+  [[nodiscard]] virtual bool is_spent(const Identity& signer, const Slot& slot) const = 0;
+  // Returns the newest slot of an epoch from this one on that the signer used on the device, on MED's best branch here.
+  [[nodiscard]] virtual std::optional<Slot> newest_slot(const Identity& signer, std::uint8_t device, Epoch from) const = 0;
+};
+
+// What would open the answers that a hospital gave (docs/protocol.md §6, R14), for as long as it is needed. For 120 s the same request has
+// the same answer, after a crash, too, so its `a` is in the tables: under a mask, made of a key of the minute that the request is of. A
+// minute's key is destroyed when none of its requests is taken any more. It lies in a column that is small, so that this costs little;
+// whatever the store's files still have of `a` is noise from then on, also to who has all other keys.
+// Any thread may call it, if any thread may call its Rng. A store that fails halts the node (system.h).
+class AnswerMasks {
+ public:
+  // The keys are sealed under `sealing`. Store and rng outlive it.
+  AnswerMasks(store::Store& store, store::Column column, SecretKey sealing, Rng& rng)
+      : store_(store), column_(column), sealing_(std::move(sealing)), rng_(rng) {}
+
+  // Of a GrantMemory or EmergencyMemory: this request's `a`, where it is there, as it is to be kept. The key is on disk then.
+  void mask(auto& memory, const Bytes32& request, Time time) {
+    if (Secret<Scalar>* const a = a_of(memory, request)) a->expose() += mask_of(request, time, true)->expose();
+  }
+  // As it was. Of a request that is too old it stays noise.
+  void unmask(auto& memory, const Bytes32& request, Time time) {
+    Secret<Scalar>* const a = a_of(memory, request);
+    if (a == nullptr) return;
+    if (const auto mask = mask_of(request, time, false)) a->expose() -= mask->expose();
+  }
+
+  // Those of minutes that are over. It takes long.
+  void destroy_old(Time now);
+
+ private:
+  static Secret<Scalar>* a_of(auto& memory, const Bytes32& request) {
+    auto& answered = memory.answered.items;
+    const auto found = std::ranges::find_if(answered, [&](const auto& one) { return one.request == request; });
+    return found == answered.end() ? nullptr : &found->a;
+  }
+  // Nothing: there is no key of its minute, and none is to be made.
+  [[nodiscard]] std::optional<Secret<Scalar>> mask_of(const Bytes32& request, Time time, bool makes_key);
+
+  store::Store& store_;
+  store::Column column_;
+  SecretKey sealing_;
+  Rng& rng_;
+  std::mutex mutex_;
+  std::map<std::uint64_t, SecretKey> keys_;  // by minute, of those that were used
+};
 
 namespace roles {
 struct HeldShares;

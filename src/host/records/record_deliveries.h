@@ -1,11 +1,13 @@
-// What a hospital's doctors hand in (docs/protocol.md §5): the bytes of records, part by part, and the signed group that makes them a
-// patient's. The records of a hospital that closes come the same way (§14).
+// Takes records into a hospital: from its doctors, and from a hospital that closes, which hands them over.
 #pragma once
 
+#include "host/records/record_context.h"
 #include "host/records/record_letters.h"
 
 namespace caduceus {
 
+// What a hospital's doctors hand in (docs/protocol.md §5): the bytes of records, part by part, and the signed group that makes them a
+// patient's. The records of a hospital that closes come the same way (§14).
 class RecordDeliveries {
  public:
   RecordDeliveries(RecordContext& context, RecordLetters& letters);
@@ -50,6 +52,30 @@ class RecordDeliveries {
   RecordContext& context_;
   RecordLetters& letters_;
   std::map<UploadId, std::shared_ptr<Arriving>> arriving_;
+};
+
+// Gives a closing hospital's desk the records to hand over, and takes its successor's word that it will keep them
+// (docs/protocol.md §14, "A hospital closes"). What comes of another hospital arrives as a doctor's records do
+// (RecordDeliveries).
+class RecordHandovers {
+ public:
+  explicit RecordHandovers(RecordContext& context) : context_(context) {}
+
+  void on(RecordCall call, const roles::TakeOver& order);
+  void on(RecordCall call, const roles::AskToHandOver& ask);
+
+ private:
+  // Reading is the one record that is being read, and how far.
+  struct Reading {
+    TransactionHash htxm{};
+    std::uint64_t offset = 0;
+    std::optional<RecordReader> reader;
+  };
+  // Runs on a worker. Errors: Reject::record_erased, upload_place, hospital_busy.
+  [[nodiscard]] Checked<void> read(const Bytes32& body, const roles::AskToHandOver& ask, roles::HandedPart& part);
+
+  RecordContext& context_;
+  Reading reading_;  // of whoever has the turn
 };
 
 }  // namespace caduceus

@@ -2,11 +2,10 @@
 
 #include <iostream>
 
-#include "core/roles/hospital/hospital_counts.h"
-#include "core/roles/hospital/hospital_disputes.h"
+#include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
-#include "core/roles/hospital/hospital_slots.h"
-#include "host/net/logged_name.h"
+#include "core/roles/hospital/hospital_records.h"
+#include "host/net/callers.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {

@@ -2,7 +2,7 @@
 // its own letters to its patients at their relays: each patient's in their order, each until the relay has it.
 #pragma once
 
-#include "core/roles/hospital/hospital_notices.h"
+#include "core/roles/hospital/hospital_patients.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {

@@ -2,12 +2,12 @@
 
 #include <iostream>
 
-#include "core/roles/hospital/hospital_counts.h"
+#include "core/roles/hospital/hospital_records.h"
 
 namespace caduceus {
 namespace {
 
-constexpr std::uint64_t doubt = 30'000;  // ms, for which a refused bundle may still turn out to be in a block
+constexpr std::uint64_t time_of_doubt = 30'000;  // ms, for which a refused bundle may still turn out to be in a block
 
 SlotMark mark_of(const RecordContext& context) { return context.step().get(roles::hospital_slots, Byte{0}).value_or(SlotMark{}); }
 
@@ -79,7 +79,7 @@ void RecordPublisher::refused(std::uint64_t number, Reject reason) {
   // The bundle may be in a block that came this moment. Else one of its slots is spent, the hospital's or a doctor's,
   // or its epoch is over: then the other groups go into another bundle.
   const auto [since, is_new] = refused_since_.try_emplace(number, context_.now());
-  if (is_new || since->second + doubt > context_.now()) return;
+  if (is_new || since->second + time_of_doubt > context_.now()) return;
   refused_since_.erase(since);
   dissolve(number, reason);
 }

@@ -1,7 +1,7 @@
 // How records get on MED where the hospital does not know all that it published: it was put back from a backup.
 #include "host/records/record_publisher.h"
 
-#include "core/roles/hospital/hospital_counts.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "test/node/records_world.h"
 
 namespace caduceus {

@@ -8,13 +8,11 @@
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
 #include "host/records/record_deliveries.h"
-#include "host/records/record_disputes.h"
-#include "host/records/record_handovers.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
 #include "host/records/share_keeper.h"
-#include "host/runtime/fair_queue.h"
+#include "host/runtime/flow_control.h"
 #include "host/runtime/member_peers.h"
 
 namespace caduceus {

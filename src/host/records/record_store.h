@@ -8,7 +8,7 @@
 
 #include <set>
 
-#include "core/crypto/record_body.h"
+#include "core/crypto/answer.h"
 #include "host/store/blob_store.h"
 #include "host/store/store.h"
 

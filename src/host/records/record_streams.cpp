@@ -1,3 +1,4 @@
+
 #include "host/records/record_streams.h"
 
 #include "host/records/record_visits.h"
@@ -9,6 +10,19 @@ namespace {
 Bytes about_stream(const ByteArray<16>& answer) { return encode(std::pair(Byte{4}, answer)); }
 
 }  // namespace
+
+AnswerBody::AnswerBody(const SecretKey& key, RecordReader record, const Bytes32& htxm, Blob<0, 65'536> proof)
+    : record_(std::move(record)), sealer_(key, {record_.salt(), htxm, std::move(proof)}, record_.hash(), record_.size()) {}
+
+Result<ByteView> AnswerBody::next() {
+  sealed_.clear();
+  while (sealed_.empty() && !read_all_) {
+    TRY(const ByteView emr, record_.next());
+    read_all_ = emr.empty();
+    sealer_.add(emr, sealed_);
+  }
+  return sealed_;
+}
 
 Checked<AnswerBody> RecordStreams::body_of(const StreamedBody& body) const {
   TRY(auto reader, or_busy(context_.records().read(body.record)));

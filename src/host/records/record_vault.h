@@ -1,5 +1,5 @@
 // Answers AskVaultHolder at a hospital's records port (docs/protocol.md §13, "Over the records port"). The parts are
-// declared in record_slots.h and record_comparisons.h, which nothing else has to include.
+// declared in record_vault_parts.h, which nothing else has to include.
 #pragma once
 
 #include "host/records/record_letters.h"

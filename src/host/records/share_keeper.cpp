@@ -4,7 +4,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/hospital_shares.h"
-#include "host/runtime/halt.h"
+#include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {

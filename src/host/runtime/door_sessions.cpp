@@ -3,7 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "test/epochs.h"
+#include "test/sup_world.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {

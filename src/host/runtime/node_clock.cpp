@@ -2,10 +2,30 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 
-#include "host/runtime/wall_clock.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
+
+struct Timer::Waiting {
+  explicit Waiting(boost::asio::io_context& loop) : timer(loop) {}
+  boost::asio::steady_timer timer;
+};
+
+Timer::Timer(boost::asio::io_context& loop) : waiting_(std::make_shared<Waiting>(loop)) {}
+
+void Timer::at(std::chrono::steady_clock::time_point when, std::function<void()> then) {
+  waiting_->timer.expires_at(when);
+  // A timer that ends once its time has come cannot take the call back. The weak pointer tells.
+  waiting_->timer.async_wait([waiting = std::weak_ptr(waiting_), then = std::move(then)](const boost::system::error_code& error) {
+    if (!error && !waiting.expired()) then();
+  });
+}
+
+void Timer::after(std::chrono::steady_clock::duration pause, std::function<void()> then) {
+  at(std::chrono::steady_clock::now() + pause, std::move(then));
+}
 
 NodeClock::NodeClock(boost::asio::io_context& loop, std::function<void()> wake, std::function<void()> flush)
     : loop_(loop), wake_(std::move(wake)), flush_(std::move(flush)), timer_(loop) {}

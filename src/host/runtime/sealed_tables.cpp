@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/crypto/aead.h"
-#include "host/runtime/halt.h"
 #include "host/runtime/stored_value.h"
+#include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/rocks_store.h"
 

@@ -8,7 +8,7 @@
 
 #include "core/base/rng.h"
 #include "core/roles/tables.h"
-#include "host/store/file_descriptor.h"
+#include "host/store/durable_file.h"
 #include "host/store/store.h"
 
 namespace caduceus {
@@ -20,7 +20,7 @@ class SealedTables final : public roles::Tables {
       : store_(store), column_(column), key_(std::move(key)), rng_(rng) {}
 
   // Read the tables as after every committed step, whether that is on disk or not. A store that cannot be read, or a
-  // value that does not open, halts the process (halt.h).
+  // value that does not open, halts the process (system.h).
   [[nodiscard]] std::optional<SecretBytes> get(roles::TableId table, ByteView key) const override;
   void for_each_from(roles::TableId table, ByteView first, const Visit& visit) const override;
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "host/runtime/halt.h"
+#include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/temporary_folder.h"
 

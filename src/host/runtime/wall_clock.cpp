@@ -1,6 +1,6 @@
-#include "host/runtime/wall_clock.h"
-
 #include <chrono>
+
+#include "host/runtime/system.h"
 
 namespace caduceus {
 

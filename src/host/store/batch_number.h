@@ -15,7 +15,7 @@
 #include <optional>
 
 #include "core/base/result.h"
-#include "host/store/file_descriptor.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus::store {
 

@@ -1,11 +1,12 @@
 // Keeps long byte strings under 32-byte ids: they are put once, as a whole, read from the beginning, and erased. They
-// are files (file_blob_store.h), or objects of an S3 service (s3_blob_store.h). What is in a blob is its owner's
+// are files (open_file_blob_store()), or objects of an S3 service (s3_blob_store.h). What is in a blob is its owner's
 // affair: blobs are neither encrypted nor checked here.
 //
 // Ids are random or hashes, so that they spread evenly. Any thread may call a store. A writer or a reader is used by
 // one thread at a time, and must not outlive its store.
 #pragma once
 
+#include <filesystem>
 #include <functional>
 #include <memory>
 
@@ -67,5 +68,11 @@ class BlobStore {
   // Visits the ids of all blobs, ascending, while visit() returns true. REQUIRES: visit() does not call the store.
   [[nodiscard]] virtual Result<void> for_each(const std::function<bool(const BlobId&)>& visit) const = 0;
 };
+
+// Keeps blobs as files (docs/formats.md, "Blobs"): FOLDER/3f/3fa2…, named by the id in hexadecimal, of mode 0600. A
+// blob is written under FOLDER/unfinished, synced, and renamed to its place.
+// Opens the blobs in this folder. Makes the folder, with all above it, if there is none. Removes what a crash left
+// unfinished. Failure: another process has the folder open.
+[[nodiscard]] Result<std::unique_ptr<BlobStore>> open_file_blob_store(const std::filesystem::path& folder);
 
 }  // namespace caduceus::store

@@ -9,12 +9,12 @@
 namespace caduceus::store {
 namespace {
 
-constexpr std::array<std::string_view, 2> columns{"one", "other"};
-constexpr Column one{0}, other{1};
+constexpr std::array<std::string_view, 2> both_columns{"one", "other"};
+constexpr Column one_column{0}, other_column{1};
 
 struct checkpoint : testing::Test {
   [[nodiscard]] std::unique_ptr<Store> open(const std::string& name) const {
-    auto opened = open_rocks_store(folder.path() / name, columns);
+    auto opened = open_rocks_store(folder.path() / name, both_columns);
     EXPECT_TRUE(opened) << opened.error().message;
     return opened ? *std::move(opened) : nullptr;
   }
@@ -22,8 +22,8 @@ struct checkpoint : testing::Test {
   static void write(Store& store, std::uint64_t n) {
     Batch batch;
     const auto key = big_endian(n);
-    batch.put(one, key, Bytes(100, 1));
-    batch.put(other, key, Bytes(100, 2));
+    batch.put(one_column, key, Bytes(100, 1));
+    batch.put(other_column, key, Bytes(100, 2));
     ASSERT_TRUE(store.write(batch));
   }
   static std::uint64_t count(const Store& store, Column column) {
@@ -45,11 +45,11 @@ TEST_F(checkpoint, has_what_was_written_and_is_a_store_of_its_own) {
   ASSERT_TRUE(store->checkpoint(folder.path() / "copy"));
   write(*store, 40);
   const auto copy = open("copy");
-  EXPECT_EQ(count(*copy, one), 40);
+  EXPECT_EQ(count(*copy, one_column), 40);
   write(*copy, 40);
   write(*copy, 41);
-  EXPECT_EQ(count(*copy, other), 42);
-  EXPECT_EQ(count(*store, other), 41);
+  EXPECT_EQ(count(*copy, other_column), 42);
+  EXPECT_EQ(count(*store, other_column), 41);
 }
 
 TEST_F(checkpoint, of_a_store_that_is_written_to_has_every_batch_up_to_one_whole) {
@@ -65,8 +65,8 @@ TEST_F(checkpoint, of_a_store_that_is_written_to_has_every_batch_up_to_one_whole
     const std::uint64_t before = written, name = static_cast<std::uint64_t>(i);
     ASSERT_TRUE(store->checkpoint(folder.path() / std::to_string(name)));
     const auto copy = open(std::to_string(name));
-    EXPECT_GE(count(*copy, one), before);
-    EXPECT_EQ(count(*copy, one), count(*copy, other));
+    EXPECT_GE(count(*copy, one_column), before);
+    EXPECT_EQ(count(*copy, one_column), count(*copy, other_column));
   }
 }
 

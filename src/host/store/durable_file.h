@@ -1,13 +1,35 @@
-// Writes small files that are there either whole or not at all, and folders. They are on disk before a call returns, but
-// for write_unsynced().
+// Writes and reads small files that are there either whole or not at all, and folders. They are on disk before a call
+// returns, but for write_unsynced().
 #pragma once
 
+#include <unistd.h>
+
 #include <filesystem>
+#include <utility>
 
 #include "core/base/result.h"
 #include "core/base/secret.h"
 
 namespace caduceus {
+
+// Closes an open file descriptor when its owner goes.
+class FileDescriptor {
+ public:
+  explicit FileDescriptor(int descriptor) : descriptor_(descriptor) {}
+  FileDescriptor(FileDescriptor&& other) noexcept : descriptor_(std::exchange(other.descriptor_, -1)) {}
+  FileDescriptor(const FileDescriptor&) = delete;
+  FileDescriptor& operator=(const FileDescriptor&) = delete;
+  FileDescriptor& operator=(FileDescriptor&&) = delete;
+  ~FileDescriptor() {
+    if (descriptor_ >= 0) ::close(descriptor_);
+  }
+
+  [[nodiscard]] int get() const { return descriptor_; }
+  [[nodiscard]] bool is_open() const { return descriptor_ >= 0; }
+
+ private:
+  int descriptor_;
+};
 
 // Makes a failure of errno: "cannot open PATH: No such file or directory".
 tl::unexpected<Failure> system_failure(const std::string& what, const std::filesystem::path& path);
@@ -28,7 +50,7 @@ enum class IfExists : std::uint8_t { fail, replace };
 // After a crash at any point the file holds its old bytes or the new ones.
 [[nodiscard]] Result<void> write_durably(const std::filesystem::path& path, ByteView bytes, IfExists if_exists);
 
-// Writes a file, of mode 0600, that is on disk only after sync_file_system() (file_content.h). It is for many files that
+// Writes a file, of mode 0600, that is on disk only after sync_file_system() (large_file.h). It is for many files that
 // count for nothing before another one says that they are whole.
 [[nodiscard]] Result<void> write_unsynced(const std::filesystem::path& path, ByteView bytes);
 
@@ -37,5 +59,21 @@ enum class IfExists : std::uint8_t { fail, replace };
 
 // Makes a folder of mode 0700 with all folders above it, each on disk in its own. What is there already stays as it is.
 [[nodiscard]] Result<void> make_folder(const std::filesystem::path& path);
+
+// Returns true if others than its owner can read a file, by its mode. A disk without modes (SMB, FAT, NTFS) shows one
+// mode for all of its files, and chmod changes nothing there.
+[[nodiscard]] bool can_others_read(const std::filesystem::path& path);
+
+// Reads a whole file of at most `limit` bytes. Failure: others than its owner can read it; the message says how to mend
+// that.
+[[nodiscard]] Result<SecretBytes> read_private_file(const std::filesystem::path& path, std::size_t limit);
+
+// Keeps an encrypted keystore in a file of mode 0600, written whole or not at all. core/crypto/keystore.h defines its
+// bytes.
+// Writes the sealed keystore to a new file. A key is never overwritten. Failure: the file exists.
+[[nodiscard]] Result<void> create_keystore_file(const std::filesystem::path& path, ByteView sealed);
+
+// Reads the sealed bytes. Failure: others than the file's owner can read it; the message says how to mend that.
+[[nodiscard]] Result<SecretBytes> load_keystore_file(const std::filesystem::path& path);
 
 }  // namespace caduceus

@@ -1,5 +1,3 @@
-#include "host/store/file_blob_store.h"
-
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -11,8 +9,8 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "host/store/blob_store.h"
 #include "host/store/durable_file.h"
-#include "host/store/file_descriptor.h"
 
 namespace caduceus::store {
 namespace {

@@ -1,5 +1,3 @@
-#include "host/store/file_blob_store.h"
-
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -9,6 +7,7 @@
 #include <csignal>
 #include <fstream>
 
+#include "host/store/blob_store.h"
 #include "test/store/blob_store_world.h"
 
 namespace caduceus::store {
@@ -36,69 +35,69 @@ class file_blob_store : public testing::Test {
   std::unique_ptr<BlobStore> blobs;
 };
 
-constexpr BlobId one{0x3f, 1}, other{0x3f, 2}, third{0x40};
+constexpr BlobId one_blob{0x3f, 1}, other_blob{0x3f, 2}, third_blob{0x40};
 
 TEST_F(file_blob_store, a_blob_is_there_when_it_is_whole) {
-  auto writer = blobs->create(one).value();
+  auto writer = blobs->create(one_blob).value();
   ASSERT_TRUE(writer->append(content(1000)));
-  EXPECT_FALSE(get(*blobs, one));
+  EXPECT_FALSE(get(*blobs, one_blob));
   EXPECT_EQ(ids_of(*blobs), BlobIds());
   writer.reset();
   EXPECT_EQ(files(), 0U) << "given up: nothing stays";
-  ASSERT_TRUE(put(*blobs, one, content(1000)));
-  EXPECT_EQ(std::filesystem::status(folder / "3f" / to_hex(one)).permissions(),
+  ASSERT_TRUE(put(*blobs, one_blob, content(1000)));
+  EXPECT_EQ(std::filesystem::status(folder / "3f" / to_hex(one_blob)).permissions(),
             std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
 }
 
 TEST_F(file_blob_store, a_blob_is_put_once) {
-  ASSERT_TRUE(put(*blobs, one, content(10)));
-  const auto again = put(*blobs, one, content(20));
+  ASSERT_TRUE(put(*blobs, one_blob, content(10)));
+  const auto again = put(*blobs, one_blob, content(20));
   ASSERT_FALSE(again);
-  EXPECT_EQ(again.error().message, "blobs: cannot create " + (folder / "3f" / to_hex(one)).string() + ": File exists");
-  EXPECT_EQ(get(*blobs, one), content(10));
+  EXPECT_EQ(again.error().message, "blobs: cannot create " + (folder / "3f" / to_hex(one_blob)).string() + ": File exists");
+  EXPECT_EQ(get(*blobs, one_blob), content(10));
   EXPECT_EQ(files(), 1U);
 }
 
 TEST_F(file_blob_store, who_reads_reads_on_while_it_is_erased) {
-  ASSERT_TRUE(put(*blobs, one, content(10)));
-  const auto reader = blobs->open(one).value();
-  ASSERT_TRUE(blobs->erase(one));
+  ASSERT_TRUE(put(*blobs, one_blob, content(10)));
+  const auto reader = blobs->open(one_blob).value();
+  ASSERT_TRUE(blobs->erase(one_blob));
   Bytes bytes(10);
   EXPECT_TRUE(reader->read(bytes));
   EXPECT_EQ(bytes, content(10));
 }
 
 TEST_F(file_blob_store, leaves_other_files_alone) {
-  ASSERT_TRUE(put(*blobs, one, content(1)));
-  ASSERT_TRUE(put(*blobs, third, content(2)));
+  ASSERT_TRUE(put(*blobs, one_blob, content(1)));
+  ASSERT_TRUE(put(*blobs, third_blob, content(2)));
   std::ofstream(folder / "note") << "by hand";
-  EXPECT_EQ(ids_of(*blobs), (BlobIds{one, third}));
+  EXPECT_EQ(ids_of(*blobs), (BlobIds{one_blob, third_blob}));
   open();
   EXPECT_TRUE(std::filesystem::exists(folder / "note"));
 }
 
 TEST_F(file_blob_store, a_full_disk_leaves_nothing) {
-  ASSERT_TRUE(put(*blobs, one, content(10)));
+  ASSERT_TRUE(put(*blobs, one_blob, content(10)));
   // A limit on file sizes fails a write as a full disk does.
   rlimit before{};
   ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &before), 0);
   const auto old_handler = std::signal(SIGXFSZ, SIG_IGN);
   const rlimit small{50'000, before.rlim_max};
   ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &small), 0);
-  const auto failed = put(*blobs, other, content(60'000));
+  const auto failed = put(*blobs, other_blob, content(60'000));
   ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &before), 0);
   std::signal(SIGXFSZ, old_handler);
   ASSERT_FALSE(failed);
-  EXPECT_EQ(failed.error().message, "blobs: cannot write " + (folder / "3f" / to_hex(other)).string() + ": File too large");
-  EXPECT_EQ(ids_of(*blobs), (BlobIds{one}));
+  EXPECT_EQ(failed.error().message, "blobs: cannot write " + (folder / "3f" / to_hex(other_blob)).string() + ": File too large");
+  EXPECT_EQ(ids_of(*blobs), (BlobIds{one_blob}));
   EXPECT_EQ(files(), 1U);
-  EXPECT_TRUE(put(*blobs, other, content(60'000))) << "when there is room again";
+  EXPECT_TRUE(put(*blobs, other_blob, content(60'000))) << "when there is room again";
 }
 
 TEST_F(file_blob_store, says_when_a_blob_became_shorter) {
-  ASSERT_TRUE(put(*blobs, one, content(1000)));
-  const auto reader = blobs->open(one).value();
-  const auto place = folder / "3f" / to_hex(one);
+  ASSERT_TRUE(put(*blobs, one_blob, content(1000)));
+  const auto reader = blobs->open(one_blob).value();
+  const auto place = folder / "3f" / to_hex(one_blob);
   std::filesystem::resize_file(place, 500);
   Bytes bytes(1000);
   EXPECT_EQ(reader->read(bytes).error().message, "blobs: " + place.string() + " ends too early");

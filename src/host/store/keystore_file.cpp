@@ -1,7 +1,4 @@
-#include "host/store/keystore_file.h"
-
 #include "host/store/durable_file.h"
-#include "host/store/private_file.h"
 
 namespace caduceus {
 

@@ -8,7 +8,6 @@
 #include <system_error>
 
 #include "host/store/durable_file.h"
-#include "host/store/file_descriptor.h"
 
 namespace caduceus {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <fstream>
 
-#include "host/store/file_descriptor.h"
+#include "host/store/durable_file.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {

@@ -19,8 +19,8 @@
 namespace caduceus::store {
 namespace {
 
-constexpr std::array<std::string_view, 2> names{"safety", "blocks"};
-constexpr Column safety{0}, blocks{1};
+constexpr std::array<std::string_view, 2> rocks_columns{"safety", "blocks"};
+constexpr Column safety_column{0}, blocks_column{1};
 
 // These are all files of a store, and all its entries, column after column.
 using Files = std::map<std::string, std::string>;
@@ -44,7 +44,7 @@ void write_files(const std::filesystem::path& folder, const Files& files) {
 
 Result<Entries> read_entries(const Store& store) {
   Entries entries;
-  for (const Column column : {safety, blocks}) {
+  for (const Column column : {safety_column, blocks_column}) {
     TRY_VOID(store.for_each_from(column, {}, [&](ByteView key, ByteView value) {
       entries.emplace_back(as_text(key), as_text(value));
       return true;
@@ -56,7 +56,7 @@ Result<Entries> read_entries(const Store& store) {
 // Returns what somebody finds who opens a store with these files.
 Result<Entries> entries_of(const std::filesystem::path& folder, const Files& files) {
   write_files(folder, files);
-  TRY(const auto store, open_rocks_store(folder, names));
+  TRY(const auto store, open_rocks_store(folder, rocks_columns));
   return read_entries(*store);
 }
 
@@ -72,21 +72,21 @@ std::string log_of(const Files& files) {
 // Batch n sets the only entry of one column to n, and adds the n-th entry of the other one. Half a batch would show.
 Batch batch_number(int n, SeededRng& rng) {
   Batch batch;
-  batch.put(safety, as_bytes("newest"), as_bytes(std::to_string(n)));
+  batch.put(safety_column, as_bytes("newest"), as_bytes(std::to_string(n)));
   std::string value(n % 5 == 3 ? 20'000 : rng.below(200), '\0');
   for (auto& c : value) c = static_cast<char>(rng.next());
-  batch.put(blocks, big_endian(n), as_bytes(value));
+  batch.put(blocks_column, big_endian(n), as_bytes(value));
   return batch;
 }
 
 class rocks_store : public testing::Test {
  protected:
   std::unique_ptr<Store> open() {
-    auto store = open_rocks_store(folder, names);
+    auto store = open_rocks_store(folder, rocks_columns);
     if (!store) ADD_FAILURE() << store.error().message;
     return store ? *std::move(store) : nullptr;
   }
-  std::string refusal(std::span<const std::string_view> columns = names) {
+  std::string refusal(std::span<const std::string_view> columns = rocks_columns) {
     const auto store = open_rocks_store(folder, columns);
     return store ? "none" : store.error().message;
   }
@@ -177,7 +177,7 @@ TEST_F(rocks_store, a_changed_byte_in_the_log_is_refused) {
 // Makes a store whose batches are in tables, and not only in the log: opening again moves them there.
 Files in_tables(const std::filesystem::path& folder, SeededRng& rng) {
   for (int n = 1; n <= 12; ++n) {
-    const auto store = open_rocks_store(folder, names).value();
+    const auto store = open_rocks_store(folder, rocks_columns).value();
     EXPECT_TRUE(store->write(batch_number(n, rng)));
   }
   return read_files(folder);
@@ -214,7 +214,7 @@ TEST_F(rocks_store, a_damaged_table_is_refused_on_opening) {
       Files damaged = files;
       damaged[name][place] ^= 1;
       write_files(temporary.path() / "damaged", damaged);
-      const auto store = open_rocks_store(temporary.path() / "damaged", names);
+      const auto store = open_rocks_store(temporary.path() / "damaged", rocks_columns);
       ASSERT_FALSE(store) << name << " changed at " << place;
       EXPECT_NE(store.error().message.find(": cannot open: Corruption: "), std::string::npos) << store.error().message;
     }
@@ -228,7 +228,7 @@ TEST_F(rocks_store, a_table_of_a_later_rocksdb_is_called_so) {
     if (name.ends_with(".sst")) bytes[bytes.size() - footer_end] = 6;
   }
   write_files(temporary.path() / "later", files);
-  const auto store = open_rocks_store(temporary.path() / "later", names);
+  const auto store = open_rocks_store(temporary.path() / "later", rocks_columns);
   ASSERT_FALSE(store);
   EXPECT_NE(store.error().message.find("written by a program with a newer RocksDB"), std::string::npos) << store.error().message;
 }
@@ -311,7 +311,7 @@ TEST_F(rocks_store, no_file_holds_what_was_destroyed) {
   auto store = open();
   const auto write = [&](int n) {
     Batch batch;
-    batch.put(blocks, big_endian(n), as_bytes(value_of(n)));
+    batch.put(blocks_column, big_endian(n), as_bytes(value_of(n)));
     ASSERT_TRUE(store->write(batch));
   };
   // The values are in the log and, after opening again, in tables of several levels.
@@ -324,7 +324,7 @@ TEST_F(rocks_store, no_file_holds_what_was_destroyed) {
     }
     for (int n = 0; n < 10; n += 2) write(n);
     ASSERT_TRUE(is_in_a_file(5));
-    ASSERT_TRUE(store->destroy(blocks, big_endian(5)));
+    ASSERT_TRUE(store->destroy(blocks_column, big_endian(5)));
     EXPECT_FALSE(is_in_a_file(5)) << "round " << round;
     EXPECT_TRUE(is_in_a_file(4) && is_in_a_file(7));
   }
@@ -372,7 +372,7 @@ TEST_F(rocks_store, what_a_killed_process_said_is_there) {
   const pid_t child = ::fork();
   ASSERT_GE(child, 0);
   if (child == 0) {
-    const auto store = open_rocks_store(folder, names);
+    const auto store = open_rocks_store(folder, rocks_columns);
     for (int n = 1; store && store.value()->write(batch_number(n, rng)); ++n) {
       if (::write(said[1], &n, sizeof n) != sizeof n) break;
     }
@@ -391,7 +391,7 @@ TEST_F(rocks_store, what_a_killed_process_said_is_there) {
   ASSERT_GE(newest, 100);
 
   const auto store = open();
-  const int found = std::stoi(std::string(as_text(*store->get(safety, as_bytes("newest")).value())));
+  const int found = std::stoi(std::string(as_text(*store->get(safety_column, as_bytes("newest")).value())));
   EXPECT_TRUE(found == newest || found == newest + 1) << found << " after " << newest;
   EXPECT_EQ(read_entries(*store)->size(), static_cast<std::size_t>(found) + 1);
 }

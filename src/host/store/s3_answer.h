@@ -1,4 +1,5 @@
-// Reads what an S3 service answers in XML. It reads with limits, whoever wrote the answer.
+// Reads what an S3 service answers in XML, and says what a refusal means: whether it passes, and what a person can do
+// about it. It reads with limits, whoever wrote the answer.
 #pragma once
 
 #include <optional>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "core/base/bytes.h"
+#include "host/store/s3_blob_store.h"
 
 namespace caduceus::store {
 
@@ -48,5 +50,15 @@ struct S3Uploads {
 // Returns the whole object's size, from Content-Range ("bytes 0-9/1234", "bytes */0") or else from Content-Length.
 // Returns 0 if neither says it.
 [[nodiscard]] std::uint64_t s3_object_size(std::string_view content_range, std::string_view content_length);
+
+// Returns true if the same request may be answered well a little later. The status alone does not say it: a stalled
+// upload is a 400 RequestTimeout.
+[[nodiscard]] bool may_pass(long status, const S3Error& error);
+
+// Returns true if the service takes requests only at https://BUCKET.HOST, and not at https://HOST/BUCKET.
+[[nodiscard]] bool wants_bucket_in_host(const S3Error& error);
+
+// Returns what to do, where that is known, or else the service's own words.
+[[nodiscard]] std::string explain_refused(const S3Service& service, long status, const S3Error& error);
 
 }  // namespace caduceus::store

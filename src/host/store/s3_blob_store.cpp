@@ -2,20 +2,44 @@
 
 #include <algorithm>
 #include <mutex>
+#include <string_view>
 #include <vector>
 
 #include "core/base/check.h"
+#include "host/store/durable_file.h"
 #include "host/store/s3_answer.h"
 #include "host/store/s3_client.h"
 
 namespace caduceus::store {
 namespace {
 
+bool is_one_of(char c, std::string_view more) {
+  return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || more.find(c) != std::string_view::npos;
+}
+
+bool consists_of(std::string_view text, std::string_view more) {
+  return std::ranges::all_of(text, [&](char c) { return is_one_of(c, more); });
+}
+
+std::string_view trimmed(std::string_view text) {
+  constexpr std::string_view blanks = " \t\r";
+  const auto first = text.find_first_not_of(blanks);
+  if (first == std::string_view::npos) return {};
+  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
+}
+
+// Returns the text with a zero at its end.
+SecretBytes zero_ended(std::string_view text) {
+  SecretBytes bytes(as_bytes(text));
+  bytes.resize(text.size() + 1);
+  return bytes;
+}
+
 constexpr std::size_t part_size = 5U << 20U;  // the least that S3 takes, except for an upload's last part
 constexpr std::uint64_t first_piece = 256U << 10U, longest_piece = 4U << 20U;  // of what is read
 
 // Returns the id of the blob that this object is, or nothing if it is none.
-std::optional<BlobId> id_of(const std::string& key) {
+std::optional<BlobId> id_of_key(const std::string& key) {
   const auto bytes = from_hex(key);
   if (!bytes || bytes->size() != sizeof(BlobId) || to_hex(*bytes) != key) return std::nullopt;
   BlobId id{};
@@ -210,7 +234,7 @@ class S3BlobStore final : public BlobStore {
       auto found = parse_s3_uploads(answer.body);
       if (!found) return failure("blobs: " + client_->service().endpoint + " answers with no list of uploads: is it an S3 service?");
       for (const S3Upload& upload : found->uploads) {
-        if (id_of(upload.key)) TRY_VOID(client_->ask(removal(upload)));
+        if (id_of_key(upload.key)) TRY_VOID(client_->ask(removal(upload)));
       }
       from = std::move(found->next);
     } while (from);
@@ -257,7 +281,7 @@ class S3BlobStore final : public BlobStore {
       auto objects = parse_s3_objects(answer.body);
       if (!objects) return failure("blobs: " + client_->service().endpoint + " answers with no list of objects");
       for (const std::string& key : objects->keys) {
-        const auto id = id_of(key);  // other objects are no blobs
+        const auto id = id_of_key(key);  // other objects are no blobs
         if (id && !visit(*id)) return {};
       }
       from = std::move(objects->next);
@@ -271,6 +295,46 @@ class S3BlobStore final : public BlobStore {
 };
 
 }  // namespace
+
+Result<void> S3Service::check() const {
+  constexpr std::string_view scheme = "https://";
+  const std::string_view host = std::string_view(endpoint).substr(std::min(scheme.size(), endpoint.size()));
+  if (!endpoint.starts_with(scheme) || host.empty() || !consists_of(host, "ABCDEFGHIJKLMNOPQRSTUVWXYZ.-:[]")) {
+    return failure("an S3 endpoint is \"https://HOST\" or \"https://HOST:PORT\", not \"" + endpoint + "\"");
+  }
+  if (bucket.size() < 3 || bucket.size() > 63 || !consists_of(bucket, ".-")) {
+    return failure("a bucket's name has 3 to 63 small letters, digits, dots and hyphens; \"" + bucket + "\" is none");
+  }
+  if (region.empty() || region.size() > 63 || !consists_of(region, "-")) {
+    return failure("a region's name has small letters, digits and hyphens; \"" + region + "\" is none");
+  }
+  return {};
+}
+
+Result<S3Credentials> load_s3_credentials(const std::filesystem::path& path) {
+  TRY(const SecretBytes bytes, read_private_file(path, 1U << 16U));
+  S3Credentials found;
+  std::string_view rest = as_text(bytes.expose());
+  while (!rest.empty()) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    if (trimmed(line).starts_with('[')) {  // a profile begins here
+      if (found.access_key.size() > 0 && found.secret_key.size() > 0) break;
+      found = {};
+    }
+    const auto equals = line.find('=');
+    if (equals == std::string_view::npos) continue;
+    const std::string_view name = trimmed(line.substr(0, equals)), value = trimmed(line.substr(equals + 1));
+    if (value.empty()) continue;
+    if (name == "aws_access_key_id" && found.access_key.size() == 0) found.access_key = zero_ended(value);
+    if (name == "aws_secret_access_key" && found.secret_key.size() == 0) found.secret_key = zero_ended(value);
+    if (name == "aws_session_token" && found.session_token.size() == 0) found.session_token = SecretBytes(as_bytes(value));
+  }
+  if (found.access_key.size() == 0 || found.secret_key.size() == 0) {
+    return failure(path.string() + " has no credentials for S3: write two lines, aws_access_key_id = … and aws_secret_access_key = …");
+  }
+  return found;
+}
 
 Result<std::unique_ptr<BlobStore>> open_s3_blob_store(const S3Service& service) {
   TRY(auto client, S3Client::make(service));

@@ -11,7 +11,6 @@
 
 #include "core/base/check.h"
 #include "host/store/s3_answer.h"
-#include "host/store/s3_refusal.h"
 
 namespace caduceus::store {
 namespace {

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "core/base/bytes.h"
-#include "host/store/s3_service.h"
+#include "host/store/s3_blob_store.h"
 
 namespace caduceus::store {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/chain/list_committee.h"
+#include "core/chain/committee.h"
 
 namespace caduceus {
 

@@ -3,8 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/base/rng.h"
-#include "core/chain/bls_committee.h"
-#include "core/chain/list_committee.h"
+#include "core/chain/committee.h"
 
 namespace caduceus {
 namespace {

@@ -5,8 +5,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <iostream>
 
-#include "host/runtime/halt.h"
-#include "host/sup/consensus_frame.h"
+#include "host/runtime/system.h"
+#include "host/sup/verification_queue.h"
 
 namespace caduceus {
 namespace {

@@ -4,22 +4,46 @@
 //   frame → pool: decode, verify → loop: step → take_output, tell the service → disk: one synced write → loop: send
 #pragma once
 
-#include "core/sup/epoch_gossip.h"
+#include "core/sup/catching_up.h"
 #include "core/sup/genesis.h"
-#include "core/sup/unverified_votes.h"
+#include "core/sup/message.h"
+#include "core/sup/quorum.h"
 #include "core/sup/verifier.h"
+#include "host/net/transport.h"
 #include "host/runtime/channel.h"
-#include "host/runtime/disk_writer.h"
-#include "host/runtime/fair_queue.h"
 #include "host/runtime/flow_control.h"
 #include "host/runtime/member_peers.h"
 #include "host/runtime/node_clock.h"
-#include "host/runtime/worker_pool.h"
-#include "host/sup/replica_peers.h"
+#include "host/runtime/runtime.h"
 #include "host/sup/sup_store.h"
 #include "host/sup/verification_queue.h"
 
 namespace caduceus {
+
+// Says which peer of SUP's transport has which place in an epoch. A peer without a seat has the place n + its PeerId.
+class ReplicaPeers {
+ public:
+  // `peers` are the transport's configured peers, in their order.
+  ReplicaPeers(const Roster& roster, const std::vector<Identity>& peers) : by_place_(roster.committee->size()) {
+    for (const Identity& peer : peers) {
+      const PeerId id(places_.size() + 1);
+      const auto place = roster.place_of(peer);
+      places_.push_back(place.value_or(static_cast<sup::Place>(by_place_.size() + id.value())));
+      if (place) by_place_[*place] = id;
+    }
+  }
+
+  [[nodiscard]] sup::Place place_of(PeerId peer) const { return places_[peer.value() - 1]; }
+  [[nodiscard]] bool has_seat(PeerId peer) const { return place_of(peer) < by_place_.size(); }
+  // Returns PeerId 0, which nobody has, for a member that is no peer.
+  [[nodiscard]] PeerId peer_of(sup::Place place) const {
+    return place < by_place_.size() ? by_place_[place] : PeerId(place - by_place_.size());
+  }
+
+ private:
+  std::vector<PeerId> by_place_;
+  std::vector<sup::Place> places_;  // by PeerId − 1
+};
 
 // Service does what a node does beside consensus. All calls come on the loop.
 class Service {

@@ -2,7 +2,7 @@
 // anything, and keeps its peers in step.
 #include <iostream>
 
-#include "host/runtime/halt.h"
+#include "host/runtime/system.h"
 #include "host/sup/sup_node.h"
 
 namespace caduceus {

@@ -3,7 +3,7 @@
 #include <thread>
 
 #include "host/runtime/stored_value.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {

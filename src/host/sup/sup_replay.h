@@ -4,7 +4,7 @@
 
 #include "core/sup/genesis.h"
 #include "core/sup/sup_ledger.h"
-#include "host/runtime/trie_nodes.h"
+#include "host/runtime/stored_value.h"
 
 namespace caduceus {
 

@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-#include "core/sup/custody_rules.h"
+#include "core/sup/custody.h"
 
 namespace caduceus {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <list>
 
-#include "core/med/request.h"
+#include "core/med/query.h"
 #include "core/sup/query.h"
-#include "host/runtime/system_random.h"
+#include "host/runtime/system.h"
 #include "host/sup/sup_node.h"
 
 namespace caduceus {

@@ -8,7 +8,7 @@ namespace {
 using store::Batch;
 using Columns = SupStore::Columns;
 
-constexpr auto meta = Columns::meta, blocks = Columns::blocks;
+constexpr auto meta = Columns::meta, blocks_column = Columns::blocks;
 
 Bytes key_of_version(Height height) {
   Bytes key(SupStore::version_key.begin(), SupStore::version_key.end());
@@ -48,7 +48,7 @@ Result<void> SupStore::read(const NetworkId& net) {
 
   Result<void> scanned;
   const Bytes above = encode(newest_ ? newest_->block.height + 1 : Height(0));
-  TRY_VOID(store_.for_each_from(blocks, above, [&](ByteView key, ByteView) {
+  TRY_VOID(store_.for_each_from(blocks_column, above, [&](ByteView key, ByteView) {
     const auto place = decode<BlockName>(key);
     if (place) held_.insert(*place);
     if (!place) scanned = failure("the store has a block under a key that is none");
@@ -82,7 +82,7 @@ Batch SupStore::restored(const NetworkId& net, const sup::Abstention& abstention
 sup::Recovered SupStore::recover(const sup::SafetyState& initial) const {
   sup::Recovered recovered{safety_.value_or(initial), newest_, {}, abstention_};
   for (const BlockName& name : held_) {
-    const auto bytes = must_read(store_.get(blocks, encode(name)));
+    const auto bytes = must_read(store_.get(blocks_column, encode(name)));
     CHECK(bytes.has_value());
     recovered.uncommitted.push_back(must_read(record<SupBlock>(*bytes, "block")));
   }
@@ -95,7 +95,7 @@ Batch SupStore::batch_of(const sup::Output& output) {
   if (output.is_back) batch_.erase(meta, as_bytes(abstention_key));
   for (const SupBlock& block : output.held) {
     const BlockName name{block.header.height, block_hash(block.header)};
-    if (held_.insert(name).second) batch_.put(blocks, encode(name), encode(block));
+    if (held_.insert(name).second) batch_.put(blocks_column, encode(name), encode(block));
   }
   if (output.joined) begin_above(*output.joined);
   for (const SupBlock& block : output.committed) commit(block);
@@ -110,17 +110,17 @@ Batch SupStore::batch_of(const sup::Output& output) {
 
 void SupStore::commit(const SupBlock& block) {
   const BlockName name{block.header.height, block_hash(block.header)};
-  if (held_.erase(name) == 0) batch_.put(blocks, encode(name), encode(block));
+  if (held_.erase(name) == 0) batch_.put(blocks_column, encode(name), encode(block));
   // What else was held at this height lost.
   while (!held_.empty() && held_.begin()->height <= block.header.height) {
-    batch_.erase(blocks, encode(*held_.begin()));
+    batch_.erase(blocks_column, encode(*held_.begin()));
     held_.erase(held_.begin());
   }
   unwritten_.emplace(block.header.height, block);
 }
 
 void SupStore::begin_above(const SupHeader& joined) {
-  batch_.erase_range(blocks, encode(Height(0)), encode(joined.height + 1));
+  batch_.erase_range(blocks_column, encode(Height(0)), encode(joined.height + 1));
   std::erase_if(held_, [&](const BlockName& name) { return name.height <= joined.height; });
   unwritten_.clear();
   first_ = joined.height + 1;
@@ -132,7 +132,7 @@ void SupStore::prune() {
   const std::uint64_t held = newest_->block.height.value() + 1 - first_.value();
   if (held < kept_ || held - kept_ < at_once) return;
   const Height first(newest_->block.height.value() + 1 - kept_);
-  batch_.erase_range(blocks, encode(first_), encode(first));
+  batch_.erase_range(blocks_column, encode(first_), encode(first));
   first_ = first;
   batch_.put(meta, as_bytes(first_key), encode(first_));
 }
@@ -144,7 +144,7 @@ std::optional<SupBlock> SupStore::at(Height height) const {
   if (const auto found = unwritten_.find(height); found != unwritten_.end()) return found->second;
   std::optional<SupBlock> block;
   const Bytes wanted = encode(height);
-  const auto read = store_.for_each_from(blocks, wanted, [&](ByteView key, ByteView value) {
+  const auto read = store_.for_each_from(blocks_column, wanted, [&](ByteView key, ByteView value) {
     if (std::ranges::equal(key.first(wanted.size()), wanted)) block = must_read(record<SupBlock>(value, "block"));
     return false;
   });

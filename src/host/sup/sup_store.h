@@ -9,7 +9,7 @@
 
 #include "core/sup/replica.h"
 #include "core/sup/sup_ledger.h"
-#include "host/runtime/trie_nodes.h"
+#include "host/runtime/stored_value.h"
 
 namespace caduceus {
 
@@ -54,7 +54,7 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   // Notes that the batches with the committed blocks up to this height are on disk.
   void written(Height committed);
 
-  // These read for sup::Archive. A store that lost or changed what it was given halts the node (halt.h).
+  // These read for sup::Archive. A store that lost or changed what it was given halts the node (system.h).
   [[nodiscard]] std::optional<SupBlock> at(Height height) const override;
   [[nodiscard]] Height first() const override { return first_; }
 

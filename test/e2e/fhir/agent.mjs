@@ -1,4 +1,5 @@
-// A doctor's agent that serves FHIR, and what asks it without any library.
+// A doctor's agent that serves FHIR, and what asks it: without any library, and by the clients of others.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../../tools/demo/story.mjs';
 
 export class Agent {
@@ -48,3 +49,96 @@ export class Agent {
 
 export const resourcesOf = (bundle, type) =>
   (bundle.entry ?? []).filter(({ search }) => search?.mode !== 'outcome').map(({ resource }) => resource).filter((one) => !type || one.resourceType === type);
+
+const letter = (patient, text) => ({ resourceType: 'Bundle', type: 'batch', entry: [{
+  fullUrl: `urn:uuid:00000000-0000-4000-8000-0000000000${text.length}`, request: { method: 'POST', url: 'Observation' },
+  resource: { resourceType: 'Observation', status: 'final', code: { text }, subject: { reference: `Patient/${patient}` }, effectiveDateTime: '2026-12-01', valueString: text },
+}] });
+// What its user sees.
+async function refusal(work) {
+  try {
+    await work();
+  } catch (error) {
+    return error;
+  }
+  throw new Error('it was not refused');
+}
+
+async function kit({ kitClient }, agent, token, patient) {
+  const client = kitClient(agent.base, token);
+  expect(Object.keys(await client.smartAuthMetadata()).length === 0, 'there is no login');
+  expect((await client.capabilityStatement()).rest[0].security.description.includes('Bearer'), 'it does not say how to get in');
+  const all = await client.operation({ name: 'everything', resourceType: 'Patient', id: patient, method: 'GET' });
+  expect(resourcesOf(all, 'Observation').length > 50, 'fhir-kit-client reads too little');
+  const posted = await client.operation({ name: 'everything', resourceType: 'Patient', id: patient });
+  expect(posted.entry.length === all.entry.length, 'by POST it is something else');
+  const first = await client.search({ resourceType: 'Observation', searchParams: { patient, _count: 10 } });
+  const second = await client.nextPage({ bundle: first });
+  expect(second.entry.length === 10 && second.entry[0].fullUrl !== first.entry[0].fullUrl, 'no second page');
+  const written = await client.batch({ body: letter(patient, `from the kit ${process.pid}`) });
+  expect(written.entry[0].response.status.startsWith('201'), JSON.stringify(written));
+  const { response } = await refusal(() => client.read({ resourceType: 'Observation', id: 'none' }));
+  expect(response.status === 404 && response.data.issue[0].diagnostics.includes('Observation/none'), JSON.stringify(response.data));
+}
+
+async function smart({ smartClient }, agent, token, patient) {
+  const client = smartClient(agent.base, token);
+  const found = await client.request(`Observation?patient=${patient}&_count=40`, { pageLimit: 0, flat: true });
+  expect(found.length > 50 && found.every(({ resourceType }) => resourceType === 'Observation'), `fhirclient reads ${found.length}`);
+  const made = await client.create(letter(patient, 'from fhirclient').entry[0].resource);
+  expect(made.valueString === 'from fhirclient' && made.id, JSON.stringify(made));
+  const again = await client.create(letter(patient, 'from fhirclient').entry[0].resource, { headers: { prefer: 'return=minimal' } });
+  expect(JSON.stringify(again).includes('from fhirclient') || !again, JSON.stringify(again));
+  const error = await refusal(() => client.update({ ...made, status: 'amended' }));
+  expect(error.message.includes('stays as it was signed'), error.message);
+}
+
+async function medplum({ medplumClient }, agent, token, patient) {
+  const client = medplumClient(agent.base, token);
+  const all = await client.readPatientEverything(patient);
+  expect(resourcesOf(all, 'Immunization').length > 20, 'Medplum reads too little');
+  expect((await client.readPatientSummary(patient)).type === 'document', 'no summary');
+  const written = await client.executeBatch(letter(patient, `from Medplum ${process.pid}`));
+  expect(written.entry[0].response.status.startsWith('201'), JSON.stringify(written));
+  const error = await refusal(() => client.readResource('Observation', 'none'));
+  expect(error.message.includes('Observation/none'), error.message);
+  return client;
+}
+
+// A Consent that is proposed is a question to the patient, and becomes her answer.
+async function asking(net, { kitClient }, agent, token, patient) {
+  const client = kitClient(agent.base, token);
+  const proposal = { resourceType: 'Consent', status: 'proposed', patient: { reference: `Patient/${patient}` }, organization: [{ display: 'h1' }],
+    scope: { text: 'privacy' }, category: [{ text: 'consent' }], provision: { purpose: [{ code: 'TREAT' }] },
+    text: { status: 'additional', div: '<div xmlns="http://www.w3.org/1999/xhtml">the last blood count &amp; why</div>' } };
+  const { status, headers, body } = await agent.must(202, 'Consent', { method: 'POST', token, body: proposal });
+  expect(status === 202 && body.status === 'proposed' && headers.get('content-location') === `${agent.base}/Consent/${body.id}`, JSON.stringify(body));
+  expect((await client.create({ resourceType: 'Consent', body: proposal })).id === body.id, 'she is asked twice');
+  for (const end = Date.now() + 60_000; ; await sleep(500)) {
+    await net.of('pat-a', 'patient', 'sync');
+    const { requests } = await net.of('pat-a', 'patient', 'requests');
+    const asked = requests.find(({ question }) => question === body.id);
+    if (asked) {
+      expect(asked.words === 'the last blood count & why', asked.words);
+      await net.of('pat-a', 'patient', 'grant', '--question', body.id, '--records', '1.1');
+      break;
+    }
+    expect(Date.now() < end, 'she does not see it');
+  }
+  let answer;
+  for (const end = Date.now() + 60_000; ; await sleep(500)) {
+    answer = await agent.ask(`Consent/${body.id}`, { token });
+    if (answer.status === 200) break;
+    expect(answer.status === 202 && Date.now() < end, `${answer.status}: ${answer.text}`);
+  }
+  expect(answer.body.status === 'active' && answer.body.provision.data.length === 1, answer.text);
+}
+
+// Clients of others, unchanged: how they find their way, read, write a bundle, ask a patient, and show what is refused.
+export async function clients(net, agent, token, patient) {
+  const made = await import('../../../tools/fhir_clients.mjs');
+  await kit(made, agent, token, patient);
+  await smart(made, agent, token, patient);
+  await medplum(made, agent, token, patient);
+  await asking(net, made, agent, token, patient);
+}

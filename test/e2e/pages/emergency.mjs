@@ -1,6 +1,6 @@
 // She is unconscious, and a doctor reads. She sees it, says that it was not right, and gets the desk's answer.
 import { expect } from '../../../tools/demo/story.mjs';
-import { recover } from './begin.mjs';
+import { recover } from './desk.mjs';
 import { openHerPage } from './consent.mjs';
 import { long, markup } from './person.mjs';
 import { patient } from './town.mjs';

@@ -1,7 +1,7 @@
 // A devnet in which a patient, a doctor and his hospital's desk have their pages open.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { run } from '../../../tools/devnet/process.mjs';
-import { desk, DevnetWithPages, doctor, patient } from '../../../tools/devnet/pages.mjs';
+import { desk, DevnetWithPages, doctor, patient } from '../../../tools/devnet/world.mjs';
 import { long, markup } from './person.mjs';
 
 export { desk, doctor, patient };

@@ -6,8 +6,7 @@ import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
 import { Person } from '../pages/person.mjs';
 import { doctor, examples } from '../pages/town.mjs';
-import { Tab } from './tab.mjs';
-import { until } from './town.mjs';
+import { Tab, until } from './town.mjs';
 
 // Returns what a camera reads on the clerk's screen.
 async function invitation(net, { phone, wrong }) {

@@ -1,11 +1,11 @@
 // docs/protocol.md §7: a doctor B opens the keyslot of an unconscious patient C, then reads records at a hospital A.
 
 import { concat, encode, list, refuse, u64, u8 } from './encoding.mjs';
+import { placeList, readPlaces } from './first_visit.mjs';
 import { gtBytes, pairing } from './group.mjs';
 import { H, H1_KA, H1_KA_G2, MAC } from './hash.mjs';
 import { licenceIsSigned, readSignedLicence } from './certificateless.mjs';
-import { placeList, readPlaces } from './encryption_factors.mjs';
-import { isProven, readRequestProof } from './request_proof.mjs';
+import { isProven, readRequestProof } from './request.mjs';
 
 export const kinds = { open: 1, read: 2 };
 

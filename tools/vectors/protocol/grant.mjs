@@ -1,11 +1,11 @@
 // docs/protocol.md §6: sharing with consent. A patient C grants, a doctor B asks, a hospital A checks.
 
 import { concat, encode, list, refuse, text, u32, u64 } from './encoding.mjs';
+import { placeList, readPlaces, samePlace } from './first_visit.mjs';
 import { P1, P2, gtBytes, inverse, mul, pairing, pairingsEqual } from './group.mjs';
 import { H, H0, H5 } from './hash.mjs';
 import { licenceIsSigned, readSignedLicence } from './certificateless.mjs';
-import { placeList, readPlaces, samePlace } from './encryption_factors.mjs';
-import { isProven, readRequestProof } from './request_proof.mjs';
+import { isProven, readRequestProof } from './request.mjs';
 
 export function policy({ id, patient, doctor, hospital, records, not_before, expires, purpose, uses }) {
   const who = concat(...[id, patient, doctor, hospital].map(encode));

@@ -1,8 +1,11 @@
-// docs/protocol.md, "Sealing": AES-256-GCM short and in chunks, and the keystore. AES is OpenSSL's, Argon2 is noble's.
+// docs/protocol.md, "Sealing" and "Sealing to a key": AES-256-GCM short and in chunks, the keystore, and messages that
+// only a key's holder opens. AES is OpenSSL's, Argon2 is noble's.
 
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { argon2id } from '@noble/hashes/argon2.js';
-import { concat, encode, refuse, u32, u8, variable } from './encoding.mjs';
+import { concat, decoded, encode, refuse, u32, u8, variable } from './encoding.mjs';
+import { P1, compressed, modR, mul } from './group.mjs';
+import { H0, H2, Hsk } from './hash.mjs';
 
 export const chunkSize = 65536;
 const tagSize = 16;
@@ -63,4 +66,39 @@ export function keystore({ memory_kib, passes, lanes, salt, password, nonce, con
 export function openKeystore(bytes, key) {
   const header = bytes.subarray(0, 36);
   return decrypt(key, bytes.subarray(36, 48), header, bytes.subarray(52));
+}
+
+/** E = ε·P1 with proof of possession */
+export function sealingKey(identity, secret, fresh32) {
+  const proof_nonce = H0('nonce', secret, 'sealing-key', identity, fresh32);
+  return { fresh32, proof_nonce, ...sealingKeyWithNonce(identity, secret, proof_nonce) };
+}
+
+export function sealingKeyWithNonce(identity, secret, nonce) {
+  const public_key = mul(secret, P1);
+  const proof_nonce_point = mul(nonce, P1);
+  // compressed() takes the identity too: the vectors hold a proof with the nonce 0, to be refused.
+  const challenge = H2('sealing-key', identity, public_key, compressed(proof_nonce_point));
+  return { public_key, proof_nonce_point, challenge, response: modR(nonce + challenge * secret) };
+}
+
+export function isPossessed(identity, { public_key, challenge, response }) {
+  const R = mul(response, P1).subtract(mul(challenge, public_key));
+  return !R.is0() && challenge === H2('sealing-key', identity, public_key, R);
+}
+
+/** SealedTo = u·P1, variable bytes */
+export function sealTo(public_key, recipient, use, { u, nonce }, message) {
+  const [shared, u_point] = [mul(u, public_key), mul(u, P1)];
+  const key = Hsk(use, shared, u_point, recipient);
+  const bytes = concat(encode(u_point), variable(seal(key, nonce, recipient.bytes, message)));
+  return { u, u_point, shared, key, nonce, bytes };
+}
+
+export function openSealedTo(secret, recipient, use, bytes) {
+  return decoded(bytes, (reader) => {
+    const u_point = reader.g1();
+    const key = Hsk(use, mul(secret, u_point), u_point, recipient);
+    return open(key, recipient.bytes, reader.variable(28, 2 ** 32 - 1, 'the sealed message'));
+  });
 }

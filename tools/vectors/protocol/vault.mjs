@@ -2,7 +2,7 @@
 
 import { readSignature, sign, verify } from './certificateless.mjs';
 import { concat, decoded, encode, list, refuse, seq, text, u32, u8, variable } from './encoding.mjs';
-import { readPlace } from './encryption_factors.mjs';
+import { readPlace } from './first_visit.mjs';
 import { H, H6, Hsk } from './hash.mjs';
 import { open, seal } from './sealing.mjs';
 

@@ -4,11 +4,10 @@ import { bytesOf, doctor, ensure, ensureRefused, failed, firstVisit, masterSecre
   patient, patientVisit, scalarOf } from '../cast.mjs';
 import { sign } from '../protocol/certificateless.mjs';
 import { concat, decoded, encode, u8 } from '../protocol/encoding.mjs';
-import { emergencyKey, factors, place } from '../protocol/encryption_factors.mjs';
+import { ack, confirm, confirmChecks, confirmOf, emergencyKey, factors, helloIsSound, helloOf, initiatorChecks, place,
+  readConfirm, readHello, readReply, reply, replyOf } from '../protocol/first_visit.mjs';
 import { P1, P2, gtBytes, gtPower, modR, mul, pairing } from '../protocol/group.mjs';
 import { H1_KA, H1_KA_G2, MAC } from '../protocol/hash.mjs';
-import { ack, confirm, confirmChecks, confirmOf, helloIsSound, helloOf, initiatorChecks, readConfirm, readHello,
-  readReply, reply, replyOf } from '../protocol/key_agreement.mjs';
 
 const { signing } = parameters;
 const shownSignature = ({ nonce, nonce_point, h, v, bytes }) => ({ nonce, nonce_point, h, v, bytes });

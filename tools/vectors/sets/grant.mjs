@@ -3,10 +3,10 @@
 import { batchSizes, bytesOf, ensure, ensureEqual, factorOf, failed, hospital, otherDoctor, otherHospital, parameters,
   party, patientVisit, scalarOf, sealingKeyOf } from '../cast.mjs';
 import { decoded } from '../protocol/encoding.mjs';
-import { place } from '../protocol/encryption_factors.mjs';
+import { place } from '../protocol/first_visit.mjs';
 import * as protocol from '../protocol/grant.mjs';
 import { H, sha256 } from '../protocol/hash.mjs';
-import { openSealedTo, sealTo } from '../protocol/sealing_key.mjs';
+import { openSealedTo, sealTo } from '../protocol/sealing.mjs';
 import { malformedGrants, malformedPolicies, malformedRequests, refusedAnswers, refusedRequests, refusedSealed }
   from './grant_refused.mjs';
 import { A, C, answerTo, ask, asked, given, licence, openAnswer, policy, records, two } from './grant_scene.mjs';

@@ -2,13 +2,12 @@
 
 import { byRule, bytesOf, day, doctor, ensure, ensureRefused, failed, hospital, licensed, newYear, otherDoctor,
   otherHospital, otherPatient, parameters, party, patientVisit, refusedBy, scalarOf, sealingKeyOf } from '../cast.mjs';
-import { answerBytes } from '../protocol/answer.mjs';
 import { concat, encode, list, u32, u64, u8, variable } from '../protocol/encoding.mjs';
-import { place, placeList } from '../protocol/encryption_factors.mjs';
+import { place, placeList } from '../protocol/first_visit.mjs';
 import * as protocol from '../protocol/grant.mjs';
 import { G1, G2, P1, P2, compressed, modR, mul, r } from '../protocol/group.mjs';
-import { requestProof } from '../protocol/request_proof.mjs';
-import { openSealedTo, sealTo } from '../protocol/sealing_key.mjs';
+import { answerBytes, requestProof } from '../protocol/request.mjs';
+import { openSealedTo, sealTo } from '../protocol/sealing.mjs';
 import { A, C, answerTo, ask, asked, given, grantOf, licence, openAnswer, policy, records, two }
   from './grant_scene.mjs';
 

@@ -2,13 +2,12 @@
 
 import { byRule, bytesOf, day, factorOf, hospital, licensed, newYear, otherDoctor, otherHospital, parameters, party,
   patient, patientVisit, scalarOf } from '../cast.mjs';
-import { answerBytes, answerKey, openRecord, readAnswer, recordHead, sealRecord } from '../protocol/answer.mjs';
 import { decoded } from '../protocol/encoding.mjs';
-import { place, samePlace } from '../protocol/encryption_factors.mjs';
+import { place, samePlace } from '../protocol/first_visit.mjs';
 import * as protocol from '../protocol/grant.mjs';
 import { P1, mul } from '../protocol/group.mjs';
 import { H } from '../protocol/hash.mjs';
-import { prove } from '../protocol/request_proof.mjs';
+import { answerBytes, answerKey, openRecord, prove, readAnswer, recordHead, sealRecord } from '../protocol/request.mjs';
 
 const { signing } = parameters;
 export const [A, B, C] = [hospital, otherDoctor, patient].map((one) => one.request.identity);

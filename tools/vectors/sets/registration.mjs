@@ -1,11 +1,13 @@
 // docs/protocol.md §2, for a hospital, a doctor and a patient; and what PKG and users must refuse.
 
-import { doctor, ensure, ensureEqual, hospital, masterSecrets, parameters, patient, scalarOf } from '../cast.mjs';
+import { argon2id } from '@noble/hashes/argon2.js';
+import { bytesOf, doctor, enrol, ensure, ensureEqual, hospital, masterSecrets, parameters, patient, scalarOf }
+  from '../cast.mjs';
+import { issuedKeys, pairsMatch, registrationRequest, requestIsProven, systemParameters, userChecks }
+  from '../protocol/certificateless.mjs';
 import { concat, encode, identity } from '../protocol/encoding.mjs';
 import { P1, P2, compressed, modR, mul } from '../protocol/group.mjs';
 import { H1_KA, H1_KA_G2, H1_SIG0, H1_SIG1, H2, H7 } from '../protocol/hash.mjs';
-import { issuedKeys, pairsMatch, registrationRequest, requestIsProven, systemParameters, userChecks }
-  from '../protocol/registration.mjs';
 
 const failedChecks = (issued, request) =>
   Object.entries(userChecks(issued, request, parameters)).filter(([, holds]) => !holds).map(([name]) => name);
@@ -97,7 +99,7 @@ function refusedParameters() {
   });
 }
 
-export default function registration() {
+export function registration() {
   ensure(Object.values(pairsMatch(systemParameters(masterSecrets))).every(Boolean), 'pairs of the parameters');
   return {
     about:
@@ -111,5 +113,23 @@ export default function registration() {
     refused_system_parameters: refusedParameters(),
     refused_requests: refusedRequests(doctor),
     refused_issued_keys: refusedKeys(doctor, hospital),
+  };
+}
+
+const cost = { t: 3, m: 65536, p: 1, dkLen: 32, version: 0x13 };
+
+/** docs/protocol.md §2 R3: a patient's index key, Argon2id of her identity under the network. */
+export function index_key() {
+  const first = enrol('patient', bytesOf('handle of the index key').subarray(0, 10).toString('hex'));
+  const next = enrol('patient', first.request.identity.name, 2);
+  const [net, other] = ['network', 'another network'].map((label) => bytesOf(`${label} of the index key`));
+  const keyed = (what, { request: { identity } }, salt) =>
+    ({ what, identity, net: salt, index_key: Buffer.from(argon2id(identity.bytes, salt, cost)) });
+  return {
+    about: 'index_key = Argon2id(the encoded identity, the salt is net), 64 MiB, 3 passes, 1 lane.',
+    keys: [
+      keyed('a patient', first, net),
+      keyed('with the next version of her keys, on another network', next, other),
+    ],
   };
 }

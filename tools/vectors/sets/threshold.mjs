@@ -1,12 +1,12 @@
 // docs/protocol.md §12 and §13: the authority hands over, a patient enrols, the vault's key is dealt anew, and a doctor
 // opens her slot.
 
+import { registrationRequest } from '../protocol/certificateless.mjs';
 import { concat, encode, identity, list, text, toInteger, u16, u32, u64, u8, variable } from '../protocol/encoding.mjs';
 import { modR, mul, P2 } from '../protocol/group.mjs';
 import { H, H_BLS_SIG, sha256 } from '../protocol/hash.mjs';
-import { compare, makeGuess, makeSlot } from '../protocol/matching.mjs';
-import { registrationRequest } from '../protocol/registration.mjs';
-import { complaint, dealRound, fields, issue, point, range, receipt, shareOf, sharing } from '../protocol/shared_secrets.mjs';
+import { compare, complaint, dealRound, fields, issue, makeGuess, makeSlot, point, range, receipt, shareOf, sharing }
+  from '../protocol/threshold.mjs';
 
 function countingRandom() {
   let next = 0;

@@ -1,17 +1,50 @@
 // docs/protocol.md §3 and §5: a sealing key, keyslots and index entries, and what nobody must take for one.
+// emergency.json opens the patient's keyslots and vault key that vault.json describes.
 
-import { bytesOf, ensure, ensureEqual, ensureRefused, hospital, otherHospital, parameters, patient, refusedBy,
+import { bytesOf, ensure, ensureEqual, ensureRefused, factorOf, hospital, otherHospital, parameters, patient, refusedBy,
   scalarOf, signer } from '../cast.mjs';
 import { concat, decoded, encode, list, text, u32, u8, variable } from '../protocol/encoding.mjs';
-import { place } from '../protocol/encryption_factors.mjs';
+import { emergencyKey, place } from '../protocol/first_visit.mjs';
 import { P1, compressed, modR } from '../protocol/group.mjs';
 import { H } from '../protocol/hash.mjs';
-import { isPossessed, sealingKey, sealingKeyWithNonce } from '../protocol/sealing_key.mjs';
-import { keyslotIsSigned, keyslotOf, openEntry, openKeyslot, pad, readKeyslot, sealEntry, sealVaultKey,
-  signKeyslot } from '../protocol/vault.mjs';
-import { enrolled, entryOf, helperOf, index_key, oneFinger, vault_key } from './vault_scene.mjs';
+import { isPossessed, sealingKey, sealingKeyWithNonce } from '../protocol/sealing.mjs';
+import { helper, indexEntry, keyslotIsSigned, keyslotOf, openEntry, openKeyslot, pad, readKeyslot, sealEntry,
+  sealVaultKey, signKeyslot, slotId, slotKey } from '../protocol/vault.mjs';
 
 const { signing } = parameters;
+
+/** The vault knows no more of a helper than its size: any bytes do. */
+const anyBytes = (label, size) =>
+  Buffer.concat(Array.from({ length: size / 32 }, (_, i) => bytesOf(`${label}, ${i}`)));
+const helperOf = (label) => helper({
+  seed: bytesOf(`seed, ${label}`),
+  offset: anyBytes(`offset, ${label}`, 256),
+  mask: anyBytes(`mask, ${label}`, 256),
+  check: bytesOf(`check, ${label}`),
+});
+
+const vault_key = bytesOf('vault key');
+const index_key = bytesOf('index key of the patient');
+
+/** A slot for `fingers` enrolled together, with what its making takes and gives */
+function enrolled(what, fingers) {
+  const labels = Array.from({ length: fingers }, (_, i) => `finger ${i}, ${what}`);
+  const recovered = labels.map((label) => bytesOf(`R, ${label}`));
+  const helper_id = bytesOf(`helper id, ${what}`).subarray(0, 16);
+  const slot = { version: 1, kdf: 1, oprf_key_id: 0, helper_id, helpers: labels.map(helperOf) };
+  const nonce = bytesOf(`nonce of the vault key, ${what}`).subarray(0, 12);
+  const fresh32 = bytesOf(`fresh32 of the keyslot, ${what}`);
+  const keyslot = signKeyslot(sealVaultKey(slot, recovered, nonce, vault_key), signer(patient), fresh32, signing);
+  return { what, recovered, slot, slot_id: slotId(slot), key: slotKey(slot, recovered), nonce, fresh32, keyslot };
+}
+
+export const oneFinger = enrolled('one finger', 1);
+
+export const tauOf = (place) => emergencyKey(factorOf(place));
+export const htxmOf = ({ batch, index }) => bytesOf(`htxM of record ${index} of batch ${batch}`);
+const entryOf = (keywords, place) =>
+  indexEntry({ keywords, htxm: htxmOf(place), hospital: hospital.request.identity, place, tau: tauOf(place) });
+
 const [A, C] = [hospital.request.identity, patient.request.identity];
 
 function sealingKeys() {

@@ -1,11 +1,11 @@
 // The first page: whether a record is unchanged, both chains as they grow, and who keeps them.
 import { useEffect } from "preact/hooks";
-import { formatClock, formatDay, formatNumber } from "../format.ts";
-import { Card, Details, Loading, Notice, Page } from "../parts/index.ts";
+import { formatClock, formatDay, formatList, formatNumber } from "../format.ts";
+import { Card, Details, Icon, Loading, Notice, Page } from "../parts/index.ts";
 import { say } from "../words/chain.ts";
-import { ageOf, type Overview, useLive } from "./data.ts";
-import { ChainGraph } from "./graph.tsx";
+import { ageOf, type Block, type Overview, useLive } from "./data.ts";
 import { ReceiptCard } from "./receipt_card.tsx";
+import { addressOf } from "./route.ts";
 
 export function Home() {
   const { data, error, since } = useLive<Overview>([]);
@@ -99,5 +99,124 @@ function Emergencies({ of }: { of: Overview }) {
       )}
       <p class="hint">{say("emergencies_how")}</p>
     </Card>
+  );
+}
+
+// What is drawn where a row and a lane meet: lines from the middle to these sides, and perhaps a block.
+type Side = "up" | "down" | "left" | "right" | "node";
+type Cell = Set<Side>;
+
+// Lays the blocks out, in the order in which they come. Returns the cells of each row: the hospitals' lane, then the
+// branches'.
+export function lanesOf(blocks: readonly Block[]): Cell[][] {
+  const rows = new Map(blocks.map((block, row) => [block.hash, row]));
+  const isMain = (block: Block) => block.state === "final" || block.state === "best";
+  const lanes = new Map<string, number>(); // by the block's hash: 1 is the branch that counts
+  const busyUntil: number[] = []; // by lane: the row down to which a branch has it
+  blocks.forEach((block, row) => {
+    let lane = isMain(block) ? 1 : lanes.get(block.hash);
+    if (lane === undefined) {
+      lane = 2;
+      while ((busyUntil[lane] ?? -1) >= row) ++lane;
+    }
+    lanes.set(block.hash, lane);
+    const parent = blocks[rows.get(block.previous) ?? -1];
+    busyUntil[lane] = rows.get(block.previous) ?? blocks.length;
+    if (parent && !isMain(parent) && !lanes.has(parent.hash)) lanes.set(parent.hash, lane);
+  });
+
+  const width = Math.max(1, ...lanes.values()) + 1;
+  const cells: Cell[][] = blocks.map(() => Array.from({ length: width }, () => new Set<Side>()));
+  const at = (row: number, lane: number) => cells[row]?.[lane] ?? new Set<Side>();
+  blocks.forEach((block, row) => {
+    const lane = lanes.get(block.hash)!;
+    const below = rows.get(block.previous) ?? blocks.length;
+    at(row, lane).add("node");
+    if (block.height > 0) at(row, lane).add("down");
+    for (let passed = row + 1; passed < below; ++passed) at(passed, lane).add("up").add("down");
+    at(below, lane).add("up");
+    const parentLane = lanes.get(block.previous) ?? lane;
+    for (let between = Math.min(parentLane, lane); between < Math.max(parentLane, lane); ++between) {
+      at(below, between).add("right");
+      at(below, between + 1).add("left");
+    }
+  });
+
+  // One block of the hospitals may confirm several at a time.
+  blocks.forEach((block, row) => {
+    const by = block.confirmed_by?.height;
+    if (by === undefined) return;
+    const isSame = (other: Block | undefined) => other?.confirmed_by?.height === by;
+    const rest = blocks.slice(row + 1);
+    at(row, 0).add("right");
+    at(row, 1).add("left");
+    if (!blocks.slice(0, row).some(isSame)) at(row, 0).add("node");
+    else at(row, 0).add("up");
+    if (rest.some(isSame)) {
+      const next = row + 1 + rest.findIndex(isSame);
+      at(row, 0).add("down");
+      for (let passed = row + 1; passed < next; ++passed) at(passed, 0).add("up").add("down");
+    }
+  });
+  return cells;
+}
+
+function Lanes({ of, state }: { of: Cell[]; state: string }) {
+  return (
+    <span class={`lanes ${state}`} aria-hidden="true">
+      {of.map((cell, lane) => (
+        <i key={lane} class={[...cell].map((side) => `to-${side}`).join(" ")} />
+      ))}
+    </span>
+  );
+}
+
+function Row({ of: block, cells }: { of: Block; cells: Cell[] }) {
+  const isMain = block.state === "final" || block.state === "best";
+  const address = isMain ? addressOf("med", String(block.height)) : addressOf("med", String(block.height), block.hash);
+  const by = block.confirmed_by;
+  return (
+    <li class={block.state}>
+      <Lanes of={cells} state={block.state} />
+      <span class="said">
+        <a href={address}>
+          <strong>{say("mblock", { height: String(block.height) })}</strong>
+        </a>
+        <span class="quiet">
+          {block.records !== null && ` · ${say("records_in", { n: block.records })}`} · {ageOf(block.time)}
+        </span>
+        <span class="hint">
+          {by ? (
+            <a href={addressOf("sup", String(by.height))}>
+              <Icon name="good" />
+              {say("confirmed_by", { signers: formatList(by.signers) })}
+            </a>
+          ) : (
+            say(block.height === 0 ? "is_first" : `is_${block.state}`)
+          )}
+        </span>
+      </span>
+    </li>
+  );
+}
+
+// Both chains side by side: one row a block of the public chain, the newest first. Branches are lanes to the right; the
+// hospitals' chain is the lane to the left, with a line to what it confirmed.
+function ChainGraph({ of: { blocks, sup } }: { of: Overview }) {
+  const cells = lanesOf(blocks);
+  return (
+    <>
+      {sup && (
+        <p class="newest">
+          <a href={addressOf("sup", String(sup.height))}>{say("newest_sblock", { height: String(sup.height) })}</a>
+          <span class="quiet"> · {ageOf(sup.time)}</span>
+        </p>
+      )}
+      <ol class="graph">
+        {blocks.map((block, row) => (
+          <Row key={block.hash} of={block} cells={cells[row]!} />
+        ))}
+      </ol>
+    </>
   );
 }

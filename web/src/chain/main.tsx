@@ -5,10 +5,9 @@ import { Empty, Guard, Page } from "../parts/index.ts";
 import { say } from "../words/chain.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
+import { MblockPage, RecordPage, SblockPage } from "./blocks.tsx";
 import { Home } from "./home.tsx";
-import { MblockPage, RecordPage } from "./mblock.tsx";
 import { addressOf, type Path, usePath } from "./route.ts";
-import { SblockPage } from "./sblock.tsx";
 import { Search } from "./search.tsx";
 
 function pageOf([what, which, more]: Path) {

@@ -4,7 +4,6 @@ import { formatClock, formatDate } from "../format.ts";
 import { Button, Empty, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
-import { daysOf } from "./days.ts";
 import { call, useReport } from "./operations.ts";
 import { usePeople, withNames } from "./people.ts";
 
@@ -59,4 +58,17 @@ function Audit() {
       {found && <Notice tone="good">{found}</Notice>}
     </div>
   );
+}
+
+// Groups what happened by the day on which it did, in local time. The order stays.
+export function daysOf<Entry extends { time: number }>(entries: readonly Entry[]): Entry[][] {
+  const days: Entry[][] = [];
+  let last = "";
+  for (const entry of entries) {
+    const day = new Date(entry.time).toDateString();
+    if (day !== last) days.push([]);
+    days.at(-1)!.push(entry);
+    last = day;
+  }
+  return days;
 }

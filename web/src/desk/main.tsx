@@ -3,13 +3,12 @@ import "./style.css";
 import { plainName } from "../doctor/identity.ts";
 import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
+import { InviteDoctor, InvitePatient, Readmit, WhoLostAll } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
-import { InviteDoctor, InvitePatient } from "./invite.tsx";
 import { Log } from "./log.tsx";
 import { Members } from "./members.tsx";
 import { useReport } from "./operations.ts";
 import { PatientPage, Patients } from "./patients.tsx";
-import { Readmit, WhoLostAll } from "./readmit.tsx";
 import { Records } from "./records.tsx";
 import { Today } from "./today.tsx";
 

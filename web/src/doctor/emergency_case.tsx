@@ -1,13 +1,31 @@
-// An open emergency: what can kill her first, then her records.
+// An open emergency of a patient who cannot speak: what can kill her first, then her records.
 import { useState } from "preact/hooks";
 import { formatDay, formatTime } from "../format.ts";
 import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { patientName, RecordTitle } from "./names.tsx";
 import { call, type Case, type IndexEntry, type Summary, type SummaryLine, useReport } from "./operations.ts";
-import { nameOf, read, type Reading, useReading } from "./reading.ts";
-import { Missing, SideBySide } from "./side_by_side.tsx";
-import { found, keywordsOf, mostUrgent } from "./urgency.ts";
+import { Missing, nameOf, read, type Reading, SideBySide, useReading } from "./reading.tsx";
+
+// Returns what an entry of her emergency index says beside its title. An old one has no title of its own, but keywords
+// alone, and no date.
+export function keywordsOf(entry: IndexEntry): string[] {
+  return entry.date ? entry.keywords.slice(1) : entry.keywords;
+}
+
+// Returns the records that name allergies, medicines, illnesses or what was done: an entry has these as keywords. The
+// others, such as letters and pictures, tell nothing that can be summed up.
+export function mostUrgent(entries: readonly IndexEntry[]): string[] {
+  return entries.filter((entry) => keywordsOf(entry).length > 0).map(nameOf);
+}
+
+// Returns the entries with a word, the newest first.
+export function found(entries: readonly IndexEntry[], text: string): IndexEntry[] {
+  const wanted = text.trim().toLowerCase();
+  return entries
+    .filter((entry) => !wanted || [entry.title, ...entry.keywords].some((one) => one.toLowerCase().includes(wanted)))
+    .sort((a, b) => b.date.localeCompare(a.date));
+}
 
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened

@@ -1,17 +1,17 @@
 // Opens the emergency index of a patient who cannot say yes. All on one page, since every second counts.
 import { useState } from "preact/hooks";
 import { upload } from "../api.ts";
-import { formatList } from "../format.ts";
-import { Choice, FileField, Form, Notice, Page, TextField } from "../parts/index.ts";
+import { formatList, formatTime } from "../format.ts";
+import { Card, Choice, FileField, Form, Notice, Page, TextField } from "../parts/index.ts";
 import { ScanButton } from "../parts/scan_button.tsx";
-import { go } from "../route.ts";
-import { say } from "../words/doctor.ts";
-import { hasCard, takeCard, takeCode, whoIs } from "./card.ts";
+import { addressOf, go } from "../route.ts";
+import { say, tell } from "../words/doctor.ts";
+import { hasCard, takeCard, takeCode, whoIs } from "./card.tsx";
 import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
-import { OpenCases } from "./emergency_cases.tsx";
+import { cardInText } from "./identity.ts";
+import { patientName } from "./names.tsx";
 import { call, useReport, type Who } from "./operations.ts";
 import { usePatient } from "./patient.tsx";
-import { cardInText } from "./shown_card.ts";
 
 const reasons = ["unconscious", "injury", "heart", "stroke", "breathing", "allergy", "poisoning", "confused", "other"] as const;
 type Reason = (typeof reasons)[number];
@@ -91,6 +91,29 @@ function WhoIsIt({ text, onText, onOwner }: { text: string; onText: (text: strin
         <TextField label={say("or_name")} hint={say("or_name_hint")} value={text} onValue={onText} />
       </div>
       {error && <Notice tone="bad">{error}</Notice>}
+    </>
+  );
+}
+
+// Emergencies that are open: he gets back to each with one press.
+export function OpenCases() {
+  const { report } = useReport("emergency-cases", { offline: true });
+  return (
+    <>
+      {report?.cases.map((one) => (
+        <Card
+          key={one.case}
+          tone="bad"
+          title={tell("case_of", { name: patientName(one.patient_name, one.patient) })}
+          actions={
+            <a class="button main" href={addressOf("emergency", one.case)}>
+              {say("go_on")}
+            </a>
+          }
+        >
+          <p>{say("case_until", { time: formatTime(one.until) })}</p>
+        </Card>
+      ))}
     </>
   );
 }

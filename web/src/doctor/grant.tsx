@@ -5,8 +5,7 @@ import { go } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
 import { patientName, RecordTitle } from "./names.tsx";
 import { call, type Grant, useReport } from "./operations.ts";
-import { read, type Reading, readingOf, useReading } from "./reading.ts";
-import { Missing, SideBySide } from "./side_by_side.tsx";
+import { Missing, read, type Reading, readingOf, SideBySide, useReading } from "./reading.tsx";
 
 // Asks the hospital, which uses the grant once. What lies in the folder already costs nothing.
 async function fetchRecords(grant: Grant, records?: string[]): Promise<Reading> {

@@ -1,22 +1,65 @@
-// The first screen: what patients answered, what he should do, and his patients by name.
+// The first screen: what patients answered since the doctor last looked, what he should do, and his patients by name.
+import { useState } from "preact/hooks";
 import { formatTime } from "../format.ts";
 import { Button, Card, Empty, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
-import type { Answer } from "./answers.ts";
-import { CardButtons } from "./card_buttons.tsx";
-import { OpenCases } from "./emergency_cases.tsx";
+import { CardButtons } from "./card.tsx";
+import { OpenCases } from "./emergency_open.tsx";
 import { readGrant } from "./grant.tsx";
 import { shortId } from "./identity.ts";
 import { patientName } from "./names.tsx";
-import { type Patient, useReport } from "./operations.ts";
+import { type Grant, type Patient, type Question, useReport } from "./operations.ts";
 
-interface Input {
+export type Answer =
+  | { kind: "yes"; id: string; grant: Grant; asked: number | undefined } // undefined: she gave it unasked
+  | { kind: "no"; id: string; question: Question; asked: number };
+
+// Returns what she granted and he has not read, and what she denied and he has not put away; the newest first.
+export function newAnswers(grants: readonly Grant[], questions: readonly Question[], seen: readonly string[], now: number): Answer[] {
+  const askedAt = new Map(questions.map((one) => [one.question, one.asked]));
+  const yes = grants
+    .filter((one) => one.state === "in_force" && one.uses_left === one.uses)
+    .map((grant): Answer => ({ kind: "yes", id: grant.grant, grant, asked: askedAt.get(grant.question) }));
+  const no = questions
+    .filter((one) => one.state === "denied" && one.until > now && !seen.includes(one.question))
+    .map((question): Answer => ({ kind: "no", id: question.question, question, asked: question.asked }));
+  return [...yes, ...no].sort((a, b) => (b.asked ?? now) - (a.asked ?? now));
+}
+
+const key = "answers put away";
+const mostSeen = 200;
+
+function remembered(): string[] {
+  try {
+    const kept: unknown = JSON.parse(localStorage.getItem(key) ?? "[]");
+    return Array.isArray(kept) ? (kept as string[]) : [];
+  } catch {
+    return []; // a browser may forbid it
+  }
+}
+
+// Returns the questions whose "no" he has put away, and what puts away another one.
+export function useSeen(): [string[], (question: string) => void] {
+  const [seen, set] = useState(remembered);
+  const add = (question: string) => {
+    const next = [question, ...seen].slice(0, mostSeen);
+    set(next);
+    try {
+      localStorage.setItem(key, JSON.stringify(next));
+    } catch {
+      // It is put away until the page is closed.
+    }
+  };
+  return [seen, add];
+}
+
+interface HomeInput {
   answers: readonly Answer[];
   putAway: (question: string) => void;
 }
 
-export function Home({ answers, putAway }: Input) {
+export function Home({ answers, putAway }: HomeInput) {
   const { report: status } = useReport("status", { offline: true });
   const { report, ...rest } = useReport("patients", { offline: true });
   return (

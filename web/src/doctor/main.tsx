@@ -3,15 +3,13 @@ import "./style.css";
 import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { Agent } from "./agent.tsx";
-import { newAnswers, useSeen } from "./answers.ts";
-import { Ask } from "./ask.tsx";
+import { Home, newAnswers, useSeen } from "./home.tsx";
+import { Ask, PatientPage } from "./patient.tsx";
 import { EmergencyCase } from "./emergency_case.tsx";
 import { EmergencyOpen } from "./emergency_open.tsx";
 import { GrantPage } from "./grant.tsx";
-import { Home } from "./home.tsx";
 import { plainName } from "./identity.ts";
 import { useReport } from "./operations.ts";
-import { PatientPage } from "./patient.tsx";
 import { Write } from "./write.tsx";
 
 function ofPatient([patient, what, id]: readonly string[]) {

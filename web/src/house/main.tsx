@@ -2,13 +2,12 @@
 import "./style.css";
 import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Frame } from "../parts/frame.tsx";
 import { Button, Loading, Notice } from "../parts/index.ts";
+import { Frame } from "../parts/shell.tsx";
 import { say } from "../words/common.ts";
 import { locale, onLanguage } from "../words/language.ts";
 import { ask, type House, onSigned } from "./calls.ts";
-import { Entrance } from "./sign_in.tsx";
-import { You } from "./you.tsx";
+import { Entrance, You } from "./sign_in.tsx";
 
 function InHouse() {
   const [house, setHouse] = useState<House>();

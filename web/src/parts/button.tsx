@@ -2,8 +2,8 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useProgress } from "../live.ts";
 import { say } from "../words/common.ts";
+import { Notice } from "./content.tsx";
 import { Icon, type IconName } from "./icon.tsx";
-import { Notice } from "./notice.tsx";
 
 export interface Work {
   isBusy: boolean;

@@ -1,8 +1,9 @@
-// What pages are made of: cards, lists, what can be opened, and what is shown while there is nothing else.
+// What pages are made of: cards, lists, notices, what can be opened, and what is shown while there is nothing else.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useKept } from "../route.ts";
 import { say } from "../words/common.ts";
+import { Icon } from "./icon.tsx";
 
 interface CardInput {
   title?: ComponentChildren;
@@ -112,5 +113,41 @@ export function Progress({ text, part }: { text: string; part?: number }) {
       <span>{text}</span>
       <progress max={1} value={part} aria-label={text} />
     </div>
+  );
+}
+
+export type Tone = "info" | "good" | "warning" | "bad";
+
+const icons = { info: "info", good: "good", warning: "warning", bad: "warning" } as const;
+
+interface NoticeInput {
+  tone?: Tone;
+  title?: ComponentChildren;
+  children?: ComponentChildren;
+}
+
+// Says something that matters now. A screen reader reads it when it appears.
+export function Notice({ tone = "info", title, children }: NoticeInput) {
+  return (
+    <div class={`notice ${tone}`} role={tone === "bad" ? "alert" : "status"}>
+      <Icon name={icons[tone]} />
+      <div>
+        {title && <strong>{title}</strong>}
+        {children && <div>{children}</div>}
+      </div>
+    </div>
+  );
+}
+
+// Says what could not be done beside a report, one a line. Nothing: all went well.
+export function Troubles({ of }: { of: { troubles?: readonly string[]; missing?: string; error?: string } }) {
+  const all = [of.error, of.missing, ...(of.troubles ?? [])].filter(Boolean);
+  if (all.length === 0) return null;
+  return (
+    <Notice tone="warning">
+      {all.map((one) => (
+        <p dir="auto">{one}</p>
+      ))}
+    </Notice>
   );
 }

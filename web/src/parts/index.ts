@@ -1,10 +1,7 @@
 export { Button, useWork, WorkNews } from "./button.tsx";
-export { Card, Details, Empty, Facts, List, Loading, Progress } from "./content.tsx";
-export { Dialog } from "./dialog.tsx";
+export { Card, Details, Empty, Facts, List, Loading, Notice, Progress, type Tone, Troubles } from "./content.tsx";
 export { Choice, FileField, Form, type Option, Select, TextField, Tick } from "./form.tsx";
-export { Guard } from "./guard.tsx";
 export { Icon, type IconName } from "./icon.tsx";
-export { Notice, type Tone, Troubles } from "./notice.tsx";
-export { Page } from "./page.tsx";
+export { Dialog, Guard, Page } from "./page.tsx";
 export { Qr, qrPath } from "./qr.tsx";
 export { type Place, Shell, start } from "./shell.tsx";

@@ -4,9 +4,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { say } from "../words/common.ts";
 import { useWork, WorkNews } from "./button.tsx";
-import { Dialog } from "./dialog.tsx";
+import { Notice } from "./content.tsx";
 import { Icon } from "./icon.tsx";
-import { Notice } from "./notice.tsx";
+import { Dialog } from "./page.tsx";
 
 interface Input {
   children: ComponentChildren;

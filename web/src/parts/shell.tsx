@@ -1,15 +1,16 @@
 // The frame of a face: its name, its places, the language, and whether the program answers.
 import { type ComponentChildren, render } from "preact";
-import { startEvents } from "../events.ts";
-import { useConnection } from "../live.ts";
+import { useEffect, useState } from "preact/hooks";
+import { inBrowser, me } from "../api.ts";
+import { isThere, leave, onSigned } from "../house/calls.ts";
+import { startEvents, useConnection } from "../live.ts";
 import { addressOf, usePath } from "../route.ts";
 import { say } from "../words/common.ts";
 import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
-import { Guard } from "./guard.tsx";
+import { Button } from "./button.tsx";
+import { Notice } from "./content.tsx";
 import { Icon, type IconName } from "./icon.tsx";
-import { Notice } from "./notice.tsx";
-import { Page } from "./page.tsx";
-import { Who } from "./who.tsx";
+import { Guard, Page } from "./page.tsx";
 
 export interface Place {
   path: string; // the first part of its addresses
@@ -107,4 +108,53 @@ export function draw(face: () => ComponentChildren): () => void {
 export function start(face: () => ComponentChildren): void {
   startEvents();
   draw(face);
+}
+
+// Whose pages these are. Where a hospital shows them in its house, he signs out here, and the page goes when he has done
+// so anywhere.
+function Who({ children }: { children?: ComponentChildren }) {
+  const [name, setName] = useState(""); // by which he signed in; empty: he did not have to
+  const connection = useConnection();
+  useEffect(() => {
+    if (inBrowser) return;
+    me().then(
+      (one) => one.house && setName(one.name),
+      () => {}, // the page says that nothing answers
+    );
+  }, []);
+  useEffect(() => (name ? onSigned(() => location.reload()) : undefined), [name]);
+  useEffect(() => (name ? isThere() : undefined), [name]);
+  useEffect(() => {
+    if (name && connection === "locked") location.reload();
+  }, [name, connection]);
+  if (!name) return children ? <span class="who">{children}</span> : null;
+  return (
+    <div class="account">
+      <a class="who" href="/house">
+        {children ?? name}
+      </a>
+      <Button kind="plain" onPress={leave}>
+        {say("sign_out")}
+      </Button>
+    </div>
+  );
+}
+
+// The frame of a page for somebody who is not let in yet: one column, and the language.
+export function Frame({ children }: { children: ComponentChildren }) {
+  const other = language() === "zh" ? "en" : "zh";
+  return (
+    <div class="shell entrance">
+      <header>
+        <span class="brand">
+          <img class="mark" src="/icon.svg" alt="" />
+          Caduceus
+        </span>
+        <button type="button" class="plain" lang={other === "zh" ? "zh-CN" : "en"} onClick={() => setLanguage(other)}>
+          {say("other_language")}
+        </button>
+      </header>
+      <main id="main">{children}</main>
+    </div>
+  );
 }

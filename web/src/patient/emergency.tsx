@@ -1,11 +1,12 @@
 // What happens if she is unconscious, and what happened when she was.
 import { useState } from "preact/hooks";
 import { inBrowser, upload } from "../api.ts";
-import { Button, Card, Dialog, FileField, Form, List, Loading, Notice, Page, Tick, Troubles } from "../parts/index.ts";
+import { Button, Card, Dialog, FileField, Form, List, Loading, Notice, Page, Qr, qrPath, Tick, Troubles } from "../parts/index.ts";
+import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
-import { AccessCard } from "./access_card.tsx";
+import { AccessCard } from "./accesses.tsx";
 import { call, type Status, useReport } from "./operations.ts";
-import { PurseCard } from "./purse_card.tsx";
+import { OwnNameField, useOwnName } from "./own_name.tsx";
 import { SummaryView } from "./summary.tsx";
 
 export function EmergencyPage() {
@@ -124,4 +125,83 @@ function Story() {
       />
     </section>
   );
+}
+
+// A card that tells a doctor how to find her records: on paper, and as a picture for the lock screen.
+function PurseCard({ identity }: { identity: string }) {
+  const name = useOwnName();
+  return (
+    <section class="year on-paper">
+      <h2>{say("purse_title")}</h2>
+      <p class="quiet">{say("purse_why")}</p>
+      <OwnNameField />
+      <div class="paper-card">
+        <Qr text={identity} />
+        <div>
+          <h3>{say("purse_head")}</h3>
+          {name && (
+            <p>
+              <strong dir="auto">{name}</strong>
+            </p>
+          )}
+          <p>{say("purse_text")}</p>
+          <p class="hint">{identity}</p>
+        </div>
+      </div>
+      <div class="actions">
+        <Button icon="print" onPress={() => print()}>
+          {say("print_card")}
+        </Button>
+        <Button icon="download" onPress={() => paint(identity, name).then((picture) => save(picture, "caduceus.png"))}>
+          {say("save_picture")}
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+// Breaks a text into lines that fit.
+function lines(context: CanvasRenderingContext2D, text: string, width: number): string[] {
+  const all = [""];
+  for (const part of text.match(/\p{Script=Han}|[^\s\p{Script=Han}]+\s*|\s+/gu) ?? []) {
+    if (context.measureText(all.at(-1) + part).width > width) all.push("");
+    all[all.length - 1] += part;
+  }
+  return all;
+}
+
+// Paints the card for a phone held upright. Its upper third is left to the clock.
+async function paint(identity: string, name: string): Promise<Blob> {
+  const [width, height, margin] = [1080, 1920, 120];
+  const canvas = document.createElement("canvas");
+  canvas.width = width;
+  canvas.height = height;
+  const context = canvas.getContext("2d")!;
+  const rectangle = (colour: string, ...place: [number, number, number, number]) => {
+    context.fillStyle = colour;
+    context.fillRect(...place);
+  };
+  rectangle("#0d6354", 0, 0, width, height);
+  context.fillStyle = "#fff";
+  context.textAlign = "center";
+  let y = 700;
+  const write = (text: string, size: number) => {
+    context.font = `600 ${size}px system-ui, sans-serif`;
+    for (const line of lines(context, text, width - 2 * margin)) {
+      context.fillText(line, width / 2, y);
+      y += size * 1.35;
+    }
+  };
+  write(say("purse_head"), 72);
+  if (name) write(name, 52);
+  write(say("purse_text"), 40);
+
+  const code = qrPath(identity);
+  const size = 560;
+  context.translate((width - size) / 2, y);
+  rectangle("#fff", 0, 0, size, size);
+  context.scale(size / code.size, size / code.size);
+  context.fillStyle = "#000";
+  context.fill(new Path2D(code.path));
+  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error())), "image/png"));
 }

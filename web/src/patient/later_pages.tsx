@@ -1,8 +1,7 @@
 // The patient's pages but the first one. A phone loads them while she is busy with the first screens.
 import type { ComponentChildren } from "preact";
-import { AnswerPage } from "./answer.tsx";
 import { EmergencyPage } from "./emergency.tsx";
-import { GivePage } from "./give.tsx";
+import { AnswerPage, GivePage } from "./granting.tsx";
 import { RecordPage } from "./record.tsx";
 import { RecordsPage } from "./records.tsx";
 import { SafetyPage } from "./safety.tsx";

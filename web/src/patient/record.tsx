@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { client, content } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
-import { RecordContent } from "../records/index.ts";
+import { RecordContent } from "../records/record_content.tsx";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";

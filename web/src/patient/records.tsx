@@ -1,12 +1,37 @@
 // Her records by year, the newest first.
 import { useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
-import { Details, Empty, Form, Icon, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import { Details, Empty, Form, Icon, type IconName, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
-import { iconOf, kindOf } from "./kinds.ts";
 import { call, type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+
+export const kinds = ["visit", "results", "letter", "picture", "other"] as const;
+export type Kind = (typeof kinds)[number];
+
+const iconOf: Record<Kind, IconName> = {
+  visit: "hospital",
+  results: "results",
+  letter: "write",
+  picture: "picture",
+  other: "records",
+};
+
+const byResource: Record<string, Kind> = {
+  Encounter: "visit",
+  DiagnosticReport: "results",
+  Observation: "results",
+  Composition: "letter",
+  DocumentReference: "letter",
+};
+
+// Sorts records as a person would: by what they look like.
+export function kindOf(record: HeldRecord): Kind {
+  if (record.kind) return byResource[record.kind] ?? "other";
+  if (record.media_type.startsWith("image/")) return "picture";
+  return /^(text\/|application\/(pdf|msword|rtf|vnd))/.test(record.media_type) ? "letter" : "other";
+}
 
 const few = 40;
 export const recent = { offline: true, newest: few };

@@ -7,7 +7,7 @@ import { Download, useContentAddress } from "../parts/content_link.tsx";
 import { Button, Loading, Notice } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/records.ts";
-import { type FileText, readText } from "./file_text.ts";
+import { type FileText, readText } from "./documents.ts";
 import { visitOf } from "./visit.ts";
 import { VisitView } from "./visit_view.tsx";
 

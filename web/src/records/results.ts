@@ -2,8 +2,23 @@
 import { say } from "../words/records.ts";
 import { attachment } from "./documents.ts";
 import type { Entry, Flag } from "./entry.ts";
-import { all, at, type Bundle, firstOf, number, type Resource, text, typeOf } from "./fhir.ts";
-import { concept, concepts, day, measured, period, quantity, range } from "./fhir_text.ts";
+import {
+  all,
+  at,
+  type Bundle,
+  concept,
+  concepts,
+  day,
+  firstOf,
+  measured,
+  number,
+  period,
+  quantity,
+  range,
+  type Resource,
+  text,
+  typeOf,
+} from "./fhir.ts";
 
 function valueOf(result: unknown): string {
   const whole = ["valueInteger", "valueDecimal"].map((member) => number(result, member)).find((one) => one !== undefined);

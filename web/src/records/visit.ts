@@ -2,10 +2,8 @@
 import { say } from "../words/records.ts";
 import { allergy, condition, encounter, immunisation, isMedicine, medicine, plan, procedure } from "./clinical.ts";
 import { composition, document } from "./documents.ts";
-import type { Entry, Fact } from "./entry.ts";
-import { at, Bundle, type Resource, text, typeOf } from "./fhir.ts";
-import { concept, day, humanName } from "./fhir_text.ts";
-import { bill, isBilling, other } from "./other.ts";
+import { bill, type Entry, type Fact, isBilling, other } from "./entry.ts";
+import { at, Bundle, concept, day, humanName, type Resource, text, typeOf } from "./fhir.ts";
 import { observation, report } from "./results.ts";
 
 export const sectionNames = [

@@ -2,9 +2,8 @@
 import "../patient/style.css";
 import { useEffect, useState } from "preact/hooks";
 import { runInBrowser } from "../api.ts";
-import { Frame } from "../parts/frame.tsx";
+import { draw, Frame } from "../parts/shell.tsx";
 import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
-import { draw } from "../parts/shell.tsx";
 import { onLanguage } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import { Entrance, FirstCode, Forget, type Standing } from "./entrance.tsx";

@@ -1,6 +1,6 @@
 // Stands for the program on a computer: the patient's pages ask it the same, and the worker answers.
 import { type Answer, CallError, type Program } from "../api.ts";
-import { hear } from "../events.ts";
+import { hear } from "../live.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import type { Call, FaultKind, Outcome, Told } from "./messages.ts";

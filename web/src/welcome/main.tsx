@@ -1,10 +1,10 @@
-// The page of a folder in which nobody has begun yet (src/app/welcome.h).
+// The page of a folder in which nobody has begun yet (src/app/serve_pages.h).
 import "../../style.css";
 import { useEffect, useState } from "preact/hooks";
 import { type CallError, client, me, type Party } from "../api.ts";
 import { BeginForm } from "../parts/begin_form.tsx";
-import { Frame } from "../parts/frame.tsx";
 import { Button, Loading, Notice, Page, start, TextField } from "../parts/index.ts";
+import { Frame } from "../parts/shell.tsx";
 import { say } from "../words/begin.ts";
 
 type Typed = { input: { text: string; passphrase: string }; report: object };

@@ -1,20 +1,18 @@
 // A doctor's agent (docs/protocol.md §4 to §7): what it keeps, and what each input changes in it. All of it is functions over its tables,
 // each topic in a file of its own:
 //
-//   doctor_deliveries.h   signs records for a patient, under slots that survive a crash (§5)
-//   doctor_written.h      remembers what was written, so that it is written once and can be corrected
-//   patient_names.h       remembers whose card is whose
-//   doctor_grants.h       asks a patient, receives her grants, fetches records with them (§4, §6)
+//   doctor_deliveries.h   signs records for a patient, under slots that survive a crash (§5); remembers what was
+//                         written, so that it is written once and can be corrected
+//   patient_names.h       remembers whose card is whose, and what other systems call her
+//   doctor_grants.h       asks a patient, receives her grants, fetches records with them (§4, §6); remembers what was
+//                         read, when and by which right
 //   doctor_cases.h        reads without consent: backed by the hospital, opened by biometrics (§7)
-//   doctor_accesses.h     remembers what was read, when and by which right
-//   patient_numbers.h     remembers what other systems call her
 //
 // What leaves is a request to a hospital (record_request.h), or a letter in the outbox.
 #pragma once
 
 #include "core/base/refusal.h"
-#include "core/crypto/licence.h"
-#include "core/roles/card.h"
+#include "core/crypto/registration.h"
 #include "core/roles/letter.h"
 
 namespace caduceus::roles {

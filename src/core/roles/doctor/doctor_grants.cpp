@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/roles/doctor/doctor_accesses.h"
-
 namespace caduceus::roles {
 namespace {
 
@@ -201,6 +199,20 @@ void expire_fetches(WriteSet& step, Time now) {
 Checked<void> check_record(const Bytes32& record, const Identity& hospital, const RecordTerms& on_chain) {
   if (on_chain.hospital != hospital || on_chain.record != record) return reject(Reject::record_hash);
   return {};
+}
+
+void note_access(WriteSet& step, Time when, const DoctorAccess& access) {
+  while (step.get(doctor_accesses, when)) ++when;
+  step.put(doctor_accesses, when, access);
+}
+
+std::vector<std::pair<Time, DoctorAccess>> accesses_since(const WriteSet& step, Time first) {
+  std::vector<std::pair<Time, DoctorAccess>> all;
+  step.for_each_from(doctor_accesses, {}, encode(first), [&](const Time& when, DoctorAccess access) {
+    all.emplace_back(when, std::move(access));
+    return true;
+  });
+  return all;
 }
 
 }  // namespace caduceus::roles

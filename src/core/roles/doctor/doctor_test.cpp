@@ -213,7 +213,7 @@ TEST_F(DoctorConsent, a_body_has_to_be_what_the_chain_says) {
 
 using DoctorWriting = DoctorTest;
 
-constexpr SlotRules rules{.net = {7}, .epoch_length = 10'000, .run = 1};
+constexpr SlotRules writing_rules{.net = {7}, .epoch_length = 10'000, .run = 1};
 
 TEST_F(DoctorWriting, signs_one_visit_under_one_slot_that_is_on_disk_first) {
   const auto draft = [&](std::string_view text) {
@@ -229,7 +229,7 @@ TEST_F(DoctorWriting, signs_one_visit_under_one_slot_that_is_on_disk_first) {
     ledger.persisted(*view().get(doctor_slots, Byte{0}));
     return *must(step([&](WriteSet& writes) { return reserve_slot(writes, ledger, now, now); }));
   };
-  SlotLedger ledger(rules, world.licence.licence.device);
+  SlotLedger ledger(writing_rules, world.licence.licence.device);
   ReservedSlot slot = take(ledger);
   const Slot first = slot.slot;
   const PendingDelivery made = step([&](WriteSet& writes) {
@@ -243,7 +243,7 @@ TEST_F(DoctorWriting, signs_one_visit_under_one_slot_that_is_on_disk_first) {
   // A crash: the delivery is there as it was signed, and the next slot is another one.
   ASSERT_EQ(pending_deliveries(view()).size(), 1U);
   EXPECT_EQ(encode(pending_deliveries(view())[0]), encode(made));
-  SlotLedger after_crash(rules, world.licence.licence.device, *view().get(doctor_slots, Byte{0}));
+  SlotLedger after_crash(writing_rules, world.licence.licence.device, *view().get(doctor_slots, Byte{0}));
   EXPECT_NE(take(after_crash).slot, first);
   step([&](WriteSet& writes) {
     forget_delivery(writes, self, made);

@@ -5,8 +5,8 @@
 //   outcome(); if too few holders were left and is_worth_again(): read the custody anew, try_again(), and from the top
 #pragma once
 
-#include "core/roles/comparison_request.h"
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/vault_request.h"
 #include "core/sup/custody.h"
 
 namespace caduceus::roles {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "core/roles/hospital/hospital_erasure.h"
-#include "core/roles/hospital/hospital_notices.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {

@@ -1,7 +1,7 @@
+
 #include "core/roles/hospital/hospital_emergency.h"
 
-#include "core/roles/hospital/hospital_notices.h"
-#include "core/roles/hospital/hospital_slots.h"
+#include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
 namespace {
@@ -21,6 +21,12 @@ std::array<OpeningsLimit, 2> limits_of(const EmergencyRequest& request, Time now
 bool was_answered(const EmergencyMemory& memory, const EmergencyRequest& request) {
   const auto& answered = memory.answered.items;
   return std::ranges::find(answered, request_hash(request), &EmergencyMemory::Answered::request) != answered.end();
+}
+
+void erase_slots_but(WriteSet& step, const Identity& patient, std::span<const Bytes32> kept) {
+  for (const Bytes32& one : matching_slots_of(step, patient)) {
+    if (std::ranges::count(kept, one) == 0) step.erase(matching_slots, {patient, one});
+  }
 }
 
 }  // namespace
@@ -81,5 +87,73 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
 }
 
 void retire_tokens(WriteSet& step, const RetireTokens& retirement) { step.put(retired_tokens, retirement.patient, retirement); }
+
+std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient) {
+  std::vector<Bytes32> all;
+  step.for_each_under(matching_slots, encode(patient), [&](const std::pair<Identity, Bytes32>& key, const EncodedSlot& /*slot*/) {
+    all.push_back(key.second);
+    return true;
+  });
+  return all;
+}
+
+Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity& account, const EncodedSlot& slot,
+                        std::span<const Bytes32> named, SlotSource source) {
+  const Bytes32 slot_hash = hash_of_slot(slot);
+  if (source == SlotSource::doctor && std::ranges::count(named, slot_hash) == 0) return reject(Reject::keyslot_other);
+  const auto before = source == SlotSource::doctor ? step.get(awaited_slots, patient) : std::nullopt;
+  const AwaitedSlot awaited = before.value_or(AwaitedSlot{account, slot_hash});
+  std::vector<Bytes32> kept(named.begin(), named.end());
+  kept.push_back(awaited.hash);
+  erase_slots_but(step, patient, kept);
+  step.put(matching_slots, {patient, slot_hash}, slot);
+  step.put(awaited_slots, patient, awaited);
+  step.put(med_accounts, patient, account);
+  return {};
+}
+
+void settle_slots(WriteSet& step, const Identity& patient, const AwaitedSlot& awaited, std::span<const Bytes32> named) {
+  if (named.size() != 1 || named.front() != awaited.hash) return;
+  erase_slots_but(step, patient, named);
+  step.erase(keyslots, patient);
+  step.erase(awaited_slots, patient);
+}
+
+Checked<void> check_opening(const WriteSet& step, const Identity& self, const EmergencyRequest& request, const EmergencyView& view) {
+  if (request.kind != EmergencyKind::open) return reject(Reject::emergency_kind);
+  TRY_VOID(check_committed(self, request, view));
+  return step.get(comparison_attempts, request.htxu) ? Checked<void>() : check_openings_left(step, request, view.now);
+}
+
+Checked<void> verify_opening(const G1& ppub, const EmergencyRequest& request, const EmergencyView& view) {
+  TRY_VOID(verify_licence(ppub, view.licence_issuer, request.licence, view.now));
+  return verify(ppub, view.doctor, request);
+}
+
+Checked<void> check_guess(const WriteSet& step, const BeginComparison& begin, const threshold::SharedSecret& vault,
+                          std::span<const Bytes32> named) {
+  const EmergencyRequest& request = begin.request;
+  const threshold::Guess& guess = begin.opening.guess;
+  if (guess.id() != request.scope.nonce) return reject(Reject::emergency_other_request);
+  if (guess.doctor != request.licence.licence.doctor) return reject(Reject::emergency_parties);
+  if (begin.round != vault.round) return reject(Reject::custody_round);
+  if (!step.get(matching_slots, {request.scope.patient, guess.slot})) return reject(Reject::keyslot_unknown);
+  if (std::ranges::count(named, guess.slot) == 0) return reject(Reject::keyslot_other);
+  if (step.get(comparison_attempts, request.htxu).value_or(0) >= vault.holders) return reject(Reject::emergency_used);
+  return {};
+}
+
+Checked<CountedAttempt> count_attempt(WriteSet& step, const EmergencyRequest& request, Time now) {
+  CountedAttempt counted{step.get(comparison_attempts, request.htxu).value_or(0), std::nullopt};
+  if (counted.before == 0) {
+    TRY_VOID(count_opening(step, request, now));
+    const Identity& patient = request.scope.patient;
+    counted.entry = AccessLog(step).add(patient, request, now);
+    // A holder that has never seen her card cannot write to her. Her wallet asks every member for its log.
+    if (step.get(slot_cards, patient) || active_visit_of(step, patient)) notify(step, {patient, NewAccess{counted.entry->number}});
+  }
+  step.put(comparison_attempts, request.htxu, static_cast<std::uint16_t>(counted.before + 1));
+  return counted;
+}
 
 }  // namespace caduceus::roles

@@ -1,9 +1,15 @@
-// Emergency requests at the hospital that is asked (docs/protocol.md §7): as hospital_sharing.h, with SUP's word in place of the patient's.
-// An opening gives out her keyslot, and is counted (R21); a reading proves by tokens that her index was opened (R20).
+// Decides on emergency requests at the hospital that is asked (docs/protocol.md §7): as hospital_sharing.h, with SUP's
+// word in place of the patient's. An opening gives out her keyslot, and is counted (R21); a reading proves by tokens
+// that her index was opened (R20).
+//
+// With a keyslot of version 3 a holder decides in its tables whether a doctor may compare a scan, and notes that he
+// does (§13, "Over the records port"). However many attempts a tx_ur takes here, it is one opening: it has one entry in
+// the access log, and counts once for R21.
 #pragma once
 
 #include "core/roles/access_log.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/vault_request.h"
 
 namespace caduceus::roles {
 
@@ -51,5 +57,54 @@ struct EmergencyRead {
 
 // Takes no tokens of this patient any more that are bound to no keyslot (R20). REQUIRES: her signature was verified.
 void retire_tokens(WriteSet& step, const RetireTokens& retirement);
+
+// AwaitedSlot is a slot that takes the place of all older ones once MED names no other.
+struct AwaitedSlot {
+  Identity account;  // the patient's on MED
+  Bytes32 hash{};
+  static auto fields(auto& self) { return std::tie(self.account, self.hash); }
+};
+
+// Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which
+// MED is yet to name.
+// Tables 105 to 107, all by patient.
+inline constexpr Table<std::pair<Identity, Bytes32>, EncodedSlot> matching_slots{105};  // with H(slot); each was verified
+inline constexpr Table<Identity, Card> slot_cards{106};                                 // where she is told of an opening
+inline constexpr Table<Identity, AwaitedSlot> awaited_slots{107};
+
+// Lists the hashes of the patient's slots.
+[[nodiscard]] std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient);
+
+enum class SlotSource { patient, doctor };
+// Keeps a slot. `named` are the slots that MED names under her account. What a doctor brings does not displace what she
+// has left. REQUIRES: the slot was verified. Errors: Reject::keyslot_other if a doctor brings one that MED does not name.
+[[nodiscard]] Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity& account, const EncodedSlot& slot,
+                                      std::span<const Bytes32> named, SlotSource source);
+// Removes her older slots of every version, if MED names the awaited one alone.
+void settle_slots(WriteSet& step, const Identity& patient, const AwaitedSlot& awaited, std::span<const Bytes32> named);
+
+// Table 108 counts the attempts that this holder has begun, by htxU.
+inline constexpr Table<TransactionHash, std::uint16_t> comparison_attempts{108};
+
+// Checks that SUP has committed this request as an opening, and that the holder may take part today. Nothing of the
+// patient is looked at before (R22). Errors: Reject::emergency_kind, emergency_limit; as check_committed().
+[[nodiscard]] Checked<void> check_opening(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
+                                          const EmergencyView& view);
+// Verifies the signatures of licence and request. Errors: as verify_licence(), and as verify() of a request.
+[[nodiscard]] Checked<void> verify_opening(const G1& ppub, const EmergencyRequest& request, const EmergencyView& view);
+
+// Checks that the guess is the committed one, at a slot that lies here and that MED names. `named` are MED's slots of
+// the patient. REQUIRES: check_opening() has passed.
+// Errors: Reject::emergency_other_request, emergency_parties, custody_round, keyslot_unknown, keyslot_other, emergency_used.
+[[nodiscard]] Checked<void> check_guess(const WriteSet& step, const BeginComparison& begin, const threshold::SharedSecret& vault,
+                                        std::span<const Bytes32> named);
+
+struct CountedAttempt {
+  std::uint16_t before = 0;       // attempts under this tx_ur
+  std::optional<LogEntry> entry;  // of the first one
+};
+// Counts an attempt. The step is to be durable before the blinding is computed.
+// Errors: Reject::emergency_limit when others opened indexes since check_opening().
+[[nodiscard]] Checked<CountedAttempt> count_attempt(WriteSet& step, const EmergencyRequest& request, Time now);
 
 }  // namespace caduceus::roles

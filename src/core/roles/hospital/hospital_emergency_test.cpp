@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/roles/hospital/hospital_erasure.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {

@@ -2,7 +2,7 @@
 // good for, and to whom it issues parts of keys.
 #pragma once
 
-#include "core/roles/issuing_request.h"
+#include "core/roles/newcomer.h"
 #include "core/roles/tables.h"
 #include "core/sup/state.h"
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/hospital_counts.h"
-#include "core/roles/hospital/hospital_inheritance.h"
-#include "core/roles/hospital/hospital_notices.h"
+#include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
 namespace caduceus::roles {

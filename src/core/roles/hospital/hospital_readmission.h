@@ -11,7 +11,7 @@
 #include <span>
 
 #include "core/roles/hospital/hospital_deliveries.h"
-#include "core/roles/hospital/hospital_visits.h"
+#include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
 

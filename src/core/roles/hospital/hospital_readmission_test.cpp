@@ -2,10 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "core/roles/hospital/hospital_erasure.h"
-#include "core/roles/hospital/hospital_inheritance.h"
-#include "core/roles/hospital/hospital_notices.h"
-#include "core/roles/hospital/hospital_record_list.h"
+#include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "test/hospital_tables.h"
 

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_patients.h"
+
 namespace caduceus::roles {
 namespace {
 
@@ -11,6 +14,8 @@ bool is_older(const Blob<0, 65'536>& proof, Time asked) {
   CHECK(bundled.has_value());
   return bundled->bundle.closed + request_window <= asked;
 }
+
+constexpr std::size_t most_listed = 1024;
 
 }  // namespace
 
@@ -41,6 +46,49 @@ Checked<void> check_any_is_here(const RecordsAsked& records) {
   if (std::ranges::any_of(records, is_here)) return {};
   const bool was_here = std::ranges::any_of(records, [](const auto& one) { return one.first != TransactionHash{}; });
   return reject(was_here ? Reject::record_erased : Reject::record_unknown);
+}
+
+RecordList list_records(const WriteSet& step, const AskRecordList& ask) {
+  std::vector<std::pair<std::pair<Identity, RecordPlace>, TransactionHash>> found;
+  RecordList list;
+  const Bytes first = ask.after ? encode(*ask.after) : Bytes();
+  step.for_each_from(records_by_place, {}, first, [&](const auto& place, const TransactionHash& htxm) {
+    if (ask.after == place) return true;
+    list.is_all = found.size() < most_listed;
+    if (list.is_all) found.emplace_back(place, htxm);
+    return list.is_all;
+  });
+  for (const auto& [place, htxm] : found) {
+    auto held = step.get(held_records, htxm);
+    CHECK(held.has_value());
+    list.records.items.push_back(
+        {place.first, place.second, htxm, held->terms.doctor, held->terms.written, std::move(held->title), held->size, held->is_erased});
+  }
+  return list;
+}
+
+Checked<std::optional<Bytes32>> body_to_erase(const WriteSet& step, const TransactionHash& htxm) {
+  auto record = step.get(held_records, htxm);
+  if (!record) record = step.get(inherited_records, htxm);
+  if (!record) return reject(Reject::record_unknown);
+  if (record->is_erased) return std::nullopt;
+  return record->body;
+}
+
+void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
+  const bool waits = step.get(inherited_records, receipt.htxm).has_value();
+  const auto& table = waits ? inherited_records : held_records;
+  auto record = step.get(table, receipt.htxm);
+  CHECK(record.has_value() && !record->is_erased);
+  record->is_erased = true;
+  record->title = {};
+  record->factor = {};
+  record->note = {};
+  step.put(table, receipt.htxm, *record);
+  step.put(erasure_receipts, receipt.htxm, receipt);
+  step.erase(bodies_in_doubt, record->body);
+  // Of a record that waits for her first visit she is told then.
+  if (!waits) notify(step, {record->patient, receipt});
 }
 
 }  // namespace caduceus::roles

@@ -1,8 +1,9 @@
-// The records that a hospital keeps: what it knows of each beside its bytes, which lie elsewhere, sealed under a key of their own
-// (host/records/record_store.h).
+// Keeps a hospital's records: what it knows of each beside its bytes, which lie elsewhere, sealed under a key of their
+// own (host/records/record_store.h).
 #pragma once
 
 #include "core/roles/record_request.h"
+#include "core/roles/tables.h"
 
 namespace caduceus::roles {
 
@@ -48,5 +49,51 @@ using RecordsAsked = std::vector<std::pair<TransactionHash, HeldRecord>>;
 [[nodiscard]] RecordsAsked records_at(const WriteSet& step, const Identity& patient, std::span<const RecordPlace> places, Time asked);
 // Checks that something can be given. Errors: record_erased, record_unknown when there is none of these records.
 [[nodiscard]] Checked<void> check_any_is_here(const RecordsAsked& records);
+
+// What a hospital counts of what it keeps, and the numbers that it gives next.
+struct HospitalCounts {
+  std::uint64_t patients = 0;
+  std::uint64_t records = 0;
+  std::uint64_t bytes = 0;  // of these
+  std::uint64_t unpublished = 0;  // records that no final block has yet
+  std::uint64_t next_notice = 0;
+  std::uint64_t next_group = 0;
+  std::uint64_t next_bundle = 0;
+
+  static auto fields(auto& self) {
+    return std::tie(self.patients, self.records, self.bytes, self.unpublished, self.next_notice, self.next_group, self.next_bundle);
+  }
+};
+
+// Table 15: one, under 0.
+inline constexpr Table<Byte, HospitalCounts> hospital_counts{15};
+
+inline HospitalCounts counts_of(const WriteSet& step) { return step.get(hospital_counts, Byte{0}).value_or(HospitalCounts{}); }
+// Changed by `how`, which may return a number that was given.
+auto count(WriteSet& step, const auto& how) {
+  HospitalCounts counts = counts_of(step);
+  if constexpr (std::is_void_v<decltype(how(counts))>) {
+    how(counts);
+    step.put(hospital_counts, Byte{0}, counts);
+  } else {
+    const auto given = how(counts);
+    step.put(hospital_counts, Byte{0}, counts);
+    return given;
+  }
+}
+
+// Lists what a hospital keeps, for the clerk at its desk: whose records, by which doctor, of which day.
+// Returns the next records by patient and place, as many as one answer may have.
+[[nodiscard]] RecordList list_records(const WriteSet& step, const AskRecordList& ask);
+
+// Table 29.
+inline constexpr Table<TransactionHash, ErasureReceipt> erasure_receipts{29};
+
+// A record is destroyed on order (docs/protocol.md §5, R9): its key and salt first, by whoever keeps its bytes; then
+// what else is known of it.
+// Where its bytes are; nothing when it was erased: erasure_receipts has the receipt. Reject::record_unknown.
+[[nodiscard]] Checked<std::optional<Bytes32>> body_to_erase(const WriteSet& step, const TransactionHash& htxm);
+// The bytes are gone, and the receipt says so. The patient gets it.
+void record_erasure(WriteSet& step, const ErasureReceipt& receipt);
 
 }  // namespace caduceus::roles

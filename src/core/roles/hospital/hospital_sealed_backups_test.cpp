@@ -6,7 +6,7 @@ namespace caduceus::roles {
 namespace {
 
 constexpr std::uint64_t day = 86'400'000;
-constexpr Time start(20'000 * day);
+constexpr Time first_backup_time(20'000 * day);
 
 struct hospital_sealed_backups : testing::Test {
   SeededRng rng{1};
@@ -18,7 +18,7 @@ struct hospital_sealed_backups : testing::Test {
   [[nodiscard]] SealedBackup backup(const BackupKeys& of, std::uint64_t number, std::size_t size = 10) {
     return *seal_backup(of, number, Bytes(size, 1), rng);
   }
-  Checked<void> keep(const SealedBackup& one, Time now = start) {
+  Checked<void> keep(const SealedBackup& one, Time now = first_backup_time) {
     WriteSet step(tables);
     auto kept = keep_backup(step, limits, one, now);
     if (kept) tables.apply(step);
@@ -63,16 +63,16 @@ TEST_F(hospital_sealed_backups, newcomers_are_refused_when_there_is_no_room) {
 TEST_F(hospital_sealed_backups, are_forgotten_when_nobody_renews_them) {
   ASSERT_TRUE(keep(backup(ann, 1)));
   ASSERT_TRUE(keep(backup(bea, 1)));
-  ASSERT_TRUE(keep(backup(ann, 2), start + 30 * day));
-  forget(start + 399 * day);
+  ASSERT_TRUE(keep(backup(ann, 2), first_backup_time + 30 * day));
+  forget(first_backup_time + 399 * day);
   EXPECT_EQ(number_of(bea), 1U);
-  forget(start + 400 * day);
+  forget(first_backup_time + 400 * day);
   EXPECT_EQ(number_of(bea), 0U);
   EXPECT_EQ(number_of(ann), 2U);
   EXPECT_EQ(bytes(), SealedBackup::least);
-  forget(start + 430 * day, 0);
+  forget(first_backup_time + 430 * day, 0);
   EXPECT_EQ(number_of(ann), 2U) << "not more at once than is allowed";
-  forget(start + 430 * day);
+  forget(first_backup_time + 430 * day);
   EXPECT_EQ(number_of(ann), 0U);
   EXPECT_EQ(bytes(), 0U);
 }

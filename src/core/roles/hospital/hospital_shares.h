@@ -2,7 +2,7 @@
 // it needs is in SUP's state and in OwnShares, so a hospital that restarts goes on where it was.
 #pragma once
 
-#include "core/sup/custody_round.h"
+#include "core/sup/custody.h"
 #include "core/sup/seating.h"
 
 namespace caduceus::roles {

@@ -1,6 +1,8 @@
+
 #include "core/roles/hospital/hospital_sharing.h"
 
-#include "core/roles/hospital/hospital_notices.h"
+#include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
 namespace {
@@ -9,6 +11,8 @@ GrantMemory memory_of(const WriteSet& step, const PolicyKey& key) {
   auto memory = step.get(grant_memories, key);
   return memory ? *std::move(memory) : GrantMemory{};
 }
+
+Bytes32 id_of(const VerificationKey& issuer, const SignedLicence& licence) { return hash({encode(issuer), encode(licence)}); }
 
 }  // namespace
 
@@ -32,6 +36,16 @@ void revoke_grant(WriteSet& step, const RevokeGrant& revocation) {
   GrantMemory memory = memory_of(step, key);
   memory.revoked = true;
   step.put(grant_memories, key, memory);
+}
+
+bool VerifiedLicences::contains(const VerificationKey& issuer, const SignedLicence& licence) const {
+  return expiry_.contains(id_of(issuer, licence));
+}
+
+void VerifiedLicences::add(const VerificationKey& issuer, const SignedLicence& licence, Time now) {
+  if (expiry_.size() >= most) std::erase_if(expiry_, [&](const auto& entry) { return entry.second <= now; });
+  if (expiry_.size() >= most) expiry_.clear();
+  expiry_.emplace(id_of(issuer, licence), licence.licence.expires);
 }
 
 }  // namespace caduceus::roles

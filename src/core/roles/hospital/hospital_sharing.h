@@ -1,5 +1,6 @@
-// A consented request at the hospital (docs/protocol.md §6). What it needs is read from the tables; AcceptedRequest::check() is computed
-// anywhere; the use is counted and logged in one step, on disk before the answer is made.
+// A consented request at the hospital (docs/protocol.md §6). What it needs is read from the tables;
+// AcceptedRequest::check() is computed anywhere; the use is counted and logged in one step, on disk before the answer
+// is made.
 //
 //   prepare_sharing(tables, request)  →  AcceptedRequest::check(…, memory)  →  check_any_is_here(records)  →  record_sharing(tables, …)
 //     →  on disk  →  persisted(), answer(…)
@@ -7,6 +8,9 @@
 // Requests by one policy, and its revocation, come one after the other.
 #pragma once
 
+#include <map>
+
+#include "core/crypto/registration.h"
 #include "core/roles/access_log.h"
 #include "core/roles/hospital/hospital_records.h"
 
@@ -30,5 +34,20 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
 
 // Ends a policy of the patient's, whether it was ever used or not. REQUIRES: her signature was verified.
 void revoke_grant(WriteSet& step, const RevokeGrant& revocation);
+
+// Licences whose signature a hospital has verified: for as long as they are in force, it need not be verified again.
+// Which are in force, and not revoked, is asked each time.
+class VerifiedLicences {
+ public:
+  static constexpr std::size_t most = 4096;  // of some 100 bytes
+
+  [[nodiscard]] bool contains(const VerificationKey& issuer, const SignedLicence& licence) const;
+  // One that was verified by this key. When there is no room those that have expired go, and if that is not enough, all.
+  void add(const VerificationKey& issuer, const SignedLicence& licence, Time now);
+  [[nodiscard]] std::size_t size() const { return expiry_.size(); }
+
+ private:
+  std::map<Bytes32, Time> expiry_;  // by the hash of key and licence
+};
 
 }  // namespace caduceus::roles

@@ -1,10 +1,10 @@
 // A hospital's roles, stepped: what it takes, counts, gives out and destroys.
 #include <gtest/gtest.h>
 
-#include "core/roles/hospital/hospital_disputes.h"
-#include "core/roles/hospital/hospital_erasure.h"
-#include "core/roles/hospital/hospital_notices.h"
+#include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
+#include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "test/attacks/chosen_nonce.h"
 #include "test/hospital_tables.h"

@@ -1,10 +1,12 @@
 // Keeps a patient's wallet (docs/protocol.md §4 to §7): functions over her tables, of which each input changes some.
-// Each topic has a file of its own, patient_*.h. What leaves the wallet is a request to a hospital (record_request.h),
-// or a letter in her outbox.
+// Here stand who she is, and which hospitals she deals with; each other topic has a file of its own, patient_*.h. What
+// leaves the wallet is a request to a hospital (record_request.h), or a letter in her outbox.
 #pragma once
 
-#include "core/roles/card.h"
+#include "core/base/identity.h"
 #include "core/roles/letter.h"
+#include "core/roles/record_request.h"
+#include "core/roles/tables.h"
 
 namespace caduceus::roles::patient {
 
@@ -38,5 +40,46 @@ void send_letter(WriteSet& step, const PatientSelf& self, const Party& to, Lette
 [[nodiscard]] std::vector<std::pair<std::uint64_t, OutgoingLetter>> letters_to_send(const WriteSet& step);
 // Takes a letter out of the outbox, because its reader's relay has it.
 void letter_sent(WriteSet& step, std::uint64_t number);
+
+// Remembers which hospitals have gone, and who keeps their records (docs/protocol.md §14, "A hospital closes").
+struct Departure {
+  std::optional<Identity> successor;
+  bool had_mail = false;     // the hospital was her relay, so the others have to learn of her new card
+  bool is_followed = false;  // all is done that the wallet has to do about it
+
+  static auto fields(auto& self) { return std::tie(self.successor, self.had_mail, self.is_followed); }
+};
+// Table 92 has each hospital that has gone. No backup has it: SUP says it again.
+inline constexpr Table<Identity, Departure> departures{92};
+
+// Says whether `keeper` has the records of this hospital: as that hospital, its successor, or that one's.
+[[nodiscard]] inline bool keeps_records_of(const WriteSet& step, const Identity& keeper, Identity hospital) {
+  while (hospital != keeper) {
+    const auto gone = step.get(departures, hospital);
+    if (!gone || !gone->successor) return false;
+    hospital = *gone->successor;
+  }
+  return true;
+}
+
+// Table 62, by hospital. The agreement itself says whether it is pending or active.
+inline constexpr Table<Identity, Initiator> visits{62};
+
+// At a first visit (docs/protocol.md §4) the patient begins, and the hospital answers on the spot. A visit that was
+// interrupted goes on with the same call and the same bytes.
+// Returns what she sends to the hospital whose registered key this is. A visit that was begun before has the same
+// Hello. Errors: agreement_parties; signature_other_key when it was begun with another key of the hospital.
+[[nodiscard]] Checked<Meet> begin_visit(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const Card& card,
+                                        Rng& rng);
+// Errors: visit_unknown, and those of Initiator::receive().
+[[nodiscard]] Checked<ConfirmMeeting> visit_replied(WriteSet& step, const PatientSelf& self, const Identity& hospital, const Reply& reply,
+                                                    Rng& rng);
+[[nodiscard]] Checked<void> visit_acknowledged(WriteSet& step, const Identity& hospital, const Ack& ack);
+
+// Returns a visit that the hospital has answered: from then on its keys are known, and the hospital's letters may
+// overtake its last word. Errors: visit_unknown.
+[[nodiscard]] Checked<Initiator> visit_at(const WriteSet& step, const Identity& hospital);
+// Returns the hospitals that have answered a visit, and have not gone.
+[[nodiscard]] std::vector<Identity> visited(const WriteSet& step);
 
 }  // namespace caduceus::roles::patient

@@ -1,6 +1,7 @@
+
 #include "core/roles/patient/patient_accesses.h"
 
-#include "core/roles/patient/logged_access.h"
+#include "core/roles/patient/patient_access_list.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -59,6 +60,13 @@ std::vector<RecordName> marked_records(const EmergencyTerms& terms, std::span<co
 
 bool is_the_same(const EmergencyRequest& told, const EmergencyTerms& terms) {
   return terms.kind == told.kind && terms.doctor == told.licence.licence.doctor && terms.hur == emergency_hash(told.kind, told.scope);
+}
+
+void change_dispute(WriteSet& step, const TransactionHash& htxu, const auto& how) {
+  auto dispute = step.get(disputes, htxu);
+  CHECK(dispute.has_value());
+  how(*dispute);
+  step.put(disputes, htxu, *dispute);
 }
 
 }  // namespace
@@ -137,6 +145,54 @@ std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height 
   }
   step.put(scanned_up_to, only, height + 1);
   return count;
+}
+
+Checked<HeldDispute> begin_dispute(WriteSet& step, const NetworkId& net, const AggregateKey& account, const TransactionHash& htxu,
+                                   const std::string& words, Time now, Rng& rng) {
+  if (auto begun = step.get(disputes, htxu)) return *std::move(begun);
+  const auto found = step.get(found_emergencies, htxu);
+  if (!found) return reject(Reject::dispute_request);
+  if (words.empty()) return reject(Reject::too_short);
+  if (words.size() > 4096) return reject(Reject::too_long);
+  const DisputeTerms terms{account.identity, htxu, dispute_text_hash(words), now};
+  const HeldDispute dispute{sign_terms(net, terms, account, rng), {words}, found->record.terms.hospital, {}, false, {}, false};
+  step.put(disputes, htxu, dispute);
+  step.put(disputes_by_hash, dispute.hash(), htxu);
+  return dispute;
+}
+
+void dispute_committed(WriteSet& step, const TransactionHash& htxu, const sup::Committed& committed) {
+  change_dispute(step, htxu, [&](HeldDispute& dispute) { dispute.committed = committed; });
+}
+void dispute_told(WriteSet& step, const TransactionHash& htxu) {
+  change_dispute(step, htxu, [](HeldDispute& dispute) { dispute.is_told = true; });
+}
+
+Checked<void> take_reply(WriteSet& step, const Identity& from, const DisputeReply& reply) {
+  const auto htxu = step.get(disputes_by_hash, reply.dispute);
+  if (!htxu) return reject(Reject::dispute_unknown);
+  const auto dispute = step.get(disputes, *htxu);
+  CHECK(dispute.has_value());
+  if (dispute->hospital != from) return reject(Reject::dispute_hospital);
+  if (!dispute->is_answered) change_dispute(step, *htxu, [&](HeldDispute& one) { one.reply = reply.words; });
+  return {};
+}
+
+bool dispute_answered(WriteSet& step, const TransactionHash& htxu, const DisputeAnswerTerms& answer) {
+  const auto dispute = step.get(disputes, htxu);
+  CHECK(dispute.has_value());
+  if (!dispute->reply || answer.dispute != dispute->hash() || answer.text != dispute_text_hash(dispute->reply->value)) return false;
+  change_dispute(step, htxu, [](HeldDispute& one) { one.is_answered = true; });
+  return true;
+}
+
+std::vector<HeldDispute> disputes_of(const WriteSet& step) {
+  std::vector<HeldDispute> all;
+  step.for_each_under(disputes, {}, [&](const TransactionHash& /*htxu*/, HeldDispute dispute) {
+    all.push_back(std::move(dispute));
+    return true;
+  });
+  return all;
 }
 
 }  // namespace caduceus::roles::patient

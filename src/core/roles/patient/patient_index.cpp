@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "core/roles/patient/patient_index_keywords.h"
-#include "core/roles/patient/patient_notes.h"
+#include "core/roles/patient/patient_records.h"
 
 namespace caduceus::roles::patient {
 namespace {

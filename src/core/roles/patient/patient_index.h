@@ -4,14 +4,14 @@
 
 #include <set>
 
-#include "core/base/tail.h"
+#include "core/base/codec.h"
 #include "core/med/emr_index.h"
-#include "core/roles/index_entry_id.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/vault_request.h"
 
 namespace caduceus::roles::patient {
 
-// OwnSlot is her keyslot. Of one of version 3, which is too long for a backup, it has only the hash (patient_slot_upkeep.h).
+// OwnSlot is her keyslot. Of one of version 3, which is too long for a backup, it has only the hash (patient_matching.h).
 struct OwnSlot {
   std::optional<Keyslot> keyslot;  // of version 1 or 2
   Bytes32 matching{};              // H(slot) otherwise
@@ -61,7 +61,7 @@ struct Vault {
 // What an entry says. One that release 0.1.0 wrote has no form: it has a token that is good for ever, and neither date nor writer's keywords.
 struct EntryForm {
   bool has_slot_token = true;  // τ_j of the keyslot (R20)
-  bool has_note = false;  // its keywords are those of the record's writer (patient_notes.h)
+  bool has_note = false;  // its keywords are those of the record's writer (patient_records.h)
   static auto fields(auto& self) { return std::tie(self.has_slot_token, self.has_note); }
 };
 // A record's entry.
@@ -100,7 +100,7 @@ void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identit
 // Notes that all holders have it.
 void slot_is_held(WriteSet& step);
 // Puts another hospital in place of a holder that has gone. The keyslot is due again, and so is the call that names its holders.
-// A slot of version 3 is left as it is: patient_slot_upkeep.h follows the members.
+// A slot of version 3 is left as it is: patient_matching.h follows the members.
 void replace_holder(WriteSet& step, const Identity& gone, const Identity& instead);
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 

@@ -1,4 +1,4 @@
-#include "core/roles/patient/patient_notes.h"
+#include "core/roles/patient/patient_records.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {

@@ -1,7 +1,7 @@
 #include "core/roles/patient/patient_letters.h"
 
-#include "core/roles/patient/logged_access.h"
-#include "core/roles/patient/patient_slot_upkeep.h"
+#include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_matching.h"
 
 namespace caduceus::roles::patient {
 namespace {

@@ -3,8 +3,7 @@
 #pragma once
 
 #include "core/roles/patient/patient_accesses.h"
-#include "core/roles/patient/patient_disputes.h"
-#include "core/roles/patient/patient_notes.h"
+#include "core/roles/patient/patient_records.h"
 
 namespace caduceus::roles::patient {
 

@@ -1,6 +1,5 @@
 #include "core/roles/patient/patient_matching.h"
 
-#include "core/roles/patient/patient_slot_upkeep.h"
 #include "core/threshold/matching_slot.h"
 
 namespace caduceus::roles::patient {

@@ -3,7 +3,6 @@
 
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_recovery.h"
-#include "core/roles/patient/patient_slot_upkeep.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {

@@ -1,8 +1,11 @@
-// The patient's records: what her hospitals told her of each, its bytes where they are not too long, and where it stands on MED
-// (docs/protocol.md §5). A record counts as verified once a final block of MED has it; until then it is shown as what it is.
+// Keeps the patient's records: what her hospitals and its writer told her of each, its bytes where they are not too
+// long, and where it stands on MED (docs/protocol.md §5). A record counts as verified once a final block of MED has it;
+// until then it is shown as what it is.
 #pragma once
 
-#include "core/roles/patient/patient_visits.h"
+#include "core/crypto/vault.h"
+#include "core/roles/letter.h"
+#include "core/roles/patient/patient.h"
 
 namespace caduceus::roles::patient {
 
@@ -70,5 +73,19 @@ struct RecordToken {
 };
 // Computes every τ_j that a reading of her records can be marked by: for each record that of release 0.1.0, then one a remembered keyslot (R20).
 [[nodiscard]] std::vector<RecordToken> tokens_of(const WriteSet& step);
+
+// What the writers of the patient's records say of them (core/roles/letter.h, RecordNote): keywords for her index, and
+// which earlier record one corrects or withdraws.
+// Table 86, by the htxM of the record that the note came with.
+inline constexpr Table<TransactionHash, RecordNote> record_notes{86};
+
+[[nodiscard]] std::optional<RecordNote> note_of(const WriteSet& step, const TransactionHash& htxm);
+// Whether another record of the same hospital corrects or withdraws this one.
+[[nodiscard]] bool is_replaced(const WriteSet& step, const TransactionHash& htxm);
+
+// Returns what an entry of the patient's index says of its record, for a doctor who looks for it in an emergency.
+// Puts the record's date and title first, and then these words, as far as there is room. A keyword is cut at 64 bytes, though never within a
+// character, and stands once.
+[[nodiscard]] std::vector<Text<1, 64>> entry_keywords(const RecordNotice& notice, const std::vector<std::string>& words);
 
 }  // namespace caduceus::roles::patient

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "core/roles/patient/patient_disputes.h"
+#include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/sealed_backup.h"
 

@@ -1,6 +1,5 @@
-#include "core/roles/patient/patient_slot_upkeep.h"
-
 #include "core/base/sort_by.h"
+#include "core/roles/patient/patient_matching.h"
 
 namespace caduceus::roles::patient {
 namespace {

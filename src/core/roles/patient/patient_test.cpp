@@ -1,4 +1,5 @@
-#include "core/roles/patient/patient_departures.h"
+#include "core/roles/patient/patient.h"
+
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -348,7 +349,7 @@ TEST_F(PatientTest, a_dispute_is_of_what_she_found_and_is_answered_in_the_words_
   change([&](WriteSet& one) { EXPECT_FALSE(dispute_answered(one, reading.first, answer)); });
   answer.text = dispute_text_hash("She was not.");
   change([&](WriteSet& one) { EXPECT_TRUE(dispute_answered(one, reading.first, answer)); });
-  EXPECT_TRUE(disputes_of(view()).front().is_answered);
+  EXPECT_TRUE(patient::disputes_of(view()).front().is_answered);
 }
 
 }  // namespace

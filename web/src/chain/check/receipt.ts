@@ -1,8 +1,6 @@
 // Checks a receipt (docs/formats.md, "Receipts") with nothing but a genesis. It shares no code with the program that
 // makes receipts, and asks nobody.
-import { type Commit, readCommit, signersOf } from "./commit.ts";
-import { type Committee, epochOf } from "./committee.ts";
-import { committeeAfter, readEpochEnd } from "./epochs.ts";
+import { type Commit, type Committee, committeeAfter, epochOf, readCommit, readEpochEnd, signersOf } from "./committee.ts";
 import type { Genesis } from "./genesis.ts";
 import { bigEndian, H, joined, measured, sha256 } from "./hash.ts";
 import { areEqual, bytesOf, decode, hexOf, type Identity, type Reader, readIdentity } from "./reader.ts";

@@ -1,0 +1,89 @@
+// Makes a member of a newcomer: `caduceus enrol` gets its keys, and `caduceus register` its account.
+#include "client/consortium/enrolment.h"
+
+#include "app/commands.h"
+#include "app/node/member_options.h"
+#include "app/terminal.h"
+#include "client/consortium/enrolling.h"
+#include "client/network/joining.h"
+
+namespace caduceus {
+namespace {
+
+struct EnrolOptions : LanguageOption {
+  std::filesystem::path token;
+  std::filesystem::path directory;
+  PassphraseOptions passphrase;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command.add_option("--token", token, "the file with the enrolment token, or invitation, that you were given").required();
+    command.add_option("--dir", directory, "the folder that all keys go to").required();
+    passphrase.declare(command);
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+};
+
+void show_member(const EnrolOptions& options, const MemberFolder& folder, const Member& known) {
+  std::vector<Shown> all{{"identity", options.say(Phrase::enrolled), to_string(known.identity)},
+                         {"keystore", options.say(Phrase::all_its_secrets), folder.keystore().string()},
+                         {"member", options.say(Phrase::public_for_others), folder.known().string()}};
+  if (known.consensus) {
+    all.push_back({"fingerprint", options.say(Phrase::fingerprint), fingerprint_of({known.identity, *known.consensus})});
+  }
+  show(options.json, all);
+}
+
+// Runs `caduceus enrol`: a newcomer makes its keys, and has the authority's or the hospitals' part of them issued
+// (client/consortium/enrolling.h).
+Result<void> enrol_member(const EnrolOptions& options) {
+  const MemberFolder folder(options.directory);
+  TRY(const EnrolmentToken token, load_token(options.token));
+  const Enrolment stage = enrolment_in(folder);
+  if (stage == Enrolment::done) return options.fail(Phrase::enrolled_here, {folder.keystore().string()});
+  const bool is_new = stage == Enrolment::none;
+  const std::string again = is_new ? options.say(Phrase::the_same_again) : "";
+  TRY(const SecretBytes passphrase,
+      options.passphrase.read(options.say(is_new ? Phrase::new_keys_passphrase : Phrase::begun_passphrase), again));
+  TRY(const MemberSecrets secrets, enrol(token, folder, passphrase, Speaker(language_of(options.language))));
+  show_member(options, folder, secrets.known);
+  return {};
+}
+
+struct RegisterOptions : QueryOptions, LanguageOption {
+  std::string authority;
+  void declare(const Command& command) {
+    QueryOptions::declare(command);
+    declare_language(command);
+    command.add_option("--pkg", authority, "HOST:PORT of caduceus pkg serve, if the authority has issued your keys");
+  }
+};
+
+// Runs `caduceus register`: opens one's account on SUP, and checks that the account is one's own
+// (client/network/joining.h).
+Result<void> open_account(const RegisterOptions& options) {
+  TRY(QueryContext asker, options.open());
+  TRY(const OwnAccount account,
+      register_member({options.directory, asker.member, asker.passphrase, options.authority, asker.genesis, asker.client},
+                      Speaker(language_of(options.language))));
+  show(options.json, {{"identity", options.say(Phrase::registered), to_string(account.identity)},
+                      {"height", options.say(Phrase::in_block_of_height), account.opened.value()},
+                      {"network", options.say(Phrase::network), to_hex(asker.genesis.network())}});
+  return {};
+}
+
+}  // namespace
+
+void add_enrol(const Command& app) {
+  add_command<EnrolOptions>(app, "enrol", "get an identity's keys from the authority, or from the hospitals",
+                            "enrol --token h1.token --dir h1 --passphrase-file passphrase", enrol_member);
+}
+
+void add_register(const Command& app) {
+  add_command<RegisterOptions>(
+      app, "register", "open your account on SUP, and see that it is yours",
+      "register --dir h1 --genesis genesis --pkg pkg.example:7000 --node h1=h1.example:7001 --node h2=h2.example:7001", open_account);
+}
+
+}  // namespace caduceus

@@ -1,0 +1,48 @@
+// Declares the public door that `caduceus hospital serve` opens: there everybody, from anywhere, may look at both
+// chains and check receipts, and patients get the wallet that runs in their browsers.
+#pragma once
+
+#include "app/terminal.h"
+#include "client/network/network_file.h"
+#include "explorer/explorer.h"
+#include "explorer/wallet_door.h"
+#include "host/runtime/system.h"
+
+namespace caduceus {
+
+// Options of a command that has a door.
+struct DoorOptions {
+  std::string place, url;
+  std::filesystem::path certificate, key;
+
+  void declare(const Command& command);
+};
+
+class PublicDoor {
+ public:
+  // Listens; who comes waits until start(). Returns nothing without --door. Errors: no address of this computer, or one
+  // that is taken; what is wrong with the certificate. REQUIRES: what `source` refers to outlives the door.
+  [[nodiscard]] static Result<std::unique_ptr<PublicDoor>> open(const DoorOptions& options, const Explorer::Source& source,
+                                                                const Network& network, TlsCredentials hospital,
+                                                                const LanguageOption& words);
+  PublicDoor(const PublicDoor&) = delete;
+  PublicDoor& operator=(const PublicDoor&) = delete;
+  ~PublicDoor();
+
+  void start();
+  // Returns the address of the page, as this computer has it: "http://127.0.0.1:8080/chain".
+  [[nodiscard]] const std::string& link() const { return link_; }
+  // Returns where phones find the wallet: "https://h1.example/wallet/". Empty: without --door-url none is served.
+  [[nodiscard]] const std::string& wallet_link() const { return wallet_link_; }
+
+ private:
+  explicit PublicDoor(const Explorer::Source& source) : explorer_(source, random_) {}
+
+  SystemRandom random_;
+  Explorer explorer_;
+  std::optional<WalletDoor> wallets_;
+  std::unique_ptr<HttpServer> server_;
+  std::string link_, wallet_link_;
+};
+
+}  // namespace caduceus

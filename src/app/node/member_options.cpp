@@ -1,0 +1,39 @@
+#include "app/node/member_options.h"
+
+#include "client/consortium/member.h"
+
+namespace caduceus {
+
+void QueryOptions::declare(const Command& command) {
+  command.add_option("--dir", directory, "your folder: a hospital's, a doctor's").required();
+  command.add_option("--genesis", genesis, "the consortium's genesis; the folder of who has a node has one");
+  command.add_option("--node", nodes, "a node to be asked, h2=HOST:PORT; several are tried in turn. Who has one asks that by default");
+  passphrase.declare(command);
+  command.add_flag("--json", json, "print one JSON object");
+}
+
+Result<QueryOptions::Opened> QueryOptions::open(const std::string& chain, Language language) const {
+  const NodeFolder folder(directory, chain);
+  TRY(sup::Genesis of, genesis.empty() ? folder.genesis() : load<sup::Genesis>(genesis, "a genesis"));
+  TRY(SecretBytes words, passphrase.read(say(language, Phrase::your_passphrase)));
+  TRY(MemberSecrets secrets, MemberFolder(directory).open(words));
+  std::vector<std::string> asked = nodes;
+  if (asked.empty()) {
+    TRY(const NodeConfig config, folder.config());
+    const Identity& self = secrets.known.identity;
+    const std::string own = self.name.value + "=";
+    for (const std::string& node : config.nodes) {
+      if (node.starts_with(own) || node.starts_with(std::string(name(self.role)) + ":" + own)) asked.push_back(node);
+    }
+    if (asked.empty()) return failure(say(language, Phrase::which_node));
+  }
+  return Opened{std::move(of), std::move(secrets), std::move(words), std::move(asked), language};
+}
+
+Result<QueryContext> QueryOptions::open(Language language) const {
+  TRY(Opened opened, open("sup", language));
+  TRY(SupClient client, SupClient::make(opened.genesis, opened.member.credentials(), opened.nodes, genesis.empty() ? directory : ""));
+  return QueryContext{std::move(opened.genesis), std::move(opened.member), std::move(opened.passphrase), std::move(client)};
+}
+
+}  // namespace caduceus

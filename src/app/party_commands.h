@@ -1,0 +1,109 @@
+// Makes the commands that parties have in common: one for each operation in a party's table, and `start`.
+#pragma once
+
+#include <cstdlib>
+#include <iostream>
+
+#include "app/terminal.h"
+#include "client/consortium/enrolling.h"
+#include "client/consortium/enrolment.h"
+#include "client/operation/operation.h"
+
+namespace caduceus {
+
+// What every command of a party takes. S is Wallet, DoctorSession or Desk.
+template <class S>
+struct SessionOptions : LanguageOption {
+  std::filesystem::path directory;
+  PassphraseOptions passphrase;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command.add_option("--dir", directory, std::string(S::folder_is)).required();
+    passphrase.declare(command);
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+  [[nodiscard]] Result<SecretBytes> read_passphrase() const { return passphrase.read(say(S::asks_passphrase)); }
+  // Opens the session. Its progress is said on standard error.
+  [[nodiscard]] Result<std::unique_ptr<S>> open() const {
+    TRY(SecretBytes words, read_passphrase());
+    return open(std::move(words));
+  }
+  [[nodiscard]] Result<std::unique_ptr<S>> open(SecretBytes words) const {
+    TRY(auto session, S::open(directory, std::move(words), language_of(language)));
+    session->on_progress([](const std::string& how_far) { std::cerr << how_far << '\n'; });
+    return session;
+  }
+};
+
+// Makes the commands of a party out of its table of operations: each opens the session, runs the operation, and shows
+// its answer.
+// Adds a command an operation. An operation of two words is in the group of the first one, which is there already.
+template <class S>
+void add_operations(const Command& party, const std::vector<Operation<S>>& table) {
+  for (const Operation<S>& one : table) {
+    const std::size_t space = one.name.find(' ');
+    const Command group = space == std::string::npos ? party : party.add_group(one.name.substr(0, space), "");
+    const Command command = group.add_command(one.name.substr(space + 1), one.description, one.example);
+    auto access = std::make_shared<SessionOptions<S>>();
+    access->declare(command);
+    command.runs([access, run = one.begin(command)]() -> Result<void> {
+      TRY(const auto session, access->open());
+      TRY(const Report report, run(*session));
+      return show_report(access->json, report);
+    });
+  }
+}
+
+void add_patient_start(const Command& patient);
+void add_doctor_start(const Command& doctor);
+
+// What `caduceus patient start` and `caduceus doctor start` have in common: one invitation takes a newcomer from
+// nothing to the first screen.
+struct StartOptions : LanguageOption {
+  std::string invitation;
+  std::filesystem::path directory;
+  PassphraseOptions passphrase;
+  bool json = false;
+
+  void declare(const Command& command) {
+    command
+        .add_option("--invitation,invitation", invitation,
+                    "what your hospital gave you: the text, a link that ends in it, or a file with it")
+        .required();
+    command.add_option("--dir", directory, "your folder; by default one under caduceus in your home").makes_file();
+    passphrase.declare(command);
+    declare_language(command);
+    command.add_flag("--json", json, "print one JSON object");
+  }
+  // Returns the folder that the person has chosen, or the role's in her home.
+  [[nodiscard]] Result<std::filesystem::path> folder(Role role) const {
+    if (!directory.empty()) return directory;
+    const char* const home = std::getenv("HOME");  // NOLINT(concurrency-mt-unsafe): nobody sets it
+    if (home == nullptr || *home == '\0') return fail(Phrase::start_where);
+    return std::filesystem::path(home) / "caduceus" / std::string(name(role));
+  }
+};
+
+// Start is start_patient() or start_doctor().
+using Start = Result<Report> (*)(const StartInvitation&, const std::filesystem::path&, SecretBytes, const Speaker&);
+
+inline Result<void> check_invited(const StartInvitation& invitation, Role role, const Speaker& speaker) {
+  if (invitation.newcomer.role == role) return {};
+  return speaker.fail(role == Role::patient ? Phrase::invitation_for_doctor : Phrase::invitation_for_patient);
+}
+
+inline Result<void> start(const StartOptions& options, Role role, Start work) {
+  const Speaker speaker(language_of(options.language), [](const std::string& how_far) { std::cerr << how_far << '\n'; });
+  TRY(const StartInvitation invitation, find_invitation(options.invitation, speaker));
+  TRY_VOID(check_invited(invitation, role, speaker));
+  TRY(const std::filesystem::path folder, options.folder(role));
+  const bool is_new = enrolment_in(MemberFolder(folder)) == Enrolment::none;
+  const std::string again = is_new ? speaker.say(Phrase::the_same_again) : "";
+  TRY(SecretBytes words, options.passphrase.read(speaker.say(is_new ? Phrase::start_new_passphrase : Phrase::your_passphrase), again));
+  TRY(const Report report, work(invitation, folder, std::move(words), speaker));
+  return show_report(options.json, report);
+}
+
+}  // namespace caduceus

@@ -1,0 +1,118 @@
+// Makes a doctor's folder from an invitation or a backup, and makes that backup (`doctor backup`): says which tables and
+// files it has, and what a restored folder waits for.
+#include "client/doctor/doctor_folder.h"
+
+#include "client/doctor/doctor_operations.h"
+#include "client/network/chain_reader.h"
+#include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/patient_names.h"
+#include "host/runtime/system.h"
+#include "host/store/public_file.h"
+
+namespace caduceus {
+namespace {
+
+// Returns the licence that the folder has, which may be a newer one, or else the invitation's.
+Result<SignedLicence> take_licence(const StartInvitation& invitation, const std::filesystem::path& folder, const SecretBytes& passphrase,
+                                   const Speaker& speaker) {
+  const std::filesystem::path path = folder / "licence";
+  if (std::filesystem::exists(path)) return load<SignedLicence>(path, "a licence");
+  TRY(ChainReader chains, ChainReader::open(folder, passphrase));
+  TRY(const auto hospital, chains.sup().account(invitation.hospital));
+  if (!hospital.value) return speaker.fail(Phrase::no_account_on_sup, {to_string(invitation.hospital)});
+  const VerificationKey& key = hospital.value->key;
+  const SignedLicence licence = invitation.licence_by(key.public_point);
+  const auto is_good = verify_licence(chains.genesis().authority.parameters.signing, key, licence, wall_clock());
+  if (!is_good) return speaker.refuse(Phrase::the_licence, is_good.error());
+  TRY_VOID(write_durably(path, encode(licence), IfExists::fail));
+  return licence;
+}
+
+using roles::TableId;
+
+constexpr TableId first_table = 40;  // a doctor's (core/roles/doctor/doctor_*.h)
+constexpr TableId last_table = 91;  // 60 to 89 are a patient's, and no doctor's folder has one
+// The tables that a backup has. It has none of the secrets of requests and cases: they are erased once they were used
+// (R14), and a backup would keep them for ever.
+constexpr std::tuple kept_tables{roles::doctor_outbox,     roles::doctor_outbox_next, roles::doctor_patients,        roles::doctor_slots,
+                                 roles::doctor_deliveries, roles::doctor_agreements,  roles::doctor_questions,       roles::doctor_grants,
+                                 roles::written_digests,   roles::written_records,    roles::doctor_grant_histories, roles::patient_names,
+                                 roles::doctor_mail_read,  roles::doctor_accesses,    roles::patient_numbers};
+// The last one makes the folder a doctor's.
+constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
+
+bool is_doctors_entry(TableId table, ByteView key, ByteView value) {
+  const auto is_of = [&]<class K, class V>(const roles::Table<K, V>& one) {
+    return one.id == table && decode<K>(key).has_value() && decode<V>(value).has_value();
+  };
+  return std::apply([&](const auto&... one) { return (is_of(one) || ...); }, kept_tables);
+}
+constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, first_table, last_table, is_doctors_entry};
+
+struct BackupInput {
+  std::filesystem::path out;
+
+  void declare(const Command& command) {
+    command.add_option("--out", out, "a new file, outside the doctor's folder: best on another disk").required().makes_file();
+  }
+};
+
+std::vector<Bytes32> agreements_of(const roles::WriteSet& step) {
+  std::vector<Bytes32> all;
+  step.for_each_under(roles::doctor_agreements, {}, [&](const Identity& /*patient*/, const Initiator& agreement) {
+    if (agreement.state() != AgreementState::waiting) all.push_back(sha256(encode(agreement.hello())));
+    return true;
+  });
+  return all;
+}
+
+Result<Report> back_up(DoctorSession& session, const BackupInput& input) {
+  const BackupSource source{doctors_contents, session.folder(), session.tables(), agreements_of(session.step())};
+  TRY(const BackedUp done,
+      write_backup(source, session.passphrase(), input.out, IfExists::fail, session.now(), session.random(), session.language()));
+  return Report{{"backup", session.say(Phrase::backup), input.out.string()},
+                {"entries", session.say(Phrase::entries), done.entries},
+                {"bytes", session.say(Phrase::bytes), done.bytes}};
+}
+
+// What the doctor signed since the backup is unknown: the restored folder signs again from the second epoch after now
+// (R5).
+Result<void> wait_for_slots(const std::filesystem::path& folder, roles::WriteSet& step) {
+  if (!std::filesystem::exists(folder / "licence")) return {};  // a doctor without a licence has signed nothing
+  TRY(const SignedLicence licence, load<SignedLicence>(folder / "licence", "a licence"));
+  TRY(const sup::Genesis genesis, load<sup::Genesis>(folder / "genesis", "a genesis"));
+  const SlotRules rules{.net = genesis.network(), .epoch_length = genesis.med.epoch_length, .run = 1};
+  SlotLedger ledger(rules, licence.licence.device, step.get(roles::doctor_slots, Byte{0}).value_or(SlotMark{}));
+  ledger.restored(wall_clock());
+  if (const auto mark = ledger.to_persist()) step.put(roles::doctor_slots, Byte{0}, *mark);
+  return {};
+}
+
+}  // namespace
+
+Result<Report> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
+                            const Speaker& speaker) {
+  TRY_VOID(join(invitation, folder, passphrase, speaker));
+  TRY(const SignedLicence signed_licence, take_licence(invitation, folder, passphrase, speaker));
+  const Licence& licence = signed_licence.licence;
+  Report report{{"identity", "", to_string(licence.doctor)},
+                {"hospital", "", to_string(licence.hospital)},
+                {"device", "", licence.device},
+                {"expires", "", licence.expires},
+                {"folder", "", folder.string()}};
+  report.say(speaker.say(Phrase::start_done_doctor, {licence.hospital.name.value, to_text(licence.expires), folder.string()}));
+  return report.say(speaker.say(Phrase::start_next, {"doctor", folder.string()}));
+}
+
+Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase, const std::filesystem::path& folder,
+                                Language language) {
+  return restore_backup(doctors_contents, from, passphrase, folder, language, wait_for_slots);
+}
+
+void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation("backup", "your whole folder in one file, under its passphrase",
+                            "doctor backup --dir dr-lee --out dr-lee.backup", back_up));
+}
+
+}  // namespace caduceus

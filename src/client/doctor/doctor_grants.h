@@ -1,0 +1,46 @@
+// Lets a doctor ask a patient for consent and hear what she says, and says in words what patients granted him and what
+// became of his requests.
+#pragma once
+
+#include "client/doctor/doctor_session.h"
+#include "client/words/phrases.h"
+#include "core/roles/doctor/doctor_grants.h"
+
+namespace caduceus {
+
+// Takes and reads the mail, and sends what waits: what a patient's wallet wrote may want an answer. Remembers when that
+// was.
+// Failure: the doctor's hospital, which keeps his mail, does not answer. Letters that could not be sent wait.
+[[nodiscard]] Result<void> exchange_mail(DoctorSession& session);
+
+// Whether the patient's wallet has agreed on keys with this doctor. Until then a question reaches her only after both
+// have synced once more.
+[[nodiscard]] bool has_agreed(const DoctorSession& session, const Identity& patient);
+
+struct PatientsAnswer {
+  roles::AnswerState state = roles::AnswerState::waits;
+  std::string words;  // of her denial
+  std::optional<roles::GrantId> grant;  // by which the records can be fetched
+};
+// Exchanges mail every few seconds until she has answered, or the time is over. Tells what is waited for, whenever that
+// changes. Between two exchanges the folder is left, so that other programs may use it.
+// REQUIRES: nobody else uses this session meanwhile.
+// Failure: the disk fails, or no such question was asked.
+[[nodiscard]] Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::QuestionId& question, Time until);
+
+// Returns the name that the agent remembers for a patient, if it does: a card has none.
+[[nodiscard]] std::optional<std::string> name_of_patient(const roles::WriteSet& view, const Identity& patient);
+// Returns "Ann Lee (4f3a9c02)": two patients may have one name. Of one without a name, returns her identity.
+[[nodiscard]] std::string patient_in_words(const roles::WriteSet& view, const Identity& patient);
+
+// Returns one sentence: who let him read where and for what, and what that is worth now.
+[[nodiscard]] std::string sentence_of(Language language, const roles::WriteSet& view, const Policy& policy,
+                                      const roles::GrantStanding& standing);
+// Returns one sentence: whom he asked for what and when, and what she said.
+[[nodiscard]] std::string sentence_of(Language language, const roles::WriteSet& view, const roles::AskedQuestion& asked);
+
+// Return the names of the same for programs: "in_force", "waits".
+[[nodiscard]] std::string name_of(roles::GrantState state);
+[[nodiscard]] std::string name_of(roles::AnswerState state);
+
+}  // namespace caduceus

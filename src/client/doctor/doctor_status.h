@@ -1,0 +1,29 @@
+// Keeps a doctor's agent current, and says what he should do now, so that no emergency finds out that he did not.
+#pragma once
+
+#include "client/doctor/doctor_session.h"
+#include "client/operation/report.h"
+#include "client/words/phrases.h"
+#include "core/crypto/registration.h"
+
+namespace caduceus {
+
+struct DoctorStanding {
+  Licence licence;
+  bool is_revoked = false;  // SUP has his hospital's word
+  bool has_hospital_gone = false;
+  bool wants_pin = false;  // his hospital backs no emergency of his until he has one
+  std::size_t deliveries = 0;  // of records that were signed, and are not in the chart
+  std::size_t letters = 0;  // that were not sent
+};
+
+// Returns a sentence for each, the most urgent first.
+[[nodiscard]] std::vector<std::string> warnings_of(Language language, const DoctorStanding& standing, Time now);
+
+// One exchange of a doctor's agent with the hospitals: `caduceus doctor sync`, and what `doctor serve` repeats.
+// Reads the mail, and sends what waits: letters, and records that were signed. What cannot be sent keeps nothing else
+// from it, and is in the report's `missing`: the next round tries again. The report has `letters` and `grants`.
+// Failure: the doctor's hospital, which keeps his mail, does not answer; the disk fails.
+[[nodiscard]] Result<Report> sync_round(DoctorSession& session);
+
+}  // namespace caduceus

@@ -1,0 +1,49 @@
+#include "client/doctor/doctor_status.h"
+
+#include <gtest/gtest.h>
+
+namespace caduceus {
+namespace {
+
+constexpr std::uint64_t one_day = 86'400'000;
+constexpr Time today{1'800'000'000'000};
+
+DoctorStanding in_order() {
+  DoctorStanding standing;
+  standing.licence.hospital = {Role::hospital, {"h2"}, 1};
+  standing.licence.expires = today + 200 * one_day;
+  return standing;
+}
+std::vector<std::string> said(const DoctorStanding& standing) { return warnings_of(Language::english, standing, today); }
+
+TEST(doctor_warnings, are_none_when_all_is_in_order) { EXPECT_TRUE(said(in_order()).empty()); }
+
+TEST(doctor_warnings, tell_of_a_licence_that_ends_or_has_ended) {
+  DoctorStanding standing = in_order();
+  standing.licence.expires = today + 3 * one_day;
+  ASSERT_EQ(said(standing).size(), 1U);
+  EXPECT_NE(said(standing).front().find("ends 2027-01-18"), std::string::npos) << said(standing).front();
+  EXPECT_NE(said(standing).front().find("h2"), std::string::npos);
+  standing.licence.expires = today;
+  ASSERT_EQ(said(standing).size(), 1U);
+  EXPECT_NE(said(standing).front().find("ended 2027-01-15"), std::string::npos) << said(standing).front();
+  standing.is_revoked = true;  // no new date helps him
+  ASSERT_EQ(said(standing).size(), 1U);
+  EXPECT_NE(said(standing).front().find("do not work there any more"), std::string::npos) << said(standing).front();
+}
+
+TEST(doctor_warnings, begin_with_what_would_stop_an_emergency) {
+  DoctorStanding standing = in_order();
+  standing.letters = 2;
+  standing.deliveries = 1;
+  standing.wants_pin = true;
+  const auto all = said(standing);
+  ASSERT_EQ(all.size(), 3U);
+  EXPECT_NE(all[0].find("PIN"), std::string::npos) << all[0];
+  EXPECT_NE(all[1].find("1"), std::string::npos) << all[1];
+  EXPECT_NE(all[2].find("2"), std::string::npos) << all[2];
+  EXPECT_EQ(warnings_of(Language::chinese, standing, today).size(), 3U);
+}
+
+}  // namespace
+}  // namespace caduceus

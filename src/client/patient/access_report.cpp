@@ -1,0 +1,254 @@
+// caduceus patient accesses: who read what, as hospitals and SUP say (docs/protocol.md §7).
+#include "client/patient/access_report.h"
+
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "client/patient/patient_operations.h"
+#include "client/patient/patient_sync.h"
+#include "client/patient/wallet.h"
+#include "core/base/shown_text.h"
+#include "core/roles/emergency_reasons.h"
+#include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_matching.h"
+
+namespace caduceus {
+namespace {
+
+using namespace roles;
+namespace pat = roles::patient;
+using nlohmann::json;
+
+struct ConcernWords {
+  pat::AccessConcern concern;
+  std::string_view name;
+  Phrase phrase;
+};
+constexpr auto concerns = std::to_array<ConcernWords>({
+    {pat::AccessConcern::not_answered, "not_answered", Phrase::concern_not_answered},
+    {pat::AccessConcern::not_on_sup, "not_on_sup", Phrase::concern_not_on_sup},
+    {pat::AccessConcern::not_granted, "not_granted", Phrase::concern_not_granted},
+    {pat::AccessConcern::after_revocation, "after_revocation", Phrase::concern_after_revocation},
+    {pat::AccessConcern::not_signed, "not_signed", Phrase::concern_not_signed},
+    {pat::AccessConcern::other_log, "other_log", Phrase::concern_other_log},
+    {pat::AccessConcern::other_records, "other_records", Phrase::concern_other_records},
+    {pat::AccessConcern::not_in_force, "not_in_force", Phrase::concern_not_in_force},
+    {pat::AccessConcern::too_many_uses, "too_many_uses", Phrase::concern_too_many_uses},
+});
+
+// Returns nullptr for no concern.
+const ConcernWords* concern_words(pat::AccessConcern concern) {
+  const auto found = std::ranges::find(concerns, concern, &ConcernWords::concern);
+  return found == concerns.end() ? nullptr : &*found;
+}
+
+template <class Id>
+Bytes bytes_of(const Id& id) {
+  return {id.begin(), id.end()};
+}
+
+std::string reason_in_words(Language language, std::uint16_t code) {
+  const roles::EmergencyReason* const reason = roles::reason_of(code);
+  if (reason == nullptr) return say(language, Phrase::for_reason, {std::to_string(code)});
+  return std::string(language == Language::chinese ? reason->chinese : reason->english);
+}
+
+// "h2:1.2 (2016-03-11 Emergency admission), h2:1.3"
+std::string accessed_in_words(const roles::WriteSet& step, const pat::Access& access) {
+  const std::vector<std::string> titles = titles_of(step, access);
+  std::string all;
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    all += (i == 0 ? "" : ", ") + to_string(access.records[i]);
+    if (const std::string title = one_line(titles[i]); !title.empty()) all += " (" + title + ")";
+  }
+  return all;
+}
+
+// What was done. Nobody knows of a request that no hospital's log has whether it was answered.
+std::string deed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access, const std::string& doctor) {
+  const std::string hospital = short_name(access.hospital);
+  if (!access.emergency)
+    return say(language, Phrase::access_consented, {doctor, hospital, one_line(access.purpose), accessed_in_words(step, access)});
+  const std::string reason = access.is_on_sup ? reason_in_words(language, access.reason) : say(language, Phrase::no_reason_known);
+  if (*access.emergency == EmergencyKind::open) return say(language, Phrase::access_opened, {doctor, reason});
+  return say(language, access.is_in_log ? Phrase::access_read : Phrase::access_asked, {doctor, reason, accessed_in_words(step, access)});
+}
+
+constexpr std::size_t shown_digits = 8;  // of a request's hash: enough for caduceus patient dispute
+
+struct AccessesInput : ListInput {
+  std::optional<std::uint64_t> newest;
+
+  void declare(const Command& command) {
+    ListInput::declare(command);
+    command.add_option("--newest", newest, "at most so many, the newest first").positive();
+  }
+};
+
+// Lists whoever may have given something of hers out: hospitals that she visited, and those that hold her keyslot. Any
+// member may have helped to open a slot of version 3, since a doctor can bring it.
+std::set<Identity> keepers(Wallet& wallet) {
+  const WriteSet step = wallet.step();
+  const auto visited = pat::visited(step);
+  std::set<Identity> all(visited.begin(), visited.end());
+  const auto vault = pat::vault_of(step);
+  if (!vault) return all;
+  if (!vault->slot.keyslot) wallet.chains().look_for_epochs();
+  const std::vector<Identity> holders = vault->slot.keyslot ? vault->holders.items : wallet.chains().hospitals();
+  all.insert(holders.begin(), holders.end());
+  return all;
+}
+
+// Reads her chain of a hospital's access log, on from where she has it.
+Result<void> read_log(Wallet& wallet, const Identity& hospital) {
+  TRY(const Party party, wallet.party(hospital));
+  const bool is_only_holder = pat::has_matching_slot(wallet.step()) && !pat::visit_at(wallet.step(), hospital);
+  for (std::uint64_t after = pat::ask_log_after(wallet.step(), hospital);;) {
+    RecordRequest request = is_only_holder ? RecordRequest(about_slot(AskOpenings{after})) : AskAccesses{after};
+    TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, std::move(request)));
+    WriteSet step = wallet.step();
+    for (const SignedLogEntry& entry : page.entries.items) {
+      const auto taken = pat::take_entry(step, wallet.self(), party.key, entry);
+      if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
+    }
+    TRY_VOID(wallet.commit(step));
+    if (page.is_all) return {};
+    const std::uint64_t read = page.entries.items.empty() ? after : page.entries.items.back().entry.of_patient;
+    if (read <= after) return wallet.refused(Phrase::log_refused, Reject::access_log);
+    after = read;
+  }
+}
+
+std::string access_kind(const pat::Access& access) {
+  if (!access.emergency) return "consented";
+  return *access.emergency == EmergencyKind::open ? "opened" : "read";
+}
+
+json to_json(const WriteSet& step, const pat::Access& access, const Asker& asker, const std::string& sentence) {
+  std::vector<std::string> records;
+  for (const pat::RecordName& name : access.records) records.push_back(to_string(name));
+  json shown{{"time", access.time.value()},         {"sentence", sentence},
+             {"doctor", short_name(access.doctor)}, {"doctor_of", short_name(asker.employer)},
+             {"signed", asker.is_signed},           {"hospital", short_name(access.hospital)},
+             {"kind", access_kind(access)},         {"records", records},
+             {"titles", titles_of(step, access)},   {"reason", access.reason},
+             {"purpose", access.purpose},           {"on_sup", access.is_on_sup},
+             {"in_log", access.is_in_log},          {"disputed", access.is_disputed},
+             {"concern", name_of(access.concern)}};
+  if (access.grant) shown["grant"] = to_hex(*access.grant);
+  if (access.htxu) shown["htxu"] = to_hex(*access.htxu);
+  return shown;
+}
+
+json disputes_json(const WriteSet& step) {
+  json all = json::array();
+  for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
+    all.push_back({{"dispute", to_hex(dispute.hash())},
+                   {"htxu", to_hex(dispute.transaction.terms.htxu)},
+                   {"hospital", short_name(dispute.hospital)},
+                   {"words", dispute.words.value},
+                   {"reply", dispute.reply ? json(dispute.reply->value) : json()},
+                   {"answered", dispute.is_answered}});
+  }
+  return all;
+}
+
+// Asks every hospital that may have given something out, and SUP. Returns what could not be asked.
+std::vector<std::string> ask_everybody(Wallet& wallet) {
+  std::vector<std::string> troubles;
+  for (const Identity& hospital : keepers(wallet)) {
+    if (const auto read = read_log(wallet, hospital); !read) troubles.push_back(short_name(hospital) + ": " + wallet.say(read.error()));
+  }
+  if (const auto looked = hold_accesses_against_sup(wallet); !looked) troubles.push_back("SUP: " + wallet.say(looked.error()));
+  return troubles;
+}
+
+Result<Report> accesses(Wallet& wallet, const AccessesInput& input) {
+  std::vector<std::string> troubles;
+  if (!input.is_offline) troubles = ask_everybody(wallet);
+  const bool is_complete = !input.is_offline && troubles.empty();
+
+  const WriteSet step = wallet.step();
+  const Askers askers(step);
+  std::vector<pat::Access> shown = pat::accesses_of(step);
+  if (input.newest) {
+    std::ranges::reverse(shown);
+    shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
+  }
+  json all = json::array();
+  std::vector<Shown> lines;
+  for (const pat::Access& access : shown) {
+    const Asker asker = askers.of(access);
+    std::string sentence = access_in_words(wallet.language(), step, access, asker);
+    all.push_back(to_json(step, access, asker, sentence));
+    if (access.htxu) sentence += " [" + to_hex(*access.htxu).substr(0, shown_digits) + "]";
+    lines.push_back({"", to_text(access.time), std::move(sentence)});
+  }
+  for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
+    if (!dispute.reply) continue;
+    const std::string request = to_hex(dispute.transaction.terms.htxu).substr(0, shown_digits);
+    lines.push_back({"", request, wallet.say(Phrase::answered, {one_line(dispute.reply->value)})});
+  }
+
+  Report report{{"accesses", "", std::move(all)}, {"disputes", "", disputes_json(step)}, {"complete", "", is_complete}};
+  for (Shown& line : lines) report.add(std::move(line));
+  if (input.is_offline) {
+    add_freshness(wallet, look_first(wallet, true), report);
+  } else {
+    report.add({"", wallet.say(Phrase::complete), wallet.say(is_complete ? Phrase::yes : Phrase::no)});
+  }
+  report.troubles = std::move(troubles);
+  return report;
+}
+
+}  // namespace
+
+Askers::Askers(const roles::WriteSet& step) {
+  for (const pat::LoggedAccess& one : pat::logged_accesses(step)) {
+    const auto* const consented = one.consented();
+    const Bytes right = consented != nullptr ? bytes_of(consented->policy.id) : bytes_of(one.emergency().htxu);
+    const Licence& licence = one.licence();
+    const bool is_signed = step.get(pat::verified_requests, entry_hash(one.entry)) == true;
+    const auto [place, is_new] =
+        all_.try_emplace({one.hospital, one.entry.time, licence.doctor, right}, Asker{is_signed, licence.hospital});
+    if (!is_new) place->second.is_signed = place->second.is_signed && is_signed;
+  }
+}
+
+Asker Askers::of(const pat::Access& access) const {
+  const Bytes right = access.grant ? bytes_of(*access.grant) : access.htxu ? bytes_of(*access.htxu) : Bytes();
+  const auto found = all_.find({access.hospital, access.time, access.doctor, right});
+  if (access.is_in_log && found != all_.end()) return found->second;
+  return {access.is_on_sup, access.hospital};
+}
+
+std::string access_in_words(Language language, const roles::WriteSet& step, const pat::Access& access, const Asker& asker) {
+  const std::string doctor = say(language, Phrase::doctor_of, {short_name(access.doctor), short_name(asker.employer)});
+  std::string text = deed_in_words(language, step, access, doctor);
+  const std::string next = language == Language::chinese ? "；" : "; ";
+  if (const ConcernWords* const concern = concern_words(access.concern))
+    text += next + say(language, concern->phrase, {short_name(access.hospital)});
+  if (access.is_disputed) text += next + say(language, Phrase::disputed);
+  return text;
+}
+
+std::string_view name_of(pat::AccessConcern concern) {
+  const ConcernWords* const words = concern_words(concern);
+  return words == nullptr ? std::string_view() : words->name;
+}
+
+std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Access& access) {
+  std::vector<std::string> titles;
+  for (const pat::RecordName& name : access.records) {
+    const auto record = pat::record_at(step, name);
+    titles.push_back(record ? record->notice.title.value : "");
+  }
+  return titles;
+}
+
+void add_accesses(std::vector<Operation<Wallet>>& table) {
+  table.push_back(
+      operation("accesses", "who read what, when and why: hospitals' logs, held against SUP", "patient accesses --dir pat-a", accesses));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,180 @@
+// caduceus patient records: what her hospitals keep of her, and where it stands on MED.
+#include "client/patient/own_records.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "client/patient/patient_operations.h"
+#include "client/patient/patient_sync.h"
+#include "client/patient/wallet.h"
+#include "core/base/shown_text.h"
+#include "core/base/sort_by.h"
+#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_records.h"
+#include "host/fhir/visits.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+using nlohmann::json;
+
+struct RecordsInput : ListInput {
+  bool verify = false;
+  std::optional<std::uint64_t> newest;
+
+  void declare(const Command& command) {
+    const Option offline = ListInput::declare(command);
+    command.add_flag("--verify", verify, "fail if MED cannot be asked where each of them stands").excludes(offline);
+    command.add_option("--newest", newest, "at most so many, the newest first").positive();
+  }
+};
+
+// Null of what is no FHIR, or too long to lie in the wallet.
+json kind_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  if (!record.notice.media_type.value.starts_with("application/fhir+json")) return nullptr;
+  const auto bytes = step.get(pat::record_bytes, record.htxm());
+  const std::string kind = bytes ? kind_in(as_text(bytes->value)) : "";
+  return kind.empty() ? json() : json(kind);
+}
+
+json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections) {
+  const auto indexed = step.get(pat::indexed_records, record.htxm());
+  const roles::RecordNotice& notice = record.notice;
+  const auto correction = corrections.find(record.htxm());
+  return {{"place", to_string(notice.place)},
+          {"hospital", short_name(record.name().hospital)},
+          {"htxm", to_hex(record.htxm())},
+          {"title", notice.title.value},
+          {"date", day_of(notice)},
+          {"kind", kind_of(step, record)},
+          {"media_type", notice.media_type.value},
+          {"size", notice.size},
+          {"doctor", short_name(notice.terms.doctor)},
+          {"written", notice.terms.written.value()},
+          {"state", state_name(record)},
+          {"height", record.on_med ? json(record.on_med->height.value()) : json()},
+          {"replaced_by", correction == corrections.end() ? json() : json(correction->second.by)},
+          {"withdrawn", correction != corrections.end() && correction->second.withdraws},
+          {"indexed", indexed && indexed->is_on_med}};
+}
+
+// The title is the doctor's text: it comes last.
+std::vector<std::string> row_of(Language language, const pat::HeldRecord& record, const Corrections& corrections, Time now) {
+  const std::string correction = correction_in_words(language, corrections, record.htxm());
+  return {day_of(record.notice), to_string(record.name()), short_name(record.notice.terms.doctor),
+          correction.empty() ? state_in_words(language, record, now) : correction, title_after_day(record.notice)};
+}
+
+// Asks MED where the records stand that are not confirmed yet.
+Result<void> look_on_med(Wallet& wallet, const RecordsInput& input, std::vector<std::string>& troubles) {
+  const auto looked = input.is_offline ? Result<void>{} : look_at_records(wallet);
+  if (input.verify) {
+    TRY_VOID(looked);
+    return look_at_calls(wallet);
+  }
+  if (!looked) troubles.push_back(wallet.say(Phrase::chain_not_asked, {wallet.say(looked.error())}));
+  return {};
+}
+
+Result<Report> records(Wallet& wallet, const RecordsInput& input) {
+  Freshness freshness = look_first(wallet, input.is_offline);
+  TRY_VOID(look_on_med(wallet, input, freshness.troubles));
+  const roles::WriteSet step = wallet.step();
+  std::vector<pat::HeldRecord> shown = pat::records_of(step);
+  if (input.newest) {
+    put_newest_first(shown);
+    shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
+  }
+  const Corrections corrections = corrections_of(step);
+  json all = json::array();
+  for (const pat::HeldRecord& record : shown) all.push_back(to_json(step, record, corrections));
+
+  // People read a whole list to its end, where the newest stands.
+  if (!input.newest) {
+    put_newest_first(shown);
+    std::ranges::reverse(shown);
+  }
+  std::vector<std::vector<std::string>> rows;
+  for (const pat::HeldRecord& record : shown) rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
+  Report report{{"records", "", std::move(all)}};
+  report.say_in_columns(rows);
+  if (rows.empty()) report.say(wallet.say(Phrase::no_records_yet));
+  add_freshness(wallet, freshness, report);
+  return report;
+}
+
+}  // namespace
+
+// The day begins what the index says of a record.
+std::string day_of(const roles::RecordNotice& notice) { return pat::entry_keywords(notice, {}).front().value.substr(0, 10); }
+
+std::string title_after_day(const roles::RecordNotice& notice) {
+  std::string title = one_line(notice.title.value);
+  const std::string day = day_of(notice) + " ";
+  return title.starts_with(day) ? title.substr(day.size()) : title;
+}
+
+void put_newest_first(std::vector<pat::HeldRecord>& records) {
+  std::vector<std::tuple<std::string, Time, std::size_t>> order;
+  for (const pat::HeldRecord& record : records) order.emplace_back(day_of(record.notice), record.notice.terms.written, order.size());
+  sort_by(order, {}, std::greater());
+  std::vector<pat::HeldRecord> sorted;
+  for (const auto& [day, written, i] : order) sorted.push_back(std::move(records[i]));
+  records = std::move(sorted);
+}
+
+std::string kind_in(std::string_view text) {
+  constexpr std::string_view before = R"("resourceType":")";
+  constexpr std::size_t longest = 64;
+  std::string first;
+  bool has_visit = false;
+  for (std::size_t at = text.find(before); at != std::string_view::npos; at = text.find(before, at)) {
+    at += before.size();
+    fhir::Resource found;
+    found.type = text.substr(at, std::min(longest, text.find('"', at) - at));
+    if (found.type == "Composition") return found.type;
+    has_visit = has_visit || found.type == "Encounter";
+    if (first.empty() && found.type != "Bundle" && !fhir::is_context(found)) first = found.type;
+  }
+  return has_visit ? "Encounter" : first;
+}
+
+std::string state_name(const pat::HeldRecord& record) {
+  if (record.erased) return "erased";
+  if (!record.on_med) return "not on chain";
+  return record.on_med->is_final ? "anchored" : "in a block";
+}
+
+std::string state_in_words(Language language, const pat::HeldRecord& record, Time now) {
+  constexpr std::uint64_t long_ago = 600'000;  // ms: a record is on the chain after some seconds
+  if (record.erased) return say(language, Phrase::erased);
+  if (record.on_med) return say(language, record.on_med->is_final ? Phrase::record_confirmed : Phrase::record_in_block);
+  if (record.notice.terms.written + long_ago > now) return say(language, Phrase::record_on_its_way);
+  return say(language, Phrase::record_late, {short_name(record.notice.terms.hospital)});
+}
+
+Corrections corrections_of(const roles::WriteSet& step) {
+  Corrections all;
+  step.for_each_under(pat::record_notes, {}, [&](const TransactionHash& later, const roles::RecordNote& note) {
+    if (!note.replaces || *note.replaces == later) return true;
+    const auto by = step.get(pat::records_by_hash, later);
+    const auto earlier = step.get(pat::records_by_hash, *note.replaces);
+    if (by && earlier && by->hospital == earlier->hospital) all[*note.replaces] = {to_string(*by), note.withdraws};
+    return true;
+  });
+  return all;
+}
+
+std::string correction_in_words(Language language, const Corrections& all, const TransactionHash& htxm) {
+  const auto found = all.find(htxm);
+  if (found == all.end()) return "";
+  return found->second.withdraws ? say(language, Phrase::record_withdrawn) : say(language, Phrase::record_replaced_by, {found->second.by});
+}
+
+void add_records(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation("records", "your records: date, hospital, title, and whether they are on the chain",
+                            "patient records --dir pat-a", records));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,131 @@
+
+#include "core/roles/hospital/hospital_backing.h"
+
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_patients.h"
+
+namespace caduceus::roles {
+namespace {
+
+DoctorBackings backings_of(const WriteSet& step, const Identity& doctor) {
+  return step.get(doctor_backings, doctor).value_or(DoctorBackings{});
+}
+
+std::uint32_t backings_today(const DoctorBackings& kept, Time now) { return kept.day == now.value() / day_length ? kept.backings : 0; }
+
+}  // namespace
+
+void require_confirmations(WriteSet& step, bool are_required) { step.put(confirmation_rule, Byte{0}, are_required); }
+
+bool are_confirmations_required(const WriteSet& step) { return step.get(confirmation_rule, Byte{0}).value_or(false); }
+
+std::optional<G2> pin_key_of(const WriteSet& step, const Identity& doctor) { return backings_of(step, doctor).key; }
+
+Checked<void> keep_pin_key(WriteSet& step, const Identity& doctor, const G2& key) {
+  DoctorBackings kept = backings_of(step, doctor);
+  if (kept.key && *kept.key != key) return reject(Reject::pin_taken);
+  kept.key = key;
+  step.put(doctor_backings, doctor, kept);
+  return {};
+}
+
+void reset_pin_key(WriteSet& step, const Identity& doctor) {
+  DoctorBackings kept = backings_of(step, doctor);
+  kept.key.reset();
+  step.put(doctor_backings, doctor, kept);
+}
+
+Checked<void> check_confirmation(const std::optional<G2>& key, bool is_required, const TransactionHash& htxu,
+                                 const std::optional<G1>& confirmation) {
+  if (!key || !confirmation) return is_required ? reject(Reject::backing_unconfirmed) : Checked<void>();
+  if (!verify_part(AffineG2(*key), htxu, *confirmation)) return reject(Reject::backing_unconfirmed);
+  return {};
+}
+
+Checked<void> check_backing_limit(const WriteSet& step, const Identity& doctor, Time now) {
+  if (backings_today(backings_of(step, doctor), now) >= most_backings_a_day) return reject(Reject::backing_limit);
+  return {};
+}
+
+Checked<std::uint32_t> count_backing(WriteSet& step, const Identity& doctor, Time now) {
+  TRY_VOID(check_backing_limit(step, doctor, now));
+  DoctorBackings kept = backings_of(step, doctor);
+  kept.backings = backings_today(kept, now) + 1;
+  kept.day = now.value() / day_length;
+  step.put(doctor_backings, doctor, kept);
+  return kept.backings;
+}
+
+Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const DisputeWords& said,
+                           const std::optional<sup::DisputeRecord>& dispute, const std::optional<sup::EmergencyRecord>& emergency,
+                           const Identity& account) {
+  if (!dispute || !emergency || emergency->terms.hospital != hospital) return reject(Reject::request_unknown);
+  if (dispute->terms.account != account) return reject(Reject::caller_other);
+  if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
+  if (step.get(held_disputes, said.dispute)) return {};
+  step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
+  return {};
+}
+
+Checked<void> take_disputed_records(WriteSet& step, const Identity& patient, const DisputedRecords& records) {
+  const auto dispute = step.get(held_disputes, records.dispute);
+  if (!dispute) return reject(Reject::request_unknown);
+  if (dispute->said.patient != patient) return reject(Reject::caller_other);
+  step.put(disputed_records, records.dispute, records);
+  return {};
+}
+
+Checked<DisputeAnswerTerms> answer_dispute(WriteSet& step, const Identity& hospital, const AnswerDispute& answer, Time now) {
+  auto dispute = step.get(held_disputes, answer.dispute);
+  if (!dispute) return reject(Reject::request_unknown);
+  if (!dispute->answer) {
+    dispute->answer = answer.words;
+    step.put(held_disputes, answer.dispute, *dispute);
+  }
+  return DisputeAnswerTerms{hospital, answer.dispute, dispute_text_hash(dispute->answer->value), now};
+}
+
+void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
+  auto held = step.get(held_disputes, dispute);
+  CHECK(held && held->answer);
+  if (held->is_answered) return;
+  held->is_answered = true;
+  step.put(held_disputes, dispute, *held);
+  notify(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}});
+}
+
+std::vector<OpenDispute> disputes_of(const WriteSet& step) {
+  std::vector<OpenDispute> all;
+  step.for_each_under(held_disputes, {}, [&](const TransactionHash& dispute, HeldDispute held) {
+    all.push_back({dispute, held.htxu, std::move(held.said.words), held.is_answered});
+    return all.size() < 1024;
+  });
+  return all;
+}
+
+DisputeList disputes_in_context(const WriteSet& step, const EmergencyLookup& emergency_of, std::size_t most) {
+  DisputeList list{{disputes_of(step)}, {}};
+  auto& contexts = list.contexts.value.emplace().items;
+  for (const OpenDispute& one : list.disputes.items) {
+    const auto held = step.get(held_disputes, one.dispute);
+    const auto emergency = emergency_of(one.htxu);
+    CHECK(held.has_value());
+    if (!emergency) {  // A restored node has the words already, and SUP's blocks not yet.
+      list.contexts.value.reset();
+      return list;
+    }
+    DisputeList::Context context{
+        held->said.patient, emergency->terms.doctor, emergency->terms.ts3, emergency->terms.kind == EmergencyKind::open, {}};
+    if (auto records = step.get(disputed_records, one.dispute)) {
+      const std::size_t size = encode(*records).size();
+      if (size <= most) {
+        most -= size;
+        context.records = std::move(records->records);
+      }
+    }
+    contexts.push_back(std::move(context));
+  }
+  return list;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,127 @@
+#include "core/roles/hospital/hospital_backing.h"
+
+#include <gtest/gtest.h>
+
+#include "test/hospital_tables.h"
+#include "test/sharing.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct hospital_pins : testing::Test {
+  const Identity lee{Role::doctor, {"dr-lee.h1"}, 1};
+  const TransactionHash htxu{7};
+  SeededRng rng{3};
+  BlsKey key = BlsKey::random(rng);
+  BlsKey other = BlsKey::random(rng);
+  MemoryTables tables;
+  WriteSet step{tables};
+};
+
+TEST_F(hospital_pins, the_first_key_stays_until_it_is_reset) {
+  EXPECT_FALSE(pin_key_of(step, lee));
+  ASSERT_TRUE(keep_pin_key(step, lee, key.public_key));
+  EXPECT_TRUE(keep_pin_key(step, lee, key.public_key)) << "his request came twice";
+  EXPECT_EQ(keep_pin_key(step, lee, other.public_key).error(), Reject::pin_taken);
+  reset_pin_key(step, lee);
+  ASSERT_TRUE(keep_pin_key(step, lee, other.public_key));
+  EXPECT_EQ(pin_key_of(step, lee), other.public_key);
+}
+
+TEST_F(hospital_pins, a_confirmation_is_the_keys_signature_of_this_request) {
+  const G1 good = sign_part(key, htxu), of_another_request = sign_part(key, TransactionHash{8});
+  for (const bool is_required : {false, true}) {
+    EXPECT_TRUE(check_confirmation(key.public_key, is_required, htxu, good));
+    for (const G1& bad : {of_another_request, sign_part(other, htxu)}) {
+      EXPECT_EQ(check_confirmation(key.public_key, is_required, htxu, bad).error(), Reject::backing_unconfirmed);
+    }
+    // A doctor who has chosen no PIN, and one who keeps it to himself.
+    EXPECT_EQ(check_confirmation({}, is_required, htxu, good).has_value(), !is_required);
+    EXPECT_EQ(check_confirmation(key.public_key, is_required, htxu, {}).has_value(), !is_required);
+  }
+  EXPECT_EQ(check_confirmation({}, true, htxu, {}).error(), Reject::backing_unconfirmed);
+}
+
+TEST_F(hospital_pins, a_hospital_of_an_earlier_release_does_not_ask_for_them) {
+  EXPECT_FALSE(are_confirmations_required(step));
+  require_confirmations(step, true);
+  ASSERT_TRUE(keep_pin_key(step, lee, key.public_key));
+  EXPECT_TRUE(are_confirmations_required(step));
+  require_confirmations(step, false);
+  EXPECT_FALSE(are_confirmations_required(step));
+}
+
+TEST_F(hospital_pins, a_doctor_has_fifty_emergencies_a_day) {
+  const Time evening(20'000 * 86'400'000ULL - 1), morning = evening + 1;
+  for (std::uint32_t i = 1; i <= most_backings_a_day; ++i) EXPECT_EQ(count_backing(step, lee, evening), i);
+  EXPECT_EQ(check_backing_limit(step, lee, evening).error(), Reject::backing_limit);
+  EXPECT_EQ(count_backing(step, lee, evening).error(), Reject::backing_limit);
+  reset_pin_key(step, lee);
+  EXPECT_EQ(count_backing(step, lee, evening).error(), Reject::backing_limit) << "another PIN gives him no more of them";
+  EXPECT_TRUE(check_backing_limit(step, {Role::doctor, {"dr-chen.h1"}, 1}, evening));
+  EXPECT_EQ(count_backing(step, lee, morning), 1U);
+}
+
+struct dispute_context : testing::Test, HospitalTables {
+  dispute_context() {
+    emergency.terms.kind = EmergencyKind::read;
+    emergency.terms.doctor = doctor.signing.identity;
+    emergency.terms.hospital = employer.signing.identity;
+    emergency.terms.ts3 = now;
+    sup::DisputeRecord dispute;
+    dispute.terms = {account, htxu, dispute_text_hash("not I"), now};
+    step([&](WriteSet& writes) {
+      const DisputeWords said{id, self, card().party(), {"not I"}};
+      EXPECT_TRUE(take_dispute(writes, employer.signing.identity, said, dispute, emergency, account));
+    });
+  }
+  [[nodiscard]] DisputedRecords records() const { return {id, {{{hospital.signing.identity, {1, 2}, {"blood count"}}}}}; }
+  Checked<void> say(const Identity& who, const DisputedRecords& said) {
+    Checked<void> taken;
+    step([&](WriteSet& writes) { taken = take_disputed_records(writes, who, said); });
+    return taken;
+  }
+  [[nodiscard]] DisputeList list(std::size_t most = 1000) const {
+    return disputes_in_context(read(), [&](const TransactionHash& asked) { return asked == htxu ? is_on_sup : std::nullopt; }, most);
+  }
+
+  const Identity self = patient.signing.identity;
+  const Identity account{Role::patient_med, {"abc"}, 1};
+  const TransactionHash id{1}, htxu{7};
+  sup::EmergencyRecord emergency;
+  std::optional<sup::EmergencyRecord> is_on_sup;
+};
+
+TEST_F(dispute_context, says_who_when_and_what) {
+  ASSERT_TRUE(say(self, records()));
+  is_on_sup = emergency;
+  const DisputeList found = list();
+  ASSERT_EQ(found.disputes.items.size(), 1U);
+  ASSERT_TRUE(found.contexts.value);
+  const DisputeList::Context& context = found.contexts.value->items.at(0);
+  EXPECT_EQ(context.patient, self);
+  EXPECT_EQ(context.doctor, doctor.signing.identity);
+  EXPECT_EQ(context.time, now);
+  EXPECT_FALSE(context.is_opening);
+  ASSERT_EQ(context.records.items.size(), 1U);
+  EXPECT_EQ(context.records.items[0].title.value, "blood count");
+  // Where a frame has no room for the records, the rest is there.
+  EXPECT_TRUE(list(10).contexts.value->items.at(0).records.items.empty());
+}
+
+TEST_F(dispute_context, waits_for_sup) {
+  const DisputeList found = list();
+  EXPECT_EQ(found.disputes.items.size(), 1U);
+  EXPECT_FALSE(found.contexts.value);
+}
+
+TEST_F(dispute_context, is_the_patients_own) {
+  EXPECT_EQ(say(doctor.signing.identity, records()).error(), Reject::caller_other);
+  DisputedRecords unknown = records();
+  unknown.dispute = {2};
+  EXPECT_EQ(say(self, unknown).error(), Reject::request_unknown);
+}
+
+}  // namespace
+
+}  // namespace caduceus::roles
