@@ -15,7 +15,7 @@ struct Commands {
   std::uint64_t first = 1;
   Blob<command_size, 1U << 20U> bytes;
 
-  static auto fields(auto& self) { return std::tie(self.first, self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.first, self.bytes); }
   [[nodiscard]] std::uint64_t count() const { return bytes.value.size() / command_size; }
 };
 
@@ -23,7 +23,7 @@ struct Commands {
 struct Ordered {
   std::uint64_t last = 0;
 
-  static auto fields(auto& self) { return std::tie(self.last); }
+  static auto fields(auto& self, auto visit) { return visit(self.last); }
 };
 
 // OrderLedger orders the commands of one client. Its state is how many commands there were, and the hash over all of

@@ -14,7 +14,7 @@ namespace {
 struct Change {
   Text<1, 1U << 16U> key;
   std::optional<Blob<0, 1U << 30U>> value;  // nothing: it is erased
-  static auto fields(auto& self) { return std::tie(self.key, self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.value); }
 };
 
 class Folder {

@@ -13,7 +13,7 @@ namespace caduceus {
 template <class T>
 void for_each_field(T& value, const auto& visit) {
   if constexpr (HasFields<T>) {
-    std::apply([&](auto&... field) { (for_each_field(field, visit), ...); }, T::fields(value));
+    T::fields(value, [&](auto&... field) { (for_each_field(field, visit), ...); });
   } else if constexpr (requires { value.expose(); }) {
     for_each_field(value.expose(), visit);
   } else {
@@ -96,7 +96,7 @@ struct Places {
   template <class T>
   void look(const T& value) {
     if constexpr (HasFields<const T>) {
-      std::apply([&](const auto&... field) { (look(field), ...); }, T::fields(value));
+      T::fields(value, [&](const auto&... field) { (look(field), ...); });
     } else if constexpr (requires { value.expose(); }) {
       look(value.expose());
     } else {

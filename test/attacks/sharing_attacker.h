@@ -41,7 +41,7 @@ inline EmergencyRequest signed_again(const G1& ppub, const SigningKey& signer, c
 // b of a session.
 template <class Requester>
 const Scalar& b_of(const Requester& requester) {
-  return std::get<1>(Requester::fields(requester)).expose();
+  return std::get<1>(tied_fields(requester)).expose();
 }
 // a of the newest session that is remembered.
 template <class Memory>

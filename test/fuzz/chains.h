@@ -74,7 +74,7 @@ struct SnapshotHead {
   Text<1, 32> kind{"caduceus chains 1"};
   NetworkId net{};
   CommitProof sup;
-  static auto fields(auto& self) { return std::tie(self.kind, self.net, self.sup); }
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.net, self.sup); }
 };
 constexpr Byte head_piece = 0, sup_piece = 1, med_piece = 2, end_piece = 3;
 

@@ -167,14 +167,12 @@ class Mutator {
 
   template <HasFields T>
   void change(T& value) {
-    std::apply(
-        [&](auto&... field) {
-          if constexpr (sizeof...(field) > 0) {
-            std::uint64_t left = rng_.below(sizeof...(field));
-            static_cast<void>(((left-- == 0 ? (change(field), true) : false) || ...));
-          }
-        },
-        T::fields(value));
+    T::fields(value, [&](auto&... field) {
+      if constexpr (sizeof...(field) > 0) {
+        std::uint64_t left = rng_.below(sizeof...(field));
+        static_cast<void>(((left-- == 0 ? (change(field), true) : false) || ...));
+      }
+    });
   }
 
  private:

@@ -12,7 +12,7 @@ struct Part {
   std::uint8_t u8 = 0;
   std::optional<std::uint16_t> maybe;
 
-  static auto fields(auto& self) { return std::tie(self.u8, self.maybe); }
+  static auto fields(auto& self, auto visit) { return visit(self.u8, self.maybe); }
 };
 
 struct Sample {
@@ -27,8 +27,8 @@ struct Sample {
   List<List<Text<1, 2>, 2>, 3> nested;
   std::optional<Part> part;
 
-  static auto fields(auto& self) {
-    return std::tie(self.u32, self.u64, self.number, self.colour, self.fixed, self.blob, self.text, self.parts, self.nested, self.part);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.u32, self.u64, self.number, self.colour, self.fixed, self.blob, self.text, self.parts, self.nested, self.part);
   }
   // A rule between fields, beyond what their types say.
   [[nodiscard]] Checked<void> check() const {

@@ -197,7 +197,7 @@ struct Sent {
   std::uint32_t emr = 0;  // zeros behind the rest
   std::variant<RecordHead, Blob<0, 4096>> begin;  // or no head
 
-  static auto fields(auto& self) { return std::tie(self.off, self.piece, self.proof, self.emr, self.begin); }
+  static auto fields(auto& self, auto visit) { return visit(self.off, self.piece, self.proof, self.emr, self.begin); }
 };
 
 Bytes plain_of(const Sent& sent) {

@@ -30,11 +30,11 @@ void add_agreement(const Corpus& corpus) {
   corpus.add_value("responder", s.patient_side, "valid_patient");
   // Of another peer than the one whose Hello it pins: one that a request could be checked with, though it has no T_1'.
   Responder mixed = must(decode<Responder>(encode_secret(s.patient_side).expose()));
-  std::get<0>(Responder::fields(mixed)) = true;
-  std::get<2>(Responder::fields(mixed)) = s.patient.signing.verification_key();
+  std::get<0>(tied_fields(mixed)) = true;
+  std::get<2>(tied_fields(mixed)) = s.patient.signing.verification_key();
   corpus.add_value("responder", mixed, "another_peer");
   Initiator side = must(decode<Initiator>(encode_secret(s.initiator).expose()));
-  std::get<1>(Initiator::fields(side)) = world().doctor.signing.verification_key();
+  std::get<1>(tied_fields(side)) = world().doctor.signing.verification_key();
   corpus.add_value("initiator", side, "another_peer");
 }
 
@@ -67,7 +67,7 @@ void add_grants(const Corpus& corpus) {
   corpus.add_value("grant_request", request, "records_descending");
   corpus.add_value("grant_requester", s.requester);
   GrantRequester requester = must(decode<GrantRequester>(encode_secret(s.requester).expose()));
-  std::get<2>(GrantRequester::fields(requester)).items.pop_back();
+  std::get<2>(tied_fields(requester)).items.pop_back();
   corpus.add_value("grant_requester", requester, "factor_missing");
 
   corpus.add_value("grant_memory", GrantMemory{}, "valid_new");

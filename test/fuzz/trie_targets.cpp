@@ -22,7 +22,7 @@ struct MerkleClaim {
   std::uint8_t leaf = 0;
   MerkleProof proof;
 
-  static auto fields(auto& self) { return std::tie(self.last, self.leaf, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.last, self.leaf, self.proof); }
 };
 
 // Merkle proofs against a tree of up to 256 leaves: what verifies is a leaf of it, under the hashes that lead to it. Input: the number
@@ -90,7 +90,7 @@ struct TrieClaim {
   Blob<0, most_trie_key> key;
   TrieProof proof;
 
-  static auto fields(auto& self) { return std::tie(self.key, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.proof); }
 };
 
 // The proof's nodes, wherever they are asked for.

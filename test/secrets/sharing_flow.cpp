@@ -41,7 +41,7 @@ Agreed agree(const G1& ppub, const IdentityKeys& initiator, const IdentityKeys& 
   publish(other.reply().t2);
   publish(other.reply().confirmation);
   publish_signature(other.reply().signature);
-  publish(std::get<3>(Responder::fields(other)));  // the transcript, a hash of what was sent
+  publish(std::get<3>(tied_fields(other)));  // the transcript, a hash of what was sent
 
   // A MAC that is wrong: only that it is may show.
   Reply wrong = other.reply();

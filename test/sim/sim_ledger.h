@@ -37,7 +37,7 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   struct Content {
     List<std::uint64_t, 4096> numbers;
     Tail<Blob<1, most_body_bytes>> filling;
-    static auto fields(auto& self) { return std::tie(self.numbers, self.filling); }
+    static auto fields(auto& self, auto visit) { return visit(self.numbers, self.filling); }
   };
   static constexpr std::uint64_t large = std::uint64_t{1} << 62U;  // added to a transaction's number
   static constexpr std::size_t large_size = most_body_bytes / 4 * 3;

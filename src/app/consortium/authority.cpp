@@ -28,7 +28,7 @@ struct InvitedToday {
   std::uint64_t day = 0;  // since 1970
   std::uint32_t tokens = 0;
 
-  static auto fields(auto& self) { return std::tie(self.day, self.tokens); }
+  static auto fields(auto& self, auto visit) { return visit(self.day, self.tokens); }
 };
 
 // What an identity was given. The answer is sealed: the identity's keys are in it.
@@ -40,8 +40,8 @@ struct Issued {
   G1 public_point;    // L
   Blob<1, 16'384> answer;
 
-  static auto fields(auto& self) {
-    return std::tie(self.identity, self.hospital, self.token, self.request, self.public_point, self.answer);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.identity, self.hospital, self.token, self.request, self.public_point, self.answer);
   }
 };
 

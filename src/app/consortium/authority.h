@@ -30,8 +30,8 @@ struct AuthoritySecrets {
   Blob<1, 4096> server_certificate;
 
   static AuthoritySecrets make(Time now);
-  static auto fields(auto& self) {
-    return std::tie(self.master, self.accounts, self.tls, self.server, self.answers, self.known, self.server_certificate);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.master, self.accounts, self.tls, self.server, self.answers, self.known, self.server_certificate);
   }
 };
 

@@ -17,7 +17,7 @@ struct Head {
   Text<1, 32> kind{"caduceus chains 1"};
   NetworkId net{};
   CommitProof sup;
-  static auto fields(auto& self) { return std::tie(self.kind, self.net, self.sup); }
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.net, self.sup); }
 };
 
 constexpr std::size_t most_piece = MedBody::most_bytes + (1U << 20U);

@@ -21,7 +21,7 @@ struct Pending {
   std::optional<SealingKey> sealing;
   std::optional<BlsKey> consensus;
 
-  static auto fields(auto& self) { return std::tie(self.authority, self.registration, self.tls, self.sealing, self.consensus); }
+  static auto fields(auto& self, auto visit) { return visit(self.authority, self.registration, self.tls, self.sealing, self.consensus); }
 };
 
 Pending make_keys(const Identity& identity, const sup::Authority& authority) {

@@ -23,7 +23,7 @@ struct EnrolmentToken {
   Identity identity;
   Identity hospital;  // That a doctor belongs to. Anybody else's is himself.
 
-  static auto fields(auto& self) { return std::tie(self.address, self.server, self.secret, self.identity, self.hospital); }
+  static auto fields(auto& self, auto visit) { return visit(self.address, self.server, self.secret, self.identity, self.hospital); }
 };
 
 // What the authority keeps of an EnrolmentToken, under H("token", secret).
@@ -32,12 +32,12 @@ struct IssuedToken {
   Identity hospital;
   Time expires;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.hospital, self.expires); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.hospital, self.expires); }
 };
 
 // Asks for the parameters that a newcomer needs for its request. Anybody may.
 struct AskAuthority {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
 // Asks for a newcomer's keys: his token, x_U·P1 and its proof, and a request for a TLS certificate.
@@ -46,7 +46,7 @@ struct EnrolmentRequest {
   RegistrationRequest registration;
   Blob<1, 4096> certificate_request;
 
-  static auto fields(auto& self) { return std::tie(self.token, self.registration, self.certificate_request); }
+  static auto fields(auto& self, auto visit) { return visit(self.token, self.registration, self.certificate_request); }
 };
 
 // Asks for the PKG's word for a member's account on the network of this genesis. The member shows its certificate. The signature in the terms
@@ -55,14 +55,14 @@ struct AccountRequest {
   NetworkId net{};
   RegistrationTerms terms;
 
-  static auto fields(auto& self) { return std::tie(self.net, self.terms); }
+  static auto fields(auto& self, auto visit) { return visit(self.net, self.terms); }
 };
 
 // Asks for a patient's account on the network of this genesis. She shows her certificate, and the PKG knows the rest.
 struct PatientAccountRequest {
   NetworkId net{};
 
-  static auto fields(auto& self) { return std::tie(self.net); }
+  static auto fields(auto& self, auto visit) { return visit(self.net); }
 };
 
 // Asks for a token for a newcomer of the hospital that shows its certificate: a doctor of its own, or a patient, whose name the authority
@@ -72,7 +72,7 @@ struct InvitationRequest {
   Text<0, 64> name;  // A doctor's. A patient's stays empty.
   std::uint32_t version = 1;  // Of a doctor's keys: one more than he has, when he enrols again.
 
-  static auto fields(auto& self) { return std::tie(self.role, self.name, self.version); }
+  static auto fields(auto& self, auto visit) { return visit(self.role, self.name, self.version); }
 };
 
 using AuthorityRequest = std::variant<AskAuthority, EnrolmentRequest, AccountRequest, PatientAccountRequest, InvitationRequest>;
@@ -81,13 +81,13 @@ struct Enrolled {
   IssuedKeys keys;
   Blob<1, 4096> certificate;
 
-  static auto fields(auto& self) { return std::tie(self.keys, self.certificate); }
+  static auto fields(auto& self, auto visit) { return visit(self.keys, self.certificate); }
 };
 
 struct AccountSignature {
   EncodedG1 signature;  // BLS, over account_statement()
 
-  static auto fields(auto& self) { return std::tie(self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.signature); }
 };
 
 // A patient's account (R3), with the key that she signs calls and disputes by. She keeps it in DIR/account.keystore.
@@ -96,7 +96,7 @@ struct PatientAccount {
   PatientRegistrationTerms terms;  // with the PKG's signature
   AggregateKey key;  // of terms.account
 
-  static auto fields(auto& self) { return std::tie(self.net, self.terms, self.key); }
+  static auto fields(auto& self, auto visit) { return visit(self.net, self.terms, self.key); }
   // Reject::issued_identity (a key of another account).
   [[nodiscard]] Checked<void> check() const {
     if (key.identity != terms.account) return reject(Reject::issued_identity);
@@ -114,7 +114,7 @@ struct Invitation {
   Identity identity;
   Time expires;
 
-  static auto fields(auto& self) { return std::tie(self.secret, self.server, self.identity, self.expires); }
+  static auto fields(auto& self, auto visit) { return visit(self.secret, self.server, self.identity, self.expires); }
 };
 
 using AuthorityAnswer = std::variant<Refusal, sup::Authority, Enrolled, AccountSignature, PatientAccount, Invitation>;
@@ -127,7 +127,7 @@ struct InvitedLicence {
   Scalar challenge;  // of the hospital's signature
   Scalar response;
 
-  static auto fields(auto& self) { return std::tie(self.issued, self.expires, self.challenge, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.issued, self.expires, self.challenge, self.response); }
 };
 
 // The invitation by which a patient or a doctor starts: one text, as short as a QR code wants it (docs/formats.md,
@@ -143,8 +143,8 @@ struct StartInvitation {
   NetworkId net{};  // hash of the genesis that the hospital gives
   std::optional<InvitedLicence> licence;  // a doctor's
 
-  static auto fields(auto& self) {
-    return std::tie(self.newcomer, self.hospital, self.authority, self.server, self.secret, self.records, self.net, self.licence);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.newcomer, self.hospital, self.authority, self.server, self.secret, self.records, self.net, self.licence);
   }
   // Errors: Reject::invitation_damaged, if the parties are not a hospital and a patient or doctor of its own.
   [[nodiscard]] Checked<void> check() const;

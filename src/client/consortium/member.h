@@ -31,7 +31,7 @@ struct TlsKey {
   }
   [[nodiscard]] SecretBytes bytes() const { return SecretBytes(ByteView(der.expose())); }
 
-  static auto fields(auto& self) { return std::tie(self.der); }
+  static auto fields(auto& self, auto visit) { return visit(self.der); }
 };
 
 // Keystores of authorities and members are files that hold one encoded value under a passphrase.
@@ -72,9 +72,9 @@ struct Member {
   std::optional<ConsensusKey> consensus;  // a hospital's
   Signature signature;                      // certificateless, purpose "member", over all that is above
 
-  static auto fields(auto& self) {
-    return std::tie(self.identity, self.hospital, self.authority, self.certificate, self.public_point, self.sealing, self.consensus,
-                    self.signature);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.identity, self.hospital, self.authority, self.certificate, self.public_point, self.sealing, self.consensus,
+                 self.signature);
   }
   void sign(const SigningKey& key, Rng& rng);
   // Checks that all keys and names belong together. Errors: member_keys (not those of its role, or of somebody else),
@@ -89,7 +89,7 @@ struct MemberSecrets {
   std::optional<SealingKey> sealing;
   std::optional<BlsKey> consensus;  // a hospital's first, until it has rotated
 
-  static auto fields(auto& self) { return std::tie(self.known, self.keys, self.tls, self.sealing, self.consensus); }
+  static auto fields(auto& self, auto visit) { return visit(self.known, self.keys, self.tls, self.sealing, self.consensus); }
   // Returns the key under which the member's tables are sealed (host/runtime/sealed_tables.h).
   [[nodiscard]] SecretKey table_key() const;
   [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, trust_in(known.authority)}; }

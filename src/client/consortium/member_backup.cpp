@@ -17,19 +17,19 @@ constexpr std::string_view note_name = "last-backup";
 struct BackupFile {
   Text<1, 64> name;
   Blob<0, 1U << 20U> bytes;
-  static auto fields(auto& self) { return std::tie(self.name, self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.bytes); }
 };
 struct BackupEntry {
   TableId table = 0;
   Blob<0, 4096> key;
   Blob<0, 4U << 20U> value;
-  static auto fields(auto& self) { return std::tie(self.table, self.key, self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.table, self.key, self.value); }
 };
 struct Backup {
   Text<1, 32> kind;
   List<BackupFile, 16> files;
   List<BackupEntry, 1U << 24U> entries;
-  static auto fields(auto& self) { return std::tie(self.kind, self.files, self.entries); }
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.files, self.entries); }
 
   Backup() = default;
   Backup(const Backup&) = delete;

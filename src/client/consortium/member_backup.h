@@ -69,7 +69,7 @@ struct BackupNote {
   Time made;
   List<Bytes32, 1U << 20U> agreements;
 
-  static auto fields(auto& self) { return std::tie(self.path, self.made, self.agreements); }
+  static auto fields(auto& self, auto visit) { return visit(self.path, self.made, self.agreements); }
   [[nodiscard]] std::filesystem::path place() const { return std::string(as_text(path.value)); }
   [[nodiscard]] bool has(const Bytes32& agreement) const {
     return std::ranges::find(agreements.items, agreement) != agreements.items.end();

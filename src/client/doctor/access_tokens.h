@@ -22,7 +22,7 @@ struct TokenTerms {
   List<Identity, 256> patients;  // none: all that the doctor has
   Time made;
 
-  static auto fields(auto& self) { return std::tie(self.name, self.rights, self.patients, self.made); }
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.rights, self.patients, self.made); }
   [[nodiscard]] bool may(TokenRight right) const { return (rights & static_cast<Byte>(right)) != 0; }
   [[nodiscard]] bool is_for(const Identity& patient) const;
 };

@@ -3,7 +3,7 @@
 //   struct Licence {
 //     Identity hospital;
 //     std::uint8_t device = 0;
-//     static auto fields(auto& self) { return std::tie(self.hospital, self.device); }
+//     static auto fields(auto& self, auto visit) { return visit(self.hospital, self.device); }
 //     Checked<void> check() const;          // optional: what the fields' own types cannot say
 //   };
 //   Bytes bytes = encode(licence);
@@ -109,8 +109,19 @@ template <class T>
   return value;
 }
 
+// A type's fields() calls a function with all of them. A tuple of them would cost the compiler ten times as much.
+struct IgnoreFields {
+  void operator()(const auto&... /*fields*/) const {}
+};
+
 template <class T>
-concept HasFields = requires(T& value) { T::fields(value); };
+concept HasFields = requires(T& value) { T::fields(value, IgnoreFields()); };
+
+// Returns references to a value's fields, private ones too.
+template <HasFields T>
+[[nodiscard]] auto tied_fields(T& value) {
+  return T::fields(value, [](auto&... field) { return std::tie(field...); });
+}
 
 template <class T>
 concept HasCheck = requires(const T& value) {
@@ -120,11 +131,11 @@ concept HasCheck = requires(const T& value) {
 template <HasFields T>
 struct Codec<T> {
   static void write(auto& writer, const T& value) {
-    std::apply([&](const auto&... field) { (caduceus::write(writer, field), ...); }, T::fields(value));
+    T::fields(value, [&](const auto&... field) { (caduceus::write(writer, field), ...); });
   }
   static Checked<void> read(Reader& reader, T& value) {
     Checked<void> result;
-    std::apply([&](auto&... field) { static_cast<void>(((result = caduceus::read(reader, field)) && ...)); }, T::fields(value));
+    T::fields(value, [&](auto&... field) { static_cast<void>(((result = caduceus::read(reader, field)) && ...)); });
     if constexpr (HasCheck<T>) {
       if (result) result = value.check();
     }
@@ -204,7 +215,8 @@ struct Codec<std::pair<A, B>> {
   }
 };
 
-// A byte that says which, then it.
+// A byte that says which, then it. The codec of a protocol's messages is compiled once: their header says
+// `extern template struct Codec<Message>;`, and its source the same without `extern`.
 template <class... Ts>
 struct Codec<std::variant<Ts...>> {
   using Variant = std::variant<Ts...>;
@@ -213,11 +225,8 @@ struct Codec<std::variant<Ts...>> {
     caduceus::write(writer, static_cast<Byte>(variant.index()));
     std::visit([&](const auto& one) { caduceus::write(writer, one); }, variant);
   }
-  static Checked<void> read(Reader& reader, Variant& variant) {
-    Byte tag = 0;
-    TRY_VOID(caduceus::read(reader, tag));
-    return read_one(reader, variant, tag, std::index_sequence_for<Ts...>());
-  }
+  static void write(Writer& writer, const Variant& variant);
+  static Checked<void> read(Reader& reader, Variant& variant);
 
  private:
   template <std::size_t... I>
@@ -227,6 +236,18 @@ struct Codec<std::variant<Ts...>> {
     return result;
   }
 };
+
+template <class... Ts>
+void Codec<std::variant<Ts...>>::write(Writer& writer, const Variant& variant) {
+  write<Writer>(writer, variant);
+}
+
+template <class... Ts>
+Checked<void> Codec<std::variant<Ts...>>::read(Reader& reader, Variant& variant) {
+  Byte tag = 0;
+  TRY_VOID(caduceus::read(reader, tag));
+  return read_one(reader, variant, tag, std::index_sequence_for<Ts...>());
+}
 
 // A fixed number of elements.
 template <class T, std::size_t N>
@@ -350,7 +371,7 @@ struct Encoded {
   // Decodes the value. Errors: as decode<T>().
   [[nodiscard]] Checked<T> value() const { return decode<T>(bytes); }
 
-  static auto fields(auto& self) { return std::tie(self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.bytes); }
   friend auto operator<=>(const Encoded&, const Encoded&) = default;
 };
 

@@ -41,8 +41,8 @@ struct Sample {
   List<Identity, 3> list;
   std::optional<std::uint16_t> maybe;
 
-  static auto fields(auto& self) {
-    return std::tie(self.small, self.number, self.height, self.colour, self.fixed, self.blob, self.text, self.list, self.maybe);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.small, self.number, self.height, self.colour, self.fixed, self.blob, self.text, self.list, self.maybe);
   }
   friend bool operator==(const Sample&, const Sample&) = default;
 };

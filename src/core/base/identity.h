@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <tuple>
 
 #include "core/base/codec.h"
 
@@ -27,7 +26,7 @@ struct Identity {
   Text<1, 64> name;           // characters: a-z 0-9 . -
   std::uint32_t version = 1;  // of the identity's keys, from 1
 
-  static auto fields(auto& self) { return std::tie(self.role, self.name, self.version); }
+  static auto fields(auto& self, auto visit) { return visit(self.role, self.name, self.version); }
   [[nodiscard]] Checked<void> check() const;
   friend auto operator<=>(const Identity&, const Identity&) = default;
 };

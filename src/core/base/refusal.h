@@ -1,8 +1,6 @@
 // Tells who asked a node why it does not do, or cannot say, what it was asked.
 #pragma once
 
-#include <tuple>
-
 #include "core/base/codec.h"
 
 namespace caduceus {
@@ -13,7 +11,7 @@ struct Refusal {
   Text<0, 256> explanation;
 
   static Refusal of(Reject reason);
-  static auto fields(auto& self) { return std::tie(self.reason, self.explanation); }
+  static auto fields(auto& self, auto visit) { return visit(self.reason, self.explanation); }
 };
 
 }  // namespace caduceus

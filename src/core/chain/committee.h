@@ -175,7 +175,7 @@ struct ListKey {
   Bytes32 key{};  // Ed25519
   Ed25519Signature possession{};
 
-  static auto fields(auto& self) { return std::tie(self.key, self.possession); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.possession); }
   friend bool operator==(const ListKey&, const ListKey&) = default;
 };
 

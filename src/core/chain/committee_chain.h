@@ -23,7 +23,7 @@ using EncodedG2 = Encoded<G2, G2::encoded_size>;
 struct SeatAddresses {
   Text<3, 262> sup, med, records;
 
-  static auto fields(auto& self) { return std::tie(self.sup, self.med, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.sup, self.med, self.records); }
   friend bool operator==(const SeatAddresses&, const SeatAddresses&) = default;
 };
 
@@ -37,7 +37,7 @@ struct SeatKey {
   [[nodiscard]] static SeatKey of(const ConsensusKey& key);
   // Errors: Reject::possession_invalid, point_….
   [[nodiscard]] Checked<void> verify() const;
-  static auto fields(auto& self) { return std::tie(self.key, self.possession, self.for_lists); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.possession, self.for_lists); }
   friend bool operator==(const SeatKey&, const SeatKey&) = default;
 };
 
@@ -54,7 +54,7 @@ struct SeatChange {
   std::optional<SeatAddresses> addresses = std::nullopt;  // of join
   std::optional<Identity> successor = std::nullopt;       // of leave: the member that has the hospital's records now
 
-  static auto fields(auto& self) { return std::tie(self.action, self.hospital, self.key, self.addresses, self.successor); }
+  static auto fields(auto& self, auto visit) { return visit(self.action, self.hospital, self.key, self.addresses, self.successor); }
   // Errors: Reject::seat_change if the change has other parts than its action needs.
   [[nodiscard]] Checked<void> check() const;
   [[nodiscard]] bool unseats() const { return action == SeatAction::leave || action == SeatAction::expel; }
@@ -79,7 +79,7 @@ struct Closing {
   Time time;         // of the last block
   SeatChange change;
 
-  static auto fields(auto& self) { return std::tie(self.last, self.height, self.time, self.change); }
+  static auto fields(auto& self, auto visit) { return visit(self.last, self.height, self.time, self.change); }
   friend bool operator==(const Closing&, const Closing&) = default;
 };
 
@@ -93,7 +93,7 @@ struct EpochEnd {
   CommitProof proof;  // of a closing block
 
   [[nodiscard]] EpochNumber epoch() const { return epoch_of(proof.block.view); }
-  static auto fields(auto& self) { return std::tie(self.closing, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.closing, self.proof); }
   friend bool operator==(const EpochEnd&, const EpochEnd&) = default;
 };
 
@@ -101,7 +101,7 @@ struct EpochEnd {
 struct AskEpochs {
   EpochNumber from = 0;
 
-  static auto fields(auto& self) { return std::tie(self.from); }
+  static auto fields(auto& self, auto visit) { return visit(self.from); }
   friend bool operator==(const AskEpochs&, const AskEpochs&) = default;
 };
 struct EpochEnds {
@@ -109,7 +109,7 @@ struct EpochEnds {
   EpochNumber newest = 0;  // the sender's epoch
   List<EpochEnd, most> ends;  // the oldest first
 
-  static auto fields(auto& self) { return std::tie(self.newest, self.ends); }
+  static auto fields(auto& self, auto visit) { return visit(self.newest, self.ends); }
   friend bool operator==(const EpochEnds&, const EpochEnds&) = default;
 };
 

@@ -4,7 +4,6 @@
 
 #include <array>
 #include <compare>
-#include <tuple>
 
 #include "core/base/bytes.h"
 #include "core/base/identity.h"
@@ -47,9 +46,9 @@ struct MblockHeader {
   BlockHash sblock{};      // the newest committed Sblock that the miner knew
   Height sblock_height;
 
-  static auto fields(auto& self) {
-    return std::tie(self.version, self.height, self.previous, self.transactions, self.state, self.time, self.target, self.nonce, self.miner,
-                    self.sblock, self.sblock_height);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.version, self.height, self.previous, self.transactions, self.state, self.time, self.target, self.nonce, self.miner,
+                 self.sblock, self.sblock_height);
   }
   [[nodiscard]] Work work() const { return Work::of_target(target); }
   friend bool operator==(const MblockHeader&, const MblockHeader&) = default;
@@ -74,7 +73,7 @@ struct MedParameters {
   std::uint64_t epoch_length = 600'000;   // ms, of signature slots (R5)
   Bytes32 easiest_target{};               // big-endian; the first block's target, and no target is above it
 
-  static auto fields(auto& self) { return std::tie(self.interval, self.half_life, self.epoch_length, self.easiest_target); }
+  static auto fields(auto& self, auto visit) { return visit(self.interval, self.half_life, self.epoch_length, self.easiest_target); }
   // Errors: Reject::genesis_parameters for an interval, half-life or epoch length of 0 or above a year, and for a
   // target of 0 or of 2^255 and above.
   [[nodiscard]] Checked<void> check() const;

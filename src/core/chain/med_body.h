@@ -22,7 +22,7 @@ struct MedBody {
   Blob<4, most_bytes> aggregate;  // encode_aggregate() of all signatures of bundles and calls
 
   MedBody();  // makes an empty body
-  static auto fields(auto& self) { return std::tie(self.bundles, self.calls, self.evidence, self.aggregate); }
+  static auto fields(auto& self, auto visit) { return visit(self.bundles, self.calls, self.evidence, self.aggregate); }
   friend bool operator==(const MedBody&, const MedBody&) = default;
 };
 
@@ -30,7 +30,7 @@ struct MedBlock {
   MblockHeader header;
   MedBody body;
 
-  static auto fields(auto& self) { return std::tie(self.header, self.body); }
+  static auto fields(auto& self, auto visit) { return visit(self.header, self.body); }
   friend bool operator==(const MedBlock&, const MedBlock&) = default;
 };
 
@@ -50,7 +50,7 @@ struct RecordProof {
   BundleHead bundle;
   MerkleProof in_block;
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.in_bundle, self.bundle, self.in_block); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.in_bundle, self.bundle, self.in_block); }
   friend bool operator==(const RecordProof&, const RecordProof&) = default;
 };
 

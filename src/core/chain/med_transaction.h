@@ -17,7 +17,7 @@ struct RecordTerms {
   Bytes32 record{};  // hEMR = H(salt ‖ EMR)
   Time written;  // ts1
 
-  static auto fields(auto& self) { return std::tie(self.doctor, self.hospital, self.record, self.written); }
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.hospital, self.record, self.written); }
   // Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const RecordTerms&, const RecordTerms&) = default;
@@ -28,7 +28,7 @@ struct RecordLine {
   Bytes32 record{};
   Time written;
 
-  static auto fields(auto& self) { return std::tie(self.record, self.written); }
+  static auto fields(auto& self, auto visit) { return visit(self.record, self.written); }
   friend bool operator==(const RecordLine&, const RecordLine&) = default;
 };
 
@@ -41,7 +41,7 @@ struct RecordGroup {
   Slot slot;
   List<RecordLine, most_records, 1> records;
 
-  static auto fields(auto& self) { return std::tie(self.doctor, self.slot, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.slot, self.records); }
   // Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const RecordGroup&, const RecordGroup&) = default;
@@ -62,7 +62,7 @@ struct Bundle {
   Slot slot;
   List<RecordGroup, most_groups, 1> groups;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.closed, self.slot, self.groups); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.closed, self.slot, self.groups); }
   // Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
   [[nodiscard]] std::size_t records() const;
@@ -80,7 +80,7 @@ struct BundleHead {
   Slot slot;
   Bytes32 groups{};  // H of the encoded groups
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.records, self.closed, self.slot, self.groups); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.records, self.closed, self.slot, self.groups); }
   friend bool operator==(const BundleHead&, const BundleHead&) = default;
 };
 [[nodiscard]] BundleHead head_of(const Bundle& bundle);
@@ -98,7 +98,7 @@ struct Call {
   Blob<0, most_input> input;
   SignatureNonce nonce{};  // makes w unique; call_hash() does not cover it
 
-  static auto fields(auto& self) { return std::tie(self.account, self.number, self.contract, self.input, self.nonce); }
+  static auto fields(auto& self, auto visit) { return visit(self.account, self.number, self.contract, self.input, self.nonce); }
   // Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Call&, const Call&) = default;
@@ -116,8 +116,8 @@ struct ReuseEvidence {
   EncodedSum first_signature;
   EncodedSum second_signature;
 
-  static auto fields(auto& self) {
-    return std::tie(self.signer, self.w, self.first, self.second, self.first_signature, self.second_signature);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.signer, self.w, self.first, self.second, self.first_signature, self.second_signature);
   }
   // Reject::evidence_order.
   [[nodiscard]] Checked<void> check() const;

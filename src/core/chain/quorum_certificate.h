@@ -3,7 +3,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 
 #include "core/base/codec.h"
 #include "core/base/number.h"
@@ -27,7 +26,7 @@ struct QuorumCertificate {
   SignerSet signers;  // of size n; none in QC0
   SignaturePart sum{};
 
-  static auto fields(auto& self) { return std::tie(self.view, self.block, self.signers, self.sum); }
+  static auto fields(auto& self, auto visit) { return visit(self.view, self.block, self.signers, self.sum); }
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
 
@@ -39,7 +38,7 @@ struct OrderCertificate {
   SignerSet signers;
   SignaturePart sum{};
 
-  static auto fields(auto& self) { return std::tie(self.view, self.block, self.signers, self.sum); }
+  static auto fields(auto& self, auto visit) { return visit(self.view, self.block, self.signers, self.sum); }
   friend bool operator==(const OrderCertificate&, const OrderCertificate&) = default;
 };
 
@@ -55,7 +54,7 @@ struct TimeoutCertificate {
   SignaturePart sum{};
   QuorumCertificate high_qc;
 
-  static auto fields(auto& self) { return std::tie(self.view, self.signers, self.high_views, self.sum, self.high_qc); }
+  static auto fields(auto& self, auto visit) { return visit(self.view, self.signers, self.high_views, self.sum, self.high_qc); }
   friend bool operator==(const TimeoutCertificate&, const TimeoutCertificate&) = default;
 };
 

@@ -65,4 +65,14 @@ Checked<void> verify(const NetworkId& net, const Committee& committee, unsigned 
   return verify(net, committee, proof.qc);
 }
 
+void Codec<CommitProof>::write(Writer& writer, const CommitProof& proof) { write<Writer>(writer, proof); }
+
+Checked<void> Codec<CommitProof>::read(Reader& reader, CommitProof& proof) {
+  TRY_VOID(caduceus::read(reader, proof.block));
+  TRY_VOID(caduceus::read(reader, proof.above));
+  TRY_VOID(caduceus::read(reader, proof.qc));
+  proof.ordered.reset();
+  return proof.above.items.empty() ? caduceus::read(reader, proof.ordered.emplace()) : Checked<void>();
+}
+
 }  // namespace caduceus

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 
 #include "core/chain/quorum_certificate.h"
 
@@ -18,7 +17,9 @@ struct SupRoots {
   Bytes32 revocations{};     // of the revocation trie
   Bytes32 state{};           // of everything else
 
-  static auto fields(auto& self) { return std::tie(self.anchor, self.anchor_height, self.anchored_branch, self.revocations, self.state); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.anchor, self.anchor_height, self.anchored_branch, self.revocations, self.state);
+  }
   friend bool operator==(const SupRoots&, const SupRoots&) = default;
 };
 
@@ -33,7 +34,9 @@ struct SupHeader {
   Bytes32 body{};             // SHA-256 of the body
   SupRoots roots;             // after this block
 
-  static auto fields(auto& self) { return std::tie(self.height, self.view, self.justify, self.tc, self.time, self.body, self.roots); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.height, self.view, self.justify, self.tc, self.time, self.body, self.roots);
+  }
   [[nodiscard]] const BlockHash& parent() const { return justify.block; }
   friend bool operator==(const SupHeader&, const SupHeader&) = default;
 };
@@ -42,7 +45,7 @@ struct SupBlock {
   SupHeader header;
   Blob<0, most_body_bytes> body;
 
-  static auto fields(auto& self) { return std::tie(self.header, self.body); }
+  static auto fields(auto& self, auto visit) { return visit(self.header, self.body); }
   // Errors: Reject::block_body if the body is not the header's.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const SupBlock&, const SupBlock&) = default;
@@ -65,7 +68,9 @@ struct Equivocation {
   BlockHash second{};
   SignaturePart second_signature{};
 
-  static auto fields(auto& self) { return std::tie(self.view, self.first, self.first_signature, self.second, self.second_signature); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.view, self.first, self.first_signature, self.second, self.second_signature);
+  }
   friend bool operator==(const Equivocation&, const Equivocation&) = default;
 };
 
@@ -101,13 +106,8 @@ struct Codec<CommitProof> {
     caduceus::write(writer, proof.qc);
     if (proof.above.items.empty()) caduceus::write(writer, proof.ordered.value_or(OrderCertificate()));
   }
-  static Checked<void> read(Reader& reader, CommitProof& proof) {
-    TRY_VOID(caduceus::read(reader, proof.block));
-    TRY_VOID(caduceus::read(reader, proof.above));
-    TRY_VOID(caduceus::read(reader, proof.qc));
-    proof.ordered.reset();
-    return proof.above.items.empty() ? caduceus::read(reader, proof.ordered.emplace()) : Checked<void>();
-  }
+  static void write(Writer& writer, const CommitProof& proof);
+  static Checked<void> read(Reader& reader, CommitProof& proof);
 };
 
 // Checks the proof. Errors: Reject::block_parent if the blocks do not follow each other, commit_views if they commit

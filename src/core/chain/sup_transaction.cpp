@@ -85,6 +85,8 @@ Bytes custody_statement(const NetworkId& net, const CustodyTerms& terms) { retur
 
 Bytes32 patient_key_hash(const Identity& patient, const G1& public_point) { return hash({encode(patient), public_point.encode()}); }
 
+void Codec<SupTransaction>::write(Writer& writer, const SupTransaction& transaction) { write<Writer>(writer, transaction); }
+
 Checked<void> Codec<SupTransaction>::read(Reader& reader, SupTransaction& transaction) {
   Byte lambda = 0;
   TRY_VOID(caduceus::read(reader, lambda));

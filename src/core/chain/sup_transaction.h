@@ -35,7 +35,7 @@ struct SupSigned {
   std::array<SignatureNonce, signer_count> nonces{};  // in the order of the signers
   EncodedSum sum;
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.nonces, self.sum); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.nonces, self.sum); }
   friend bool operator==(const SupSigned&, const SupSigned&) = default;
 };
 
@@ -53,7 +53,9 @@ struct EmergencyTerms {
   std::uint16_t reason = 0;                   // a code of the consortium's list
   Time ts3;
 
-  static auto fields(auto& self) { return std::tie(self.kind, self.doctor, self.hospital, self.hur, self.marks, self.reason, self.ts3); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.kind, self.doctor, self.hospital, self.hur, self.marks, self.reason, self.ts3);
+  }
   [[nodiscard]] std::array<const Identity*, 2> signers() const { return {&doctor, &hospital}; }
   // Errors: Reject::transaction_parties; emergency_kind for marks of an opening, or none of a reading.
   [[nodiscard]] Checked<void> check() const;
@@ -79,8 +81,8 @@ struct RevocationTerms {
   EncodedSignature licence_signature;
   Time ts4;
 
-  static auto fields(auto& self) {
-    return std::tie(self.hospital, self.doctor, self.expires, self.action, self.licence, self.licence_signature, self.ts4);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.hospital, self.doctor, self.expires, self.action, self.licence, self.licence_signature, self.ts4);
   }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
   // Errors: Reject::revocation_licence, and as Licence::check().
@@ -102,7 +104,7 @@ struct DisputeTerms {
   Bytes32 text{};  // H(text)
   Time ts;
 
-  static auto fields(auto& self) { return std::tie(self.account, self.htxu, self.text, self.ts); }
+  static auto fields(auto& self, auto visit) { return visit(self.account, self.htxu, self.text, self.ts); }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&account}; }
   // Errors: Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
@@ -119,7 +121,7 @@ struct DisputeAnswerTerms {
   Bytes32 text{};  // H(text)
   Time ts;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.dispute, self.text, self.ts); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.dispute, self.text, self.ts); }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
   // Errors: Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
@@ -138,9 +140,9 @@ struct RegistrationTerms {
   Identity hospital;       // the doctor's hospital; a hospital names itself
   EncodedG1 pkg_signature;  // BLS, over account_statement()
 
-  static auto fields(auto& self) {
-    return std::tie(self.identity, self.public_point, self.sealing_key, self.possession_challenge, self.possession_response, self.hospital,
-                    self.pkg_signature);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.identity, self.public_point, self.sealing_key, self.possession_challenge, self.possession_response, self.hospital,
+                 self.pkg_signature);
   }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&identity}; }
   // Errors: Reject::transaction_parties.
@@ -154,7 +156,7 @@ struct Registration {
   RegistrationTerms terms;
   EncodedSignature signature;  // certificateless, under the L that it registers; purpose "tx_reg", over (net, htx)
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.signature); }
   friend bool operator==(const Registration&, const Registration&) = default;
 };
 
@@ -168,7 +170,7 @@ struct PatientRegistrationTerms {
   Bytes32 key_hash{};  // patient_key_hash(ID_C, L_C)
   EncodedG1 pkg_signature;  // BLS, over patient_account_statement()
 
-  static auto fields(auto& self) { return std::tie(self.account, self.key_hash, self.pkg_signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.account, self.key_hash, self.pkg_signature); }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&account}; }
   // Errors: Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
@@ -186,7 +188,7 @@ struct SeatTerms {
   bool withdraws = false;  // takes an approval back
   Time ts;
 
-  static auto fields(auto& self) { return std::tie(self.change, self.hospital, self.key, self.withdraws, self.ts); }
+  static auto fields(auto& self, auto visit) { return visit(self.change, self.hospital, self.key, self.withdraws, self.ts); }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
   friend bool operator==(const SeatTerms&, const SeatTerms&) = default;
 };
@@ -198,7 +200,7 @@ struct SeatTransaction {
   SeatTerms terms;
   EncodedG1 signature;  // BLS, over seat_statement()
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.signature); }
   friend bool operator==(const SeatTransaction&, const SeatTransaction&) = default;
 };
 
@@ -211,7 +213,7 @@ struct CustodyTerms {
   EncodedG2 key;      // that signs: the member's consensus key, or the authority's key of accounts
   Blob<1, 65'536> word;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.key, self.word); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.key, self.word); }
   [[nodiscard]] std::array<const Identity*, 1> signers() const { return {&hospital}; }
   friend bool operator==(const CustodyTerms&, const CustodyTerms&) = default;
 };
@@ -222,7 +224,7 @@ struct CustodyTransaction {
   CustodyTerms terms;
   EncodedG1 signature;  // BLS, over custody_statement()
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.signature); }
   friend bool operator==(const CustodyTransaction&, const CustodyTransaction&) = default;
 };
 
@@ -239,8 +241,7 @@ using SupTransaction = std::variant<EmergencyTransaction, RevocationTransaction,
 // Returns htx = H(λ, the terms one by one).
 template <class Terms>
 [[nodiscard]] TransactionHash hash_of(const Terms& terms) {
-  const auto parts =
-      std::apply([](const auto&... field) { return std::array{encode(Terms::lambda), encode(field)...}; }, Terms::fields(terms));
+  const auto parts = Terms::fields(terms, [](const auto&... field) { return std::array{encode(Terms::lambda), encode(field)...}; });
   const std::vector<ByteView> views(parts.begin(), parts.end());
   return hash(std::span(views));
 }
@@ -271,6 +272,7 @@ struct Codec<SupTransaction> {
         },
         transaction);
   }
+  static void write(Writer& writer, const SupTransaction& transaction);
   // Errors: Reject::unknown_value for another λ.
   static Checked<void> read(Reader& reader, SupTransaction& transaction);
 };
@@ -289,7 +291,7 @@ struct SupBody {
   // others, the leader of the view is accused.
   Tail<List<std::uint16_t, most_evidence, 1>> accused;
 
-  static auto fields(auto& self) { return std::tie(self.transactions, self.evidence, self.observed, self.accused); }
+  static auto fields(auto& self, auto visit) { return visit(self.transactions, self.evidence, self.observed, self.accused); }
   [[nodiscard]] bool is_empty() const { return transactions.items.empty() && evidence.items.empty() && observed.items.empty(); }
   friend bool operator==(const SupBody&, const SupBody&) = default;
 };

@@ -4,7 +4,6 @@
 
 #include <list>
 #include <span>
-#include <tuple>
 #include <unordered_map>
 #include <vector>
 
@@ -48,7 +47,7 @@ struct IndividualSignature {
   G1 s;
   G2 t;
 
-  static auto fields(auto& self) { return std::tie(self.s, self.t); }
+  static auto fields(auto& self, auto visit) { return visit(self.s, self.t); }
   friend bool operator==(const IndividualSignature&, const IndividualSignature&) = default;
 };
 

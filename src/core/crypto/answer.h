@@ -7,7 +7,6 @@
 #include <memory>
 #include <optional>
 #include <span>
-#include <tuple>
 
 #include "core/base/identity.h"
 #include "core/crypto/aead.h"
@@ -46,7 +45,7 @@ struct Answer {
   // Holds ε_j in the order of the request's records. An empty body stands for a record that is not here any more: an ε_j is never empty.
   List<Blob<0, most_bytes>, most_records_at_once, 1> bodies;
 
-  static auto fields(auto& self) { return std::tie(self.t_a, self.bodies); }
+  static auto fields(auto& self, auto visit) { return visit(self.t_a, self.bodies); }
 };
 
 // Stands before the EMR in an answer.
@@ -55,7 +54,7 @@ struct RecordHead {
   Bytes32 htxm{};  // names the record's tx_mr
   Blob<0, 65'536> proof;  // leads to the root of the record's bundle
 
-  static auto fields(auto& self) { return std::tie(self.salt, self.htxm, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.salt, self.htxm, self.proof); }
 };
 
 struct RecordBody {

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <span>
-#include <tuple>
 
 #include "core/base/identity.h"
 #include "core/base/secret.h"
@@ -17,7 +16,7 @@ struct VerificationKey {
   Identity identity;
   G1 public_point;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.public_point); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.public_point); }
 };
 
 struct SigningKey {
@@ -26,7 +25,7 @@ struct SigningKey {
   Secret<Scalar> partial;       // d
   Secret<Scalar> secret_value;  // x
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.public_point, self.partial, self.secret_value); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.public_point, self.partial, self.secret_value); }
   [[nodiscard]] VerificationKey verification_key() const { return {identity, public_point}; }
 };
 
@@ -35,7 +34,7 @@ struct Signature {
   Scalar challenge;  // h
   Scalar response;   // v
 
-  static auto fields(auto& self) { return std::tie(self.public_point, self.challenge, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.public_point, self.challenge, self.response); }
   friend bool operator==(const Signature&, const Signature&) = default;
 };
 
@@ -59,7 +58,7 @@ struct RequestProof {
   Scalar response;    // v = t + h(d_B + x_B)
   Scalar response_b;  // v_b = t_b + h·b
 
-  static auto fields(auto& self) { return std::tie(self.public_point, self.challenge, self.response, self.response_b); }
+  static auto fields(auto& self, auto visit) { return visit(self.public_point, self.challenge, self.response, self.response_b); }
 };
 
 // What is proved: h = H2(purpose, parts…, Ppub, L_B, T_b, t·P1, t_b·P1). Both nonces are hedged over all that h covers, so that randomness

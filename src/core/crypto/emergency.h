@@ -6,7 +6,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 #include <vector>
 
 #include "core/crypto/answer.h"
@@ -25,7 +24,7 @@ struct EmergencyScope {
   List<RecordPlace, most_records_at_once> records;  // strictly ascending
   Bytes32 nonce{};
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.hospital, self.records, self.nonce); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.records, self.nonce); }
   friend bool operator==(const EmergencyScope&, const EmergencyScope&) = default;
 };
 
@@ -46,8 +45,8 @@ struct EmergencyRequest {
   RequestProof proof;
   SignedLicence licence;
 
-  static auto fields(auto& self) {
-    return std::tie(self.kind, self.scope, self.htxu, self.time, self.t_b, self.proofs, self.proof, self.licence);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.kind, self.scope, self.htxu, self.time, self.t_b, self.proofs, self.proof, self.licence);
   }
   // Errors: emergency_kind, policy_records; emergency_marks when there is not one proof a record.
   [[nodiscard]] Checked<void> check() const;
@@ -78,7 +77,7 @@ class EmergencyRequester {
   [[nodiscard]] Checked<std::vector<SecretKey>> record_keys(const IdentityKeys& doctor, const G1& t_a) const;
   void erase() { b_ = {}; }
 
-  static auto fields(auto& self) { return std::tie(self.request_, self.b_); }
+  static auto fields(auto& self, auto visit) { return visit(self.request_, self.b_); }
 
  private:
   EmergencyRequest request_;
@@ -132,11 +131,11 @@ struct EmergencyMemory {
   struct Answered {
     Bytes32 request{};
     Secret<Scalar> a;
-    static auto fields(auto& self) { return std::tie(self.request, self.a); }
+    static auto fields(auto& self, auto visit) { return visit(self.request, self.a); }
   };
   List<Answered, most_openings> answered;
 
-  static auto fields(auto& self) { return std::tie(self.answered); }
+  static auto fields(auto& self, auto visit) { return visit(self.answered); }
   [[nodiscard]] EmergencyMemory copy() const;
 };
 

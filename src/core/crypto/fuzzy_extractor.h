@@ -6,8 +6,6 @@
 // which 20 % of the bits are wrong, spread over the template, open; docs/measurements.md has the rates.
 #pragma once
 
-#include <tuple>
-
 #include "core/base/bytes.h"
 #include "core/base/rng.h"
 #include "core/base/secret.h"
@@ -56,7 +54,7 @@ struct Template {
   Secret<ByteArray<bits / 8>> value;
   ByteArray<bits / 8> usable{};
 
-  static auto fields(auto& self) { return std::tie(self.value, self.usable); }
+  static auto fields(auto& self, auto visit) { return visit(self.value, self.usable); }
 };
 
 // What brings R back from a scan that is near enough.
@@ -66,7 +64,7 @@ struct Helper {
   ByteArray<Template::bits / 8> usable{};
   Bytes32 check{};  // MAC of the rest under a key from the code word
 
-  static auto fields(auto& self) { return std::tie(self.seed, self.offset, self.usable, self.check); }
+  static auto fields(auto& self, auto visit) { return visit(self.seed, self.offset, self.usable, self.check); }
   friend bool operator==(const Helper&, const Helper&) = default;
 };
 

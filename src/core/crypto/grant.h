@@ -9,7 +9,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 #include <vector>
 
 #include "core/crypto/answer.h"
@@ -33,9 +32,8 @@ struct Policy {
   Text<1, 64> purpose;
   std::uint32_t uses = 1;
 
-  static auto fields(auto& self) {
-    return std::tie(self.id, self.patient, self.doctor, self.hospital, self.records, self.not_before, self.expires, self.purpose,
-                    self.uses);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.id, self.patient, self.doctor, self.hospital, self.records, self.not_before, self.expires, self.purpose, self.uses);
   }
   // Errors: policy_parties, policy_records, policy_period, policy_uses.
   [[nodiscard]] Checked<void> check() const;
@@ -50,7 +48,7 @@ struct Grant {
   G2 alpha;                                   // α_C = (c1 + Q)^{-1}·P2
   List<G2, most_records_at_once, 1> factors;  // F_j = c1·κ_j·P2, in the order of the policy's records
 
-  static auto fields(auto& self) { return std::tie(self.policy, self.alpha, self.factors); }
+  static auto fields(auto& self, auto visit) { return visit(self.policy, self.alpha, self.factors); }
   // Errors: grant_factors.
   [[nodiscard]] Checked<void> check() const;
 };
@@ -69,8 +67,8 @@ struct GrantRequest {
   RequestProof proof;
   SignedLicence licence;
 
-  static auto fields(auto& self) {
-    return std::tie(self.policy, self.records, self.time, self.patient, self.t_b, self.alpha_cb, self.proof, self.licence);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.policy, self.records, self.time, self.patient, self.t_b, self.alpha_cb, self.proof, self.licence);
   }
   // Errors: policy_records.
   [[nodiscard]] Checked<void> check() const;
@@ -99,7 +97,7 @@ class GrantRequester {
   // Erases b, once no repeated answer is waited for any more.
   void erase() { b_ = {}; }
 
-  static auto fields(auto& self) { return std::tie(self.request_, self.b_, self.factors_); }
+  static auto fields(auto& self, auto visit) { return visit(self.request_, self.b_, self.factors_); }
   // Checks what was stored. Errors: grant_factors.
   [[nodiscard]] Checked<void> check() const;
 
@@ -115,7 +113,7 @@ struct AnsweredRequest {
   Time time;  // the request's
   Secret<Scalar> a;
 
-  static auto fields(auto& self) { return std::tie(self.request, self.time, self.a); }
+  static auto fields(auto& self, auto visit) { return visit(self.request, self.time, self.a); }
 };
 
 // Holds what a hospital remembers of one policy, by (ID_C, H(policy)).
@@ -124,7 +122,7 @@ struct GrantMemory {
   bool revoked = false;
   List<AnsweredRequest, Policy::most_uses> answered;
 
-  static auto fields(auto& self) { return std::tie(self.used, self.revoked, self.answered); }
+  static auto fields(auto& self, auto visit) { return visit(self.used, self.revoked, self.answered); }
   [[nodiscard]] GrantMemory copy() const;
 };
 

@@ -13,7 +13,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 #include <vector>
 
 #include "core/base/secret.h"
@@ -31,7 +30,7 @@ struct RecordPlace {
   std::uint32_t batch = 0;
   std::uint32_t index = 1;
 
-  static auto fields(auto& self) { return std::tie(self.batch, self.index); }
+  static auto fields(auto& self, auto visit) { return visit(self.batch, self.index); }
   // Errors: Reject::record_place.
   [[nodiscard]] Checked<void> check() const;
   friend auto operator<=>(const RecordPlace&, const RecordPlace&) = default;
@@ -42,7 +41,7 @@ struct InitialFactors {
   Secret<G1> alpha;
   Secret<G1> beta;
 
-  static auto fields(auto& self) { return std::tie(self.alpha, self.beta); }
+  static auto fields(auto& self, auto visit) { return visit(self.alpha, self.beta); }
 };
 
 // Encryption factors are one scalar a record, from two chains that patient and hospital both compute. A factor opens
@@ -67,7 +66,9 @@ struct Hello {
   G1 t2;
   G1 public_point;  // L of the initiator
 
-  static auto fields(auto& self) { return std::tie(self.initiator, self.responder, self.t1, self.t1_prime, self.t2, self.public_point); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.initiator, self.responder, self.t1, self.t1_prime, self.t2, self.public_point);
+  }
   // Reject::agreement_parties, agreement_half.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Hello&, const Hello&) = default;
@@ -80,7 +81,7 @@ struct Reply {
   Bytes32 confirmation{};
   Signature signature;
 
-  static auto fields(auto& self) { return std::tie(self.t1, self.t2, self.confirmation, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.t1, self.t2, self.confirmation, self.signature); }
   friend bool operator==(const Reply&, const Reply&) = default;
 };
 
@@ -89,7 +90,7 @@ struct Confirm {
   Bytes32 confirmation{};
   Signature signature;
 
-  static auto fields(auto& self) { return std::tie(self.confirmation, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.confirmation, self.signature); }
   friend bool operator==(const Confirm&, const Confirm&) = default;
 };
 
@@ -97,7 +98,7 @@ struct Confirm {
 struct Ack {
   Bytes32 confirmation{};
 
-  static auto fields(auto& self) { return std::tie(self.confirmation); }
+  static auto fields(auto& self, auto visit) { return visit(self.confirmation); }
   friend bool operator==(const Ack&, const Ack&) = default;
 };
 
@@ -108,7 +109,9 @@ struct AgreedKeys {
   SecretKey to_responder;  // enc-i2r
   SecretKey to_initiator;  // enc-r2i
 
-  static auto fields(auto& self) { return std::tie(self.confirm_initiator, self.confirm_responder, self.to_responder, self.to_initiator); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.confirm_initiator, self.confirm_responder, self.to_responder, self.to_initiator);
+  }
 };
 
 enum class AgreementState : std::uint8_t { waiting, pending, active };
@@ -121,7 +124,7 @@ struct Agreement {
   InitialFactors factors;
   AgreedKeys keys;
 
-  static auto fields(auto& self) { return std::tie(self.transcript, self.reply, self.confirm, self.factors, self.keys); }
+  static auto fields(auto& self, auto visit) { return visit(self.transcript, self.reply, self.confirm, self.factors, self.keys); }
 };
 
 class Initiator {
@@ -147,7 +150,9 @@ class Initiator {
   [[nodiscard]] const InitialFactors& factors() const;
   [[nodiscard]] const AgreedKeys& keys() const;
 
-  static auto fields(auto& self) { return std::tie(self.hello_, self.responder_, self.c1_, self.c2_, self.agreed_, self.is_acknowledged_); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.hello_, self.responder_, self.c1_, self.c2_, self.agreed_, self.is_acknowledged_);
+  }
   // Of what was stored. Reject::agreement_peer.
   [[nodiscard]] Checked<void> check() const;
 
@@ -183,8 +188,8 @@ class Responder {
   [[nodiscard]] const InitialFactors& factors() const { return factors_; }
   [[nodiscard]] const AgreedKeys& keys() const { return keys_; }
 
-  static auto fields(auto& self) {
-    return std::tie(self.is_active_, self.hello_, self.initiator_, self.transcript_, self.reply_, self.factors_, self.keys_);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.is_active_, self.hello_, self.initiator_, self.transcript_, self.reply_, self.factors_, self.keys_);
   }
   // Of what was stored. Reject::agreement_peer.
   [[nodiscard]] Checked<void> check() const;

@@ -14,7 +14,7 @@ constexpr ByteArray<8> magic{'C', 'A', 'D', 'K', 'E', 'Y', 'S', '1'};
 struct Format {
   ByteArray<8> value = magic;
 
-  static auto fields(auto& self) { return std::tie(self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.value); }
   [[nodiscard]] Checked<void> check() const {
     if (value != magic) return reject(Reject::keystore_format);
     return {};
@@ -27,7 +27,7 @@ struct Header {
   Argon2Cost cost;
   ByteArray<16> salt{};
 
-  static auto fields(auto& self) { return std::tie(self.format, self.cost, self.salt); }
+  static auto fields(auto& self, auto visit) { return visit(self.format, self.cost, self.salt); }
 };
 
 struct Keystore {
@@ -35,7 +35,7 @@ struct Keystore {
   ByteArray<aead_nonce_size> nonce{};
   Blob<aead_tag_size, 1U << 20> sealed;  // ciphertext ‖ tag
 
-  static auto fields(auto& self) { return std::tie(self.header, self.nonce, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.header, self.nonce, self.sealed); }
 };
 
 // Every command waits for this. Debian builds libargon2 without vector instructions, so libsodium takes half the time for

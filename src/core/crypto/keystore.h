@@ -13,7 +13,7 @@ struct Argon2Cost {
   std::uint32_t passes = 3;
   std::uint32_t lanes = 1;
 
-  static auto fields(auto& self) { return std::tie(self.memory, self.passes, self.lanes); }
+  static auto fields(auto& self, auto visit) { return visit(self.memory, self.passes, self.lanes); }
   // At most 1 GiB, 16 passes, 16 lanes, so that a file cannot ask for more than a machine has; at least what Argon2 takes.
   // Reject::keystore_parameters.
   [[nodiscard]] Checked<void> check() const;

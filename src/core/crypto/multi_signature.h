@@ -4,7 +4,6 @@
 #pragma once
 
 #include <span>
-#include <tuple>
 #include <vector>
 
 #include "core/base/secret.h"
@@ -17,7 +16,7 @@ struct BlsKey {
   G2 public_key;  // secret·P2
 
   static BlsKey random(Rng& rng);
-  static auto fields(auto& self) { return std::tie(self.secret, self.public_key); }
+  static auto fields(auto& self, auto visit) { return visit(self.secret, self.public_key); }
 };
 
 // secret·H(public key): without it, a key made of others' keys would sign in their name.
@@ -54,7 +53,7 @@ struct MultiSignature {
   SignerSet signers;
   G1 sum;  // of the parts
 
-  static auto fields(auto& self) { return std::tie(self.signers, self.sum); }
+  static auto fields(auto& self, auto visit) { return visit(self.signers, self.sum); }
   friend bool operator==(const MultiSignature&, const MultiSignature&) = default;
 };
 

@@ -30,7 +30,7 @@ struct Slot {
 
   [[nodiscard]] std::uint32_t k() const { return number / 16U; }
   [[nodiscard]] std::uint8_t device() const { return number % 16U; }
-  static auto fields(auto& self) { return std::tie(self.epoch, self.number); }
+  static auto fields(auto& self, auto visit) { return visit(self.epoch, self.number); }
   friend auto operator<=>(const Slot&, const Slot&) = default;
 };
 
@@ -100,7 +100,7 @@ struct SlotMark {
   std::uint32_t next_k = 0;
   Epoch not_before;
 
-  static auto fields(auto& self) { return std::tie(self.epoch, self.next_k, self.not_before); }
+  static auto fields(auto& self, auto visit) { return visit(self.epoch, self.next_k, self.not_before); }
   [[nodiscard]] Checked<void> check() const;
   friend auto operator<=>(const SlotMark&, const SlotMark&) = default;
 };

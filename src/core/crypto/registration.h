@@ -2,8 +2,6 @@
 // three master secrets, one a scheme, and a user that checks everything. A doctor's licence comes from its hospital.
 #pragma once
 
-#include <tuple>
-
 #include "core/crypto/certificateless_signature.h"
 
 namespace caduceus {
@@ -15,7 +13,7 @@ struct MasterSecrets {
   Secret<Scalar> aggregate;
 
   static MasterSecrets random(Rng& rng);
-  static auto fields(auto& self) { return std::tie(self.signing, self.agreement, self.aggregate); }
+  static auto fields(auto& self, auto visit) { return visit(self.signing, self.agreement, self.aggregate); }
 };
 
 // s_sig·P1, s_ka·P1, s_ka·P2, s_agg·P1, s_agg·P2. Public, in genesis.
@@ -27,8 +25,8 @@ struct SystemParameters {
   G2 aggregate_g2;
 
   static SystemParameters of(const MasterSecrets& secrets);
-  static auto fields(auto& self) {
-    return std::tie(self.signing, self.agreement_g1, self.agreement_g2, self.aggregate_g1, self.aggregate_g2);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.signing, self.agreement_g1, self.agreement_g2, self.aggregate_g1, self.aggregate_g2);
   }
   // e(s·P1, P2) = e(P1, s·P2) for each pair; on every load. Reject::parameters_inconsistent.
   [[nodiscard]] Checked<void> check() const;
@@ -41,7 +39,7 @@ struct AgreementKey {
   Secret<G1> g1;
   Secret<G2> g2;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.g1, self.g2); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.g1, self.g2); }
 };
 
 // K0 = s_agg·H1-SIG0(ID), K1 = s_agg·H1-SIG1(ID).
@@ -50,7 +48,7 @@ struct AggregateKey {
   Secret<G1> k0;
   Secret<G1> k1;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.k0, self.k1); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.k0, self.k1); }
 };
 
 // User → PKG: L_U1 = x_U·P1 and the proof (c, z) that the sender knows x_U.
@@ -60,7 +58,7 @@ struct RegistrationRequest {
   Scalar challenge;
   Scalar response;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.commitment, self.challenge, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.commitment, self.challenge, self.response); }
 };
 
 // What the user keeps until the PKG answers.
@@ -68,7 +66,7 @@ struct PendingRegistration {
   RegistrationRequest request;
   Secret<Scalar> secret_value;  // x_U; the PKG never learns it
 
-  static auto fields(auto& self) { return std::tie(self.request, self.secret_value); }
+  static auto fields(auto& self, auto visit) { return visit(self.request, self.secret_value); }
 };
 
 // PKG → user.
@@ -81,9 +79,9 @@ struct IssuedKeys {
   Secret<G1> aggregate_k0;
   Secret<G1> aggregate_k1;
 
-  static auto fields(auto& self) {
-    return std::tie(self.identity, self.public_point, self.partial, self.agreement_g1, self.agreement_g2, self.aggregate_k0,
-                    self.aggregate_k1);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.identity, self.public_point, self.partial, self.agreement_g1, self.agreement_g2, self.aggregate_k0,
+                 self.aggregate_k1);
   }
 };
 
@@ -93,7 +91,7 @@ struct IdentityKeys {
   AgreementKey agreement;
   AggregateKey aggregate;
 
-  static auto fields(auto& self) { return std::tie(self.signing, self.agreement, self.aggregate); }
+  static auto fields(auto& self, auto visit) { return visit(self.signing, self.agreement, self.aggregate); }
 };
 
 // The user draws x_U and proves that it knows it.
@@ -132,7 +130,7 @@ struct Licence {
   Time issued;
   Time expires;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.doctor, self.device, self.issued, self.expires); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.doctor, self.device, self.issued, self.expires); }
   // Reject::licence_parties, licence_device, licence_period.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Licence&, const Licence&) = default;
@@ -142,7 +140,7 @@ struct SignedLicence {
   Licence licence;
   Signature signature;  // the hospital's, purpose "licence", over the encoded licence
 
-  static auto fields(auto& self) { return std::tie(self.licence, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.licence, self.signature); }
 };
 
 // Whether it is this hospital's, and in force. Whose word it is, its signature says. As Licence::check, and Reject::licence_issuer,

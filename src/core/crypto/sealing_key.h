@@ -1,8 +1,6 @@
 // Sealing to a hospital's or doctor's own key E = ε·P1 (docs/protocol.md §2, §6): who seals is anonymous, so what is sealed is signed.
 #pragma once
 
-#include <tuple>
-
 #include "core/base/codec.h"
 #include "core/base/identity.h"
 #include "core/base/secret.h"
@@ -18,7 +16,7 @@ struct SealingKey {
   G1 public_key;          // E
 
   static SealingKey random(const Identity& identity, Rng& rng);
-  static auto fields(auto& self) { return std::tie(self.identity, self.secret, self.public_key); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.secret, self.public_key); }
 };
 
 // What the owner publishes: E with a proof that it knows ε, for tx_reg.
@@ -28,7 +26,7 @@ struct SealingPublicKey {
   Scalar challenge;
   Scalar response;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.key, self.challenge, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.key, self.challenge, self.response); }
 };
 
 SealingPublicKey publish(const SealingKey& key, Rng& rng);
@@ -42,7 +40,7 @@ struct SealedTo {
   EncodedG1 ephemeral;
   Blob<28, limit> sealed;
 
-  static auto fields(auto& self) { return std::tie(self.ephemeral, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.ephemeral, self.sealed); }
 };
 
 // `use` says what the message is, and keeps one use's envelope from being opened as another's.

@@ -69,9 +69,9 @@ TEST(key_agreement, survives_a_restart_at_every_step) {
 
 TEST(key_agreement, sides_that_were_stored_with_another_peer_are_refused) {
   Sharing s;
-  std::get<1>(Initiator::fields(s.patient_side)) = s.employer.signing.verification_key();
+  std::get<1>(tied_fields(s.patient_side)) = s.employer.signing.verification_key();
   EXPECT_EQ(decode<Initiator>(encode_secret(s.patient_side).expose()).error(), Reject::agreement_peer);
-  std::get<2>(Responder::fields(s.hospital_side)) = s.doctor.signing.verification_key();
+  std::get<2>(tied_fields(s.hospital_side)) = s.doctor.signing.verification_key();
   EXPECT_EQ(decode<Responder>(encode_secret(s.hospital_side).expose()).error(), Reject::agreement_peer);
 }
 
@@ -126,7 +126,7 @@ TEST(grant, opens_just_the_records_asked_for) {
 TEST(grant, a_requester_that_was_stored_without_a_factor_is_refused) {
   Sharing s;
   GrantRequester requester = s.ask(s.grant(s.policy()), {{1, 2}, {1, 5}});
-  std::get<2>(GrantRequester::fields(requester)).items.pop_back();
+  std::get<2>(tied_fields(requester)).items.pop_back();
   EXPECT_EQ(decode<GrantRequester>(encode_secret(requester).expose()).error(), Reject::grant_factors);
 }
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <span>
-#include <tuple>
 
 #include "core/crypto/certificateless_signature.h"
 #include "core/crypto/fuzzy_extractor.h"
@@ -36,8 +35,8 @@ struct Keyslot {
   ByteArray<48> sealed{};  // VK and the tag
   Signature signature;     // the patient's, "keyslot", over what stands before it
 
-  static auto fields(auto& self) {
-    return std::tie(self.version, self.kdf, self.oprf_key, self.helper_id, self.helpers, self.nonce, self.sealed, self.signature);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.version, self.kdf, self.oprf_key, self.helper_id, self.helpers, self.nonce, self.sealed, self.signature);
   }
   // Errors: Reject::keyslot_version.
   [[nodiscard]] Checked<void> check() const;
@@ -62,7 +61,7 @@ struct IndexEntry {
   RecordPlace place;
   SecretKey token;  // τ_j
 
-  static auto fields(auto& self) { return std::tie(self.keywords, self.htxm, self.hospital, self.place, self.token); }
+  static auto fields(auto& self, auto visit) { return visit(self.keywords, self.htxm, self.hospital, self.place, self.token); }
 };
 
 struct SealedEntry {
@@ -70,7 +69,7 @@ struct SealedEntry {
   std::uint32_t version = 1;
   Blob<28, 16'384> sealed;
 
-  static auto fields(auto& self) { return std::tie(self.id, self.version, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.id, self.version, self.sealed); }
 };
 
 // Pads the entry to a multiple of 512 bytes and seals it under a key of its own, bound to its place: moved to another entry, account or version

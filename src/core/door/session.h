@@ -23,25 +23,25 @@ struct Hello {
   Byte version = session_version;
   Text<0, 128> meant;  // the name in the server's certificate, if the client knows it
   Bytes32 share{};     // X25519, for this session alone
-  static auto fields(auto& self) { return std::tie(self.version, self.meant, self.share); }
+  static auto fields(auto& self, auto visit) { return visit(self.version, self.meant, self.share); }
 };
 // Proof shows who one end of this session is.
 struct Proof {
   Blob<1, 4096> certificate;
   Ed25519Signature signature{};
-  static auto fields(auto& self) { return std::tie(self.certificate, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.certificate, self.signature); }
 };
 struct Welcome {
   Bytes32 share{};
   Proof server;
-  static auto fields(auto& self) { return std::tie(self.share, self.server); }
+  static auto fields(auto& self, auto visit) { return visit(self.share, self.server); }
 };
 struct Sealed {
   SessionId session{};
   bool is_from_server = false;
   std::uint32_t number = 0;  // counts the sender's frames
   Blob<1, most_answer> bytes;
-  static auto fields(auto& self) { return std::tie(self.session, self.is_from_server, self.number, self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.session, self.is_from_server, self.number, self.bytes); }
 };
 using Request = std::variant<Hello, Sealed>;
 // Nobody vouches for a Refusal: it ends a session, as the door can do at any time.
@@ -52,7 +52,7 @@ struct Relayed {
   std::uint64_t number = 0;
   ByteArray<8> network{};  // stands for the browser's network, for limits on who shows no certificate
   Blob<1, most_answer> frame;
-  static auto fields(auto& self) { return std::tie(self.number, self.network, self.frame); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.network, self.frame); }
 };
 
 // Credentials refer to what one end shows.

@@ -1,6 +1,7 @@
 #include "core/med/anchored_client.h"
 
 #include "core/med/pow.h"
+#include "core/med/query.h"
 
 namespace caduceus::med {
 namespace {
@@ -120,3 +121,6 @@ Result<std::optional<Bytes>> AnchoredClient::state(const Ask& ask, const Bytes& 
 }
 
 }  // namespace caduceus::med
+
+template struct caduceus::Codec<caduceus::med::Request>;
+template struct caduceus::Codec<caduceus::med::Response>;

@@ -50,17 +50,17 @@ struct IndexLimits {
 // PutEntry adds an entry of version 1, or replaces one by its next version.
 struct PutEntry {
   SealedEntry entry;
-  static auto fields(auto& self) { return std::tie(self.entry); }
+  static auto fields(auto& self, auto visit) { return visit(self.entry); }
 };
 struct DeleteEntry {
   EntryId id{};
-  static auto fields(auto& self) { return std::tie(self.id); }
+  static auto fields(auto& self, auto visit) { return visit(self.id); }
 };
 // SetSlot says where the keyslot lies, and replaces what was said before. Holders ascend.
 struct SetSlot {
   Bytes32 slot{};  // H(slot)
   List<Identity, IndexLimits::holders, 1> holders;
-  static auto fields(auto& self) { return std::tie(self.slot, self.holders); }
+  static auto fields(auto& self, auto visit) { return visit(self.slot, self.holders); }
   friend bool operator==(const SetSlot&, const SetSlot&) = default;
 };
 using IndexOperation = std::variant<PutEntry, DeleteEntry, SetSlot>;
@@ -70,7 +70,7 @@ struct IndexRecord {
   std::uint32_t entries = 0;
   std::uint64_t bytes = 0;
   std::optional<SetSlot> slot;
-  static auto fields(auto& self) { return std::tie(self.entries, self.bytes, self.slot); }
+  static auto fields(auto& self, auto visit) { return visit(self.entries, self.bytes, self.slot); }
   friend bool operator==(const IndexRecord&, const IndexRecord&) = default;
 };
 

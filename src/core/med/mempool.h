@@ -19,7 +19,7 @@ struct ItemId {
   // Hash of what stands on chain. An item that was signed again, or whose signature was blinded, is the same item.
   Bytes32 hash{};
 
-  static auto fields(auto& self) { return std::tie(self.kind, self.hash); }
+  static auto fields(auto& self, auto visit) { return visit(self.kind, self.hash); }
   friend auto operator<=>(const ItemId&, const ItemId&) = default;
 };
 using Item = std::variant<SignedBundle, SignedCall, ReuseEvidence>;

@@ -18,18 +18,18 @@ namespace caduceus::med {
 
 struct GetBody {
   MblockHash block{};
-  static auto fields(auto& self) { return std::tie(self.block); }
+  static auto fields(auto& self, auto visit) { return visit(self.block); }
 };
 struct Body {
   MblockHash block{};
   MedBody body;
-  static auto fields(auto& self) { return std::tie(self.block, self.body); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.body); }
 };
 
 // GetSketch asks for a body with ids in place of bundles and calls.
 struct GetSketch {
   MblockHash block{};
-  static auto fields(auto& self) { return std::tie(self.block); }
+  static auto fields(auto& self, auto visit) { return visit(self.block); }
 };
 struct Sketch {
   MblockHash block{};
@@ -37,47 +37,47 @@ struct Sketch {
   List<Bytes32, MedBody::most_calls> calls;
   List<ReuseEvidence, MedBody::most_evidence> evidence;
   Blob<4, MedBody::most_bytes> aggregate;
-  static auto fields(auto& self) { return std::tie(self.block, self.bundles, self.calls, self.evidence, self.aggregate); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.bundles, self.calls, self.evidence, self.aggregate); }
 };
 // GetParts asks for the bundles and calls at these places of the sketch.
 struct GetParts {
   MblockHash block{};
   List<std::uint32_t, MedBody::most_bundles> bundles;
   List<std::uint32_t, MedBody::most_calls> calls;
-  static auto fields(auto& self) { return std::tie(self.block, self.bundles, self.calls); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.bundles, self.calls); }
 };
 struct Parts {
   MblockHash block{};
   List<Bundle, MedBody::most_bundles> bundles;
   List<Call, MedBody::most_calls> calls;
-  static auto fields(auto& self) { return std::tie(self.block, self.bundles, self.calls); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.bundles, self.calls); }
 };
 // NotHere tells the asker to ask somebody else.
 struct NotHere {
   MblockHash block{};
-  static auto fields(auto& self) { return std::tie(self.block); }
+  static auto fields(auto& self, auto visit) { return visit(self.block); }
 };
 
 // GetSblock asks for the certificate of a committed Sblock that a header names.
 struct GetSblock {
   Height height;
-  static auto fields(auto& self) { return std::tie(self.height); }
+  static auto fields(auto& self, auto visit) { return visit(self.height); }
 };
 
 // Have announces items that wait at the sender.
 struct Have {
   static constexpr std::size_t most_items = 1024;
   List<ItemId, most_items, 1> items;
-  static auto fields(auto& self) { return std::tie(self.items); }
+  static auto fields(auto& self, auto visit) { return visit(self.items); }
 };
 struct GetItems {
   List<ItemId, Have::most_items, 1> items;
-  static auto fields(auto& self) { return std::tie(self.items); }
+  static auto fields(auto& self, auto visit) { return visit(self.items); }
 };
 // ItemMessage has one item that was asked for. There is no answer for an item that is gone.
 struct ItemMessage {
   Item item;
-  static auto fields(auto& self) { return std::tie(self.item); }
+  static auto fields(auto& self, auto visit) { return visit(self.item); }
 };
 
 using Message = std::variant<AskHeaders, HeaderList, GetBody, Body, GetSketch, Sketch, GetParts, Parts, NotHere, Have, GetItems,
@@ -87,3 +87,5 @@ using Message = std::variant<AskHeaders, HeaderList, GetBody, Body, GetSketch, S
 constexpr std::size_t most_message_bytes = MedBody::most_bytes + (64U << 10U);
 
 }  // namespace caduceus::med
+
+extern template struct caduceus::Codec<caduceus::med::Message>;

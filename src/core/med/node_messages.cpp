@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/med/message.h"
 #include "core/med/node.h"
 
 namespace caduceus::med {
@@ -312,3 +313,5 @@ void Node::set_anchor(const MblockHash& block, Height height) {
 }
 
 }  // namespace caduceus::med
+
+template struct caduceus::Codec<caduceus::med::Message>;

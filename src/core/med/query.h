@@ -20,7 +20,7 @@ using Peer = Number<struct MedPeerKind>;  // names a connection; never used twic
 struct AskHeaders {
   static constexpr std::size_t most_hashes = 64;
   List<MblockHash, most_hashes, 1> locator;
-  static auto fields(auto& self) { return std::tie(self.locator); }
+  static auto fields(auto& self, auto visit) { return visit(self.locator); }
   friend bool operator==(const AskHeaders&, const AskHeaders&) = default;
 };
 // AskAnchor asks for SUP's certificate over the newest anchor that is not above this height, or over the newest of all
@@ -28,28 +28,28 @@ struct AskHeaders {
 // are in one step.
 struct AskAnchor {
   Height most;
-  static auto fields(auto& self) { return std::tie(self.most); }
+  static auto fields(auto& self, auto visit) { return visit(self.most); }
   friend bool operator==(const AskAnchor&, const AskAnchor&) = default;
 };
 // AskState asks what stands under a key in the state after a block.
 struct AskState {
   MblockHash block{};
   Blob<1, most_trie_key> key;
-  static auto fields(auto& self) { return std::tie(self.block, self.key); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.key); }
   friend bool operator==(const AskState&, const AskState&) = default;
 };
 // AskRecord asks for the proof that a record is in a block.
 struct AskRecord {
   MblockHash block{};
   TransactionHash htxm{};
-  static auto fields(auto& self) { return std::tie(self.block, self.htxm); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.htxm); }
   friend bool operator==(const AskRecord&, const AskRecord&) = default;
 };
 using Question = std::variant<AskHeaders, AskAnchor, AskState, AskRecord, AskEpochs>;
 
 // NotHeld says that the node does not have, or no longer keeps, what it was asked for.
 struct NotHeld {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
   friend bool operator==(const NotHeld&, const NotHeld&) = default;
 };
 // HeaderList has headers each of which is the parent of the next. If there are fewer than `most`, they end with the
@@ -58,7 +58,7 @@ struct HeaderList {
   static constexpr std::size_t most = 2000;
   MblockHash tip{};  // tip of the node's best branch
   List<MblockHeader, most> headers;
-  static auto fields(auto& self) { return std::tie(self.tip, self.headers); }
+  static auto fields(auto& self, auto visit) { return visit(self.tip, self.headers); }
   friend bool operator==(const HeaderList&, const HeaderList&) = default;
 };
 using Reply = std::variant<NotHeld, HeaderList, CommitProof, TrieProof, RecordProof, EpochEnds>;
@@ -67,40 +67,40 @@ using Reply = std::variant<NotHeld, HeaderList, CommitProof, TrieProof, RecordPr
 struct Asked {
   std::uint64_t number = 0;
   Question question;
-  static auto fields(auto& self) { return std::tie(self.number, self.question); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.question); }
   friend bool operator==(const Asked&, const Asked&) = default;
 };
 struct Replied {
   std::uint64_t number = 0;
   Reply reply;
-  static auto fields(auto& self) { return std::tie(self.number, self.reply); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.reply); }
   friend bool operator==(const Replied&, const Replied&) = default;
 };
 
 // Submit asks to put an item into a block. The reply is Taken once the item waits for one.
 struct Submit {
   Item item;
-  static auto fields(auto& self) { return std::tie(self.item); }
+  static auto fields(auto& self, auto visit) { return visit(self.item); }
 };
 struct AskStatus {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 // AskBlock asks for a block of the best branch: that of a height, or the newest.
 struct AskBlock {
   std::optional<Height> height;
-  static auto fields(auto& self) { return std::tie(self.height); }
+  static auto fields(auto& self, auto visit) { return visit(self.height); }
 };
 // AskPlace asks for the block of the best branch that has this record.
 struct AskPlace {
   TransactionHash htxm{};
-  static auto fields(auto& self) { return std::tie(self.htxm); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
 // Request is what a node does for whoever is enrolled.
 using Request = std::variant<Submit, AskStatus, AskBlock, AskPlace, Question>;
 
 struct Taken {
   ItemId id;
-  static auto fields(auto& self) { return std::tie(self.id); }
+  static auto fields(auto& self, auto visit) { return visit(self.id); }
 };
 struct Status {
   NetworkId net{};
@@ -114,9 +114,9 @@ struct Status {
   std::uint64_t pooled = 0;  // items that wait for a block
   List<Identity, 1024> connected;
 
-  static auto fields(auto& self) {
-    return std::tie(self.net, self.best, self.height, self.time, self.target, self.headers, self.anchor, self.anchor_height, self.pooled,
-                    self.connected);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.net, self.best, self.height, self.time, self.target, self.headers, self.anchor, self.anchor_height, self.pooled,
+                 self.connected);
   }
 };
 struct Place {
@@ -125,7 +125,7 @@ struct Place {
   bool is_final = false;
   RecordProof proof;  // leads to the header's transaction root
 
-  static auto fields(auto& self) { return std::tie(self.header, self.above, self.is_final, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.header, self.above, self.is_final, self.proof); }
 };
 using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply>;
 
@@ -133,12 +133,15 @@ using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply>;
 struct ClientRequest {
   std::uint64_t number = 0;
   Request request;
-  static auto fields(auto& self) { return std::tie(self.number, self.request); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.request); }
 };
 struct ClientResponse {
   std::uint64_t number = 0;
   Response response;
-  static auto fields(auto& self) { return std::tie(self.number, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.response); }
 };
 
 }  // namespace caduceus::med
+
+extern template struct caduceus::Codec<caduceus::med::Request>;
+extern template struct caduceus::Codec<caduceus::med::Response>;

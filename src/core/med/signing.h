@@ -12,7 +12,7 @@ namespace caduceus::med {
 struct SignedGroup {
   RecordGroup group;
   EncodedSum signature;
-  static auto fields(auto& self) { return std::tie(self.group, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.group, self.signature); }
 };
 
 // SignedBundle, (T/σ, σ_agg), is a bundle as it goes to the miners. The aggregate is encoded as in a body.
@@ -21,14 +21,14 @@ struct SignedBundle {
 
   Bundle bundle;
   Blob<4, most_bytes> aggregate;
-  static auto fields(auto& self) { return std::tie(self.bundle, self.aggregate); }
+  static auto fields(auto& self, auto visit) { return visit(self.bundle, self.aggregate); }
   friend bool operator==(const SignedBundle&, const SignedBundle&) = default;
 };
 
 struct SignedCall {
   Call call;
   EncodedSum signature;
-  static auto fields(auto& self) { return std::tie(self.call, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.call, self.signature); }
   friend bool operator==(const SignedCall&, const SignedCall&) = default;
 };
 

@@ -21,8 +21,8 @@ struct LogEntry {
   Identity patient;
   AccessRequest request;
 
-  static auto fields(auto& self) {
-    return std::tie(self.number, self.of_patient, self.previous, self.previous_of_patient, self.time, self.patient, self.request);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.number, self.of_patient, self.previous, self.previous_of_patient, self.time, self.patient, self.request);
   }
 };
 [[nodiscard]] Bytes32 entry_hash(const LogEntry& entry);
@@ -33,7 +33,7 @@ struct LogHead {
   std::uint64_t number = 0;  // of its newest entry; 0: there is none
   Bytes32 hash{};  // its
 
-  static auto fields(auto& self) { return std::tie(self.number, self.hash); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.hash); }
   friend bool operator==(const LogHead&, const LogHead&) = default;
 };
 
@@ -43,7 +43,7 @@ struct SignedLogEntry {
   LogEntry entry;
   Signature signature;  // the hospital's, "access", over (hospital, H(entry))
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.entry, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.entry, self.signature); }
 };
 [[nodiscard]] SignedLogEntry sign_entry(const G1& ppub, const SigningKey& hospital, LogEntry entry, Rng& rng);
 // Reject::access_log (another hospital's), signature_….

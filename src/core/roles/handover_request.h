@@ -10,7 +10,7 @@ namespace caduceus::roles {
 // The successor's own: it agrees to keep the records of this hospital. Answered by Done.
 struct TakeOver {
   Identity hospital;
-  static auto fields(auto& self) { return std::tie(self.hospital); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital); }
 };
 
 // HandedRecord is all that a hospital knows of a record, but its bytes and its place.
@@ -21,7 +21,7 @@ struct HandedRecord {
   Text<1, 128> media_type;
   Blob<0, 65'536> proof;
   std::optional<RecordNote> note;
-  static auto fields(auto& self) { return std::tie(self.patient, self.terms, self.title, self.media_type, self.proof, self.note); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.terms, self.title, self.media_type, self.proof, self.note); }
 };
 
 // The closing hospital's own. Without an offset it asks for the first record after this htxM, or the first of all, and for
@@ -30,7 +30,7 @@ struct HandedRecord {
 struct AskToHandOver {
   std::optional<TransactionHash> htxm;
   std::optional<std::uint64_t> offset;
-  static auto fields(auto& self) { return std::tie(self.htxm, self.offset); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.offset); }
 };
 struct HandedPart {
   static constexpr std::size_t most_bytes = 768 * 1024;
@@ -39,7 +39,7 @@ struct HandedPart {
   Bytes32 salt{};
   std::uint64_t size = 0;  // of the EMR
   Blob<0, most_bytes> bytes;
-  static auto fields(auto& self) { return std::tie(self.record, self.salt, self.size, self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.record, self.salt, self.size, self.bytes); }
 };
 
 // The closing hospital's, to its successor: what was uploaded is this record. Answered by Done once the record is on disk
@@ -47,7 +47,7 @@ struct HandedPart {
 struct HandOver {
   ByteArray<16> upload{};
   HandedRecord record;
-  static auto fields(auto& self) { return std::tie(self.upload, self.record); }
+  static auto fields(auto& self, auto visit) { return visit(self.upload, self.record); }
 };
 
 }  // namespace caduceus::roles

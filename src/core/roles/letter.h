@@ -23,7 +23,7 @@ struct Party {
   G1 sealing;      // E
   Identity relay;  // a hospital's is itself, a doctor's the one it belongs to
 
-  static auto fields(auto& self) { return std::tie(self.key, self.sealing, self.relay); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.sealing, self.relay); }
 };
 
 // A hospital or a doctor is known by its account on SUP; a patient by the card that she carries and hands over (card,
@@ -34,7 +34,7 @@ struct Card {
   Identity relay;            // which hospital keeps her mail
   Signature signature;       // hers, "card", over what stands before it
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.sealing, self.relay, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.sealing, self.relay, self.signature); }
   [[nodiscard]] Party party() const { return {patient, sealing.key, relay}; }
 };
 
@@ -53,7 +53,7 @@ struct GrantQuestion {
   std::uint32_t uses = 1;
   Time until;  // for how long
 
-  static auto fields(auto& self) { return std::tie(self.id, self.hospital, self.purpose, self.words, self.uses, self.until); }
+  static auto fields(auto& self, auto visit) { return visit(self.id, self.hospital, self.purpose, self.words, self.uses, self.until); }
 };
 
 // What a patient consents to, and what the doctor needs to find his way in it.
@@ -62,12 +62,12 @@ struct GrantContent {
   Grant grant;
   List<Text<0, 256>, most_records_at_once> titles;  // of the records, in their order
 
-  static auto fields(auto& self) { return std::tie(self.question, self.grant, self.titles); }
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.grant, self.titles); }
 };
 // AEAD under the key agreed with the doctor (to_initiator), bound to both identities: a later leak of the doctor's sealing key opens none.
 struct SealedGrant {
   Blob<28, 256 * 1024> sealed;
-  static auto fields(auto& self) { return std::tie(self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.sealed); }
 };
 [[nodiscard]] SealedGrant seal_grant(const Identity& patient, const Identity& doctor, const AgreedKeys& keys, const GrantContent& content,
                                      Rng& rng);
@@ -78,7 +78,7 @@ struct SealedGrant {
 struct GrantDenied {
   ByteArray<16> question{};
   Text<0, 1024> words;
-  static auto fields(auto& self) { return std::tie(self.question, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.words); }
 };
 
 // A record of the patient's, as its hospital took it from the doctor. Of a long one the bytes are left out: AskOwn (record_request.h) has them.
@@ -94,8 +94,8 @@ struct RecordNotice {
   std::uint64_t size = 0;  // of the EMR, bytes
   std::optional<Blob<0, most_inline>> emr;
 
-  static auto fields(auto& self) {
-    return std::tie(self.place, self.batch_size, self.terms, self.salt, self.title, self.media_type, self.size, self.emr);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.place, self.batch_size, self.terms, self.salt, self.title, self.media_type, self.size, self.emr);
   }
 };
 
@@ -107,7 +107,7 @@ struct ErasureReceipt {
   Text<0, 256> reason;
   Signature signature;  // the hospital's, "erasure", over what stands before it
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.htxm, self.time, self.reason, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.htxm, self.time, self.reason, self.signature); }
 };
 [[nodiscard]] ErasureReceipt sign_erasure(const G1& ppub, const SigningKey& hospital, const TransactionHash& htxm, Time now,
                                           std::string_view reason, Rng& rng);
@@ -118,7 +118,7 @@ struct ErasureReceipt {
 struct DisputeReply {
   TransactionHash dispute{};
   Text<0, 4096> words;
-  static auto fields(auto& self) { return std::tie(self.dispute, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.words); }
 };
 
 // What the writer of a record says of it beside its bytes. `replaces`: the htxM of an earlier record of this patient at this hospital,
@@ -128,14 +128,14 @@ struct RecordNote {
   std::optional<TransactionHash> replaces;
   bool withdraws = false;
 
-  static auto fields(auto& self) { return std::tie(self.keywords, self.replaces, self.withdraws); }
+  static auto fields(auto& self, auto visit) { return visit(self.keywords, self.replaces, self.withdraws); }
   friend bool operator==(const RecordNote&, const RecordNote&) = default;
 };
 // Comes after the record's notice, in a letter of its own: a wallet of release 0.1.0 refuses it, and has the record.
 struct NotedRecord {
   TransactionHash htxm{};
   RecordNote note;
-  static auto fields(auto& self) { return std::tie(self.htxm, self.note); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.note); }
 };
 
 using LetterContent = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
@@ -148,7 +148,7 @@ struct Letter {
   LetterContent content;
   Signature signature;  // the writer's, "letter", over what stands before it
 
-  static auto fields(auto& self) { return std::tie(self.from, self.to, self.sent, self.content, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.from, self.to, self.sent, self.content, self.signature); }
 };
 
 // At most SealedTo::limit bytes in all (CHECK): every content's limits keep it below.

@@ -13,7 +13,7 @@ struct Envelope {
   Identity to;
   SealedTo sealed;  // a Letter, use "letter"
 
-  static auto fields(auto& self) { return std::tie(self.to, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.to, self.sealed); }
 };
 
 struct MailLimits {
@@ -29,19 +29,19 @@ struct MailAccount {
   std::uint64_t bytes = 0;  // of those that are here
   std::uint64_t count = 0;
 
-  static auto fields(auto& self) { return std::tie(self.next, self.bytes, self.count); }
+  static auto fields(auto& self, auto visit) { return visit(self.next, self.bytes, self.count); }
 };
 struct Mail {
   Time arrived;
   Envelope envelope;
 
-  static auto fields(auto& self) { return std::tie(self.arrived, self.envelope); }
+  static auto fields(auto& self, auto visit) { return visit(self.arrived, self.envelope); }
 };
 struct NumberedEnvelope {
   std::uint64_t number = 0;
   Envelope envelope;
 
-  static auto fields(auto& self) { return std::tie(self.number, self.envelope); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.envelope); }
 };
 
 // What an identity left for others, that is here.
@@ -49,7 +49,7 @@ struct MailShare {
   std::uint64_t bytes = 0;
   std::uint64_t count = 0;
 
-  static auto fields(auto& self) { return std::tie(self.bytes, self.count); }
+  static auto fields(auto& self, auto visit) { return visit(self.bytes, self.count); }
 };
 
 // Tables 1 to 5.

@@ -29,13 +29,13 @@ constexpr std::size_t most_newcomer_request = 1024;  // bytes of a frame
 
 // AskIssuers is anybody's. It is answered by IssuingNetwork.
 struct AskIssuers {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct IssuingNetwork {
   NetworkId net{};
   sup::Authority authority;
 
-  static auto fields(auto& self) { return std::tie(self.net, self.authority); }
+  static auto fields(auto& self, auto visit) { return visit(self.net, self.authority); }
 };
 
 // AskKeys is answered by IssuedParts.
@@ -45,14 +45,14 @@ struct AskKeys {
   std::uint64_t round = 0;  // of the sharing in which the liars have their numbers
   List<threshold::HolderNumber, threshold::most_holders> liars{};
 
-  static auto fields(auto& self) { return std::tie(self.token, self.registration, self.round, self.liars); }
+  static auto fields(auto& self, auto visit) { return visit(self.token, self.registration, self.round, self.liars); }
 };
 struct IssuedParts {
   threshold::IssuingSecrets secrets;
   threshold::NonceCommitments quorum;
   List<threshold::KeyPart, threshold::most_holders, 1> parts;  // in the order of the quorum
 
-  static auto fields(auto& self) { return std::tie(self.secrets, self.quorum, self.parts); }
+  static auto fields(auto& self, auto visit) { return visit(self.secrets, self.quorum, self.parts); }
 };
 
 using NewcomerRequest = std::variant<AskIssuers, AskKeys>;
@@ -63,7 +63,7 @@ struct KeepToken {
   Bytes32 name{};  // token_name() of the secret
   Identity newcomer;
 
-  static auto fields(auto& self) { return std::tie(self.name, self.newcomer); }
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.newcomer); }
 };
 
 // AskNonces is the front's first round. The HolderAnswer has a threshold::NonceCommitment.
@@ -72,7 +72,7 @@ struct AskNonces {
   threshold::Admission admission;
   RegistrationRequest registration;
 
-  static auto fields(auto& self) { return std::tie(self.round, self.admission, self.registration); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.admission, self.registration); }
 };
 
 // AskKeyPart is the front's second round. The HolderAnswer has a threshold::KeyPart.
@@ -80,7 +80,7 @@ struct AskKeyPart {
   Identity subject;
   threshold::NonceCommitments quorum;
 
-  static auto fields(auto& self) { return std::tie(self.subject, self.quorum); }
+  static auto fields(auto& self, auto visit) { return visit(self.subject, self.quorum); }
 };
 
 // AdmitHospital is the hospital's own: its node gives its word for a new hospital, since SUP takes no such word from a
@@ -89,7 +89,7 @@ struct AdmitHospital {
   Identity hospital;
   Bytes32 seal{};
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.seal); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.seal); }
 };
 
 // IssuerRequest is the message of an AskIssuer.

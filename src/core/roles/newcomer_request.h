@@ -11,7 +11,7 @@ struct PatientName {
   Text<1, 256> known_as;
   Text<0, 10> born;  // "1950-03-02"; empty where the desk does not know it
 
-  static auto fields(auto& self) { return std::tie(self.known_as, self.born); }
+  static auto fields(auto& self, auto visit) { return visit(self.known_as, self.born); }
   friend bool operator==(const PatientName&, const PatientName&) = default;
 };
 
@@ -19,33 +19,33 @@ struct PatientName {
 struct NamePatient {
   Identity patient;
   PatientName name;
-  static auto fields(auto& self) { return std::tie(self.patient, self.name); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.name); }
 };
 
 // The hospital's own: the names of all patients after this one. Answered by PatientNames.
 struct AskPatientNames {
   std::optional<Identity> after;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 struct PatientNames {
   static constexpr std::size_t most = 1024;
 
   List<NamePatient, most> patients;
   bool is_all = true;
-  static auto fields(auto& self) { return std::tie(self.patients, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.patients, self.is_all); }
 };
 
 // Anybody's who is enrolled, also before he has an account: which network the hospital belongs to. Answered by
 // NetworkFiles.
 struct AskNetwork {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct NetworkFiles {
   static constexpr std::size_t most_bytes = 1U << 20U;  // of each
 
   Blob<1, most_bytes> genesis;  // who asks knows its hash already
   Blob<1, most_bytes> network;  // docs/formats.md, "Files of the command line"; nobody trusts it
-  static auto fields(auto& self) { return std::tie(self.genesis, self.network); }
+  static auto fields(auto& self, auto visit) { return visit(self.genesis, self.network); }
 };
 
 }  // namespace caduceus::roles

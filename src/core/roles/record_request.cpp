@@ -53,3 +53,6 @@ std::optional<RecordRequest> for_protocol_1(RecordRequest request) {
 }
 
 }  // namespace caduceus::roles
+
+template struct caduceus::Codec<caduceus::roles::RecordRequest>;
+template struct caduceus::Codec<caduceus::roles::RecordResponse>;

@@ -16,27 +16,27 @@ namespace caduceus::roles {
 // Mail (mailbox.h). Anybody's: leave an envelope for somebody whose mail is kept here.
 struct Deposit {
   Envelope envelope;
-  static auto fields(auto& self) { return std::tie(self.envelope); }
+  static auto fields(auto& self, auto visit) { return visit(self.envelope); }
 };
 // The owner's. Answered by Mail list; what is not discarded comes again.
 struct Collect {
   std::uint64_t after = 0;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 struct Discard {
   std::uint64_t up_to = 0;
-  static auto fields(auto& self) { return std::tie(self.up_to); }
+  static auto fields(auto& self, auto visit) { return visit(self.up_to); }
 };
 
 // A patient's: the first visit (§4), and her card, so that the hospital can write to her. Answered by Reply, then Ack.
 struct Meet {
   Card card;
   Hello hello;
-  static auto fields(auto& self) { return std::tie(self.card, self.hello); }
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.hello); }
 };
 struct ConfirmMeeting {
   Confirm confirm;
-  static auto fields(auto& self) { return std::tie(self.confirm); }
+  static auto fields(auto& self, auto visit) { return visit(self.confirm); }
 };
 
 // A doctor's of this hospital, or that of a hospital which it takes over: a record's bytes, in their order, before it is delivered. Whole once offset + bytes = size; a part that came
@@ -50,7 +50,7 @@ struct Upload {
   std::uint64_t offset = 0;
   Blob<0, most_bytes> bytes;
 
-  static auto fields(auto& self) { return std::tie(self.id, self.salt, self.size, self.offset, self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.id, self.salt, self.size, self.offset, self.bytes); }
 };
 // What was uploaded becomes the patient's records: one batch, whose lines' hashes are those of the uploads, in their order. Answered by
 // Delivered; the same delivery again has the same answer.
@@ -58,7 +58,7 @@ struct DeliveredRecord {
   ByteArray<16> upload{};
   Text<0, 256> title;
   Text<1, 128> media_type;
-  static auto fields(auto& self) { return std::tie(self.upload, self.title, self.media_type); }
+  static auto fields(auto& self, auto visit) { return visit(self.upload, self.title, self.media_type); }
 };
 struct Deliver {
   Identity patient;
@@ -66,14 +66,14 @@ struct Deliver {
   SignedLicence licence;
   List<DeliveredRecord, 4096, 1> records;
   Tail<List<RecordNote, 4096, 1>> notes{};  // of each, in their order
-  static auto fields(auto& self) { return std::tie(self.patient, self.group, self.licence, self.records, self.notes); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.group, self.licence, self.records, self.notes); }
 };
 
 // A doctor's of any hospital: an AccessRequest, sealed to this hospital's key, use "req". Answered by Answer when all of it is short, by
 // StreamedAnswer when it is long.
 struct AskRecords {
   SealedTo request;
-  static auto fields(auto& self) { return std::tie(self.request); }
+  static auto fields(auto& self, auto visit) { return visit(self.request); }
 };
 constexpr std::string_view request_use = "req";
 
@@ -81,7 +81,7 @@ constexpr std::string_view request_use = "req";
 struct AskOwn {
   RecordPlace place;
   Bytes32 nonce{};  // fresh
-  static auto fields(auto& self) { return std::tie(self.place, self.nonce); }
+  static auto fields(auto& self, auto visit) { return visit(self.place, self.nonce); }
 };
 [[nodiscard]] SecretKey own_record_key(const AgreedKeys& keys, const AskOwn& asked);
 
@@ -92,7 +92,7 @@ struct AskPart {
   ByteArray<16> answer{};
   std::uint32_t record = 0;
   std::uint32_t part = 0;
-  static auto fields(auto& self) { return std::tie(self.answer, self.record, self.part); }
+  static auto fields(auto& self, auto visit) { return visit(self.answer, self.record, self.part); }
 };
 
 // A doctor's of this hospital: that it backs an emergency request (§7). It is given the hospital's nonce; both sign; the hospital submits it, and
@@ -102,18 +102,18 @@ struct BeginBacking {
   SignatureNonce nonce{};  // the doctor's
   SignedLicence licence;
   Tail<G1> confirmation{};  // of htxU, under the key that his PIN opens (R23)
-  static auto fields(auto& self) { return std::tie(self.terms, self.nonce, self.licence, self.confirmation); }
+  static auto fields(auto& self, auto visit) { return visit(self.terms, self.nonce, self.licence, self.confirmation); }
 };
 // A doctor's of this hospital: the public half of a BLS key that his PIN opens. The first one stays until the operator resets it.
 struct SetPinKey {
   G2 key;
   G1 possession;
-  static auto fields(auto& self) { return std::tie(self.key, self.possession); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.possession); }
 };
 struct CompleteBacking {
   TransactionHash htxu{};
   EncodedSum part;  // the doctor's
-  static auto fields(auto& self) { return std::tie(self.htxu, self.part); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxu, self.part); }
 };
 
 // A patient's: from now on nothing more by this policy. On disk before it is answered by Done.
@@ -123,7 +123,7 @@ struct RevokeGrant {
   Bytes32 policy{};  // H(policy)
   Time time;
   Signature signature;  // hers, "revoke-grant", over what stands before it
-  static auto fields(auto& self) { return std::tie(self.patient, self.hospital, self.policy, self.time, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.policy, self.time, self.signature); }
 };
 [[nodiscard]] RevokeGrant sign_revocation(const G1& ppub, const SigningKey& patient, const Identity& hospital, const Bytes32& policy,
                                           Time now, Rng& rng);
@@ -133,7 +133,7 @@ struct RevokeGrant {
 // A patient's: this hospital is to hold her keyslot, in place of the one before.
 struct StoreKeyslot {
   Keyslot keyslot;
-  static auto fields(auto& self) { return std::tie(self.keyslot); }
+  static auto fields(auto& self, auto visit) { return visit(self.keyslot); }
 };
 // A patient's: all entries of her index have tokens of this keyslot now, and this hospital takes no older ones any more (R20).
 struct RetireTokens {
@@ -142,7 +142,7 @@ struct RetireTokens {
   Bytes32 slot{};  // H(Keyslot)
   Time time;
   Signature signature;  // hers, "retire-tokens", over what stands before it
-  static auto fields(auto& self) { return std::tie(self.patient, self.hospital, self.slot, self.time, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hospital, self.slot, self.time, self.signature); }
 };
 [[nodiscard]] RetireTokens sign_retirement(const G1& ppub, const SigningKey& patient, const Identity& hospital, const Bytes32& slot,
                                            Time now, Rng& rng);
@@ -151,11 +151,11 @@ struct RetireTokens {
 // A patient's: her entries of the access log after the first so many. Answered by Accesses.
 struct AskAccesses {
   std::uint64_t after = 0;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 // A patient's, whose relay has lost letters: those about her records here are to be written anew. Answered by Done once that is on disk; four times a day.
 struct TellAgain {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 // A patient's, to the hospital that backed the request: the words of a dispute that is committed on SUP, whose hash is of them.
 struct DisputeWords {
@@ -163,7 +163,7 @@ struct DisputeWords {
   Identity patient;  // whose account it is: known from now on to this hospital, which is to answer her
   Party reply_to;
   Text<1, 4096> words;
-  static auto fields(auto& self) { return std::tie(self.dispute, self.patient, self.reply_to, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.patient, self.reply_to, self.words); }
 };
 
 // A patient's, after DisputeWords: which records the disputed request was for, as she calls them, so that whoever answers knows.
@@ -172,37 +172,37 @@ struct DisputedRecords {
     Identity hospital;
     RecordPlace place;
     Text<0, 256> title;
-    static auto fields(auto& self) { return std::tie(self.hospital, self.place, self.title); }
+    static auto fields(auto& self, auto visit) { return visit(self.hospital, self.place, self.title); }
   };
   TransactionHash dispute{};
   List<Record, most_records_at_once> records;
-  static auto fields(auto& self) { return std::tie(self.dispute, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.records); }
 };
 
 // The hospital's own: its operator.
 struct AskRecordStatus {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 // A copy of its tables and keys as they are now, for a backup. Answered by Checkpoint.
 struct MakeCheckpoint {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct EraseRecord {
   TransactionHash htxm{};
   Text<1, 256> reason;
-  static auto fields(auto& self) { return std::tie(self.htxm, self.reason); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.reason); }
 };
 struct AskLog {
   std::uint64_t after = 0;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 struct AskDisputes {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct AnswerDispute {
   TransactionHash dispute{};
   Text<1, 4096> words;
-  static auto fields(auto& self) { return std::tie(self.dispute, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.words); }
 };
 
 // A patient who stands at the desk without her keys, or with an old copy of them: her next first visit is taken (R7 holds again from then
@@ -212,34 +212,34 @@ struct Readmit {
   Identity patient;
   Identity before;
   Text<1, 256> reason;
-  static auto fields(auto& self) { return std::tie(self.patient, self.before, self.reason); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.before, self.reason); }
 };
 // Is the reason of an order that a patient gives herself.
 constexpr std::string_view own_order = "She asked for it herself, by her keys. / 患者本人凭密钥申请。";
 // The doctor chooses a PIN anew.
 struct ResetPinKey {
   Identity doctor;
-  static auto fields(auto& self) { return std::tie(self.doctor); }
+  static auto fields(auto& self, auto visit) { return visit(self.doctor); }
 };
 // All records here, by patient and place, after this one. Answered by RecordList.
 struct AskRecordList {
   std::optional<std::pair<Identity, RecordPlace>> after;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 
 // To a holder of the master secrets: a message of an enrolment (§12), or of the vault by matching (§13). Both are long
 // and costly to decode, so a worker does that. Answered by HolderAnswer.
 struct AskIssuer {
   Blob<1, 1U << 16U> message;
-  static auto fields(auto& self) { return std::tie(self.message); }
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 struct AskVaultHolder {
   Blob<1, 1U << 20U> message;
-  static auto fields(auto& self) { return std::tie(self.message); }
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 struct HolderAnswer {
   Blob<0, 1U << 20U> message;
-  static auto fields(auto& self) { return std::tie(self.message); }
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
 using RecordRequest =
@@ -251,40 +251,40 @@ using RecordRequest =
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 
 struct Done {  // what was asked for is on disk
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct MailList {
   List<NumberedEnvelope, Mailbox::most_collected> envelopes;
   bool is_all = true;
-  static auto fields(auto& self) { return std::tie(self.envelopes, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.envelopes, self.is_all); }
 };
 struct Uploaded {
   std::uint64_t bytes = 0;  // that are here
-  static auto fields(auto& self) { return std::tie(self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.bytes); }
 };
 struct Delivered {
   std::uint32_t batch = 0;
   std::uint32_t records = 0;  // n
-  static auto fields(auto& self) { return std::tie(self.batch, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.batch, self.records); }
 };
 struct StreamedAnswer {
   ByteArray<16> answer{};
   std::optional<G1> t_a;  // of a doctor's
   List<std::uint64_t, most_records_at_once, 1> sizes;  // of the sealed bodies
-  static auto fields(auto& self) { return std::tie(self.answer, self.t_a, self.sizes); }
+  static auto fields(auto& self, auto visit) { return visit(self.answer, self.t_a, self.sizes); }
 };
 struct Part {
   Blob<0, AskPart::part_bytes> bytes;
-  static auto fields(auto& self) { return std::tie(self.bytes); }
+  static auto fields(auto& self, auto visit) { return visit(self.bytes); }
 };
 struct Backing {
   SignatureNonce nonce{};  // the hospital's
-  static auto fields(auto& self) { return std::tie(self.nonce); }
+  static auto fields(auto& self, auto visit) { return visit(self.nonce); }
 };
 struct Accesses {
   List<SignedLogEntry, 64> entries;
   bool is_all = true;
-  static auto fields(auto& self) { return std::tie(self.entries, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.entries, self.is_all); }
 };
 struct RecordStatus {
   std::uint64_t patients = 0;
@@ -302,26 +302,26 @@ struct RecordStatus {
   Time votes_again;  // once SUP has a block of this time
   bool is_another_seen = false;  // meanwhile somebody else votes in its name
 
-  static auto fields(auto& self) {
-    return std::tie(self.patients, self.records, self.bytes, self.unpublished, self.letters, self.log, self.sup, self.sup_time, self.med,
-                    self.med_final, self.publishes_again, self.votes_again, self.is_another_seen);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patients, self.records, self.bytes, self.unpublished, self.letters, self.log, self.sup, self.sup_time, self.med,
+                 self.med_final, self.publishes_again, self.votes_again, self.is_another_seen);
   }
 };
 struct Checkpoint {
   Text<0, 1024> problem;  // none: it is where the node was told to put it
-  static auto fields(auto& self) { return std::tie(self.problem); }
+  static auto fields(auto& self, auto visit) { return visit(self.problem); }
 };
 struct LogList {
   List<LogEntry, 256> entries;
   bool is_all = true;
-  static auto fields(auto& self) { return std::tie(self.entries, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.entries, self.is_all); }
 };
 struct OpenDispute {
   TransactionHash dispute{};
   TransactionHash htxu{};
   Text<1, 4096> words;
   bool is_answered = false;
-  static auto fields(auto& self) { return std::tie(self.dispute, self.htxu, self.words, self.is_answered); }
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.htxu, self.words, self.is_answered); }
 };
 struct DisputeList {
   List<OpenDispute, 1024> disputes;
@@ -332,10 +332,10 @@ struct DisputeList {
     Time time;  // of the request
     bool is_opening = false;  // of her index; else a reading
     List<DisputedRecords::Record, most_records_at_once> records;
-    static auto fields(auto& self) { return std::tie(self.patient, self.doctor, self.time, self.is_opening, self.records); }
+    static auto fields(auto& self, auto visit) { return visit(self.patient, self.doctor, self.time, self.is_opening, self.records); }
   };
   Tail<List<Context, 1024>> contexts{};
-  static auto fields(auto& self) { return std::tie(self.disputes, self.contexts); }
+  static auto fields(auto& self, auto visit) { return visit(self.disputes, self.contexts); }
 };
 
 struct RecordList {
@@ -348,13 +348,13 @@ struct RecordList {
     Text<0, 256> title;
     std::uint64_t size = 0;
     bool is_erased = false;
-    static auto fields(auto& self) {
-      return std::tie(self.patient, self.place, self.htxm, self.doctor, self.written, self.title, self.size, self.is_erased);
+    static auto fields(auto& self, auto visit) {
+      return visit(self.patient, self.place, self.htxm, self.doctor, self.written, self.title, self.size, self.is_erased);
     }
   };
   List<Record, 1024> records;
   bool is_all = true;
-  static auto fields(auto& self) { return std::tie(self.records, self.is_all); }
+  static auto fields(auto& self, auto visit) { return visit(self.records, self.is_all); }
 };
 
 using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
@@ -365,12 +365,12 @@ using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploade
 struct NumberedRequest {
   std::uint64_t number = 0;
   RecordRequest request;
-  static auto fields(auto& self) { return std::tie(self.number, self.request); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.request); }
 };
 struct NumberedResponse {
   std::uint64_t number = 0;
   RecordResponse response;
-  static auto fields(auto& self) { return std::tie(self.number, self.response); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.response); }
 };
 
 constexpr std::size_t most_record_request = 2U << 20U;  // bytes of a frame
@@ -378,3 +378,6 @@ constexpr std::size_t most_whole_answer = 4U << 20U;  // bytes of an Answer
 constexpr std::size_t most_record_response = 5U << 20U;  // of a frame
 
 }  // namespace caduceus::roles
+
+extern template struct caduceus::Codec<caduceus::roles::RecordRequest>;
+extern template struct caduceus::Codec<caduceus::roles::RecordResponse>;

@@ -61,7 +61,7 @@ struct SealedBackup {
   Blob<least, most> sealed;
   Encoded<G1, G1::encoded_size> signature;  // the owner's
 
-  static auto fields(auto& self) { return std::tie(self.owner, self.number, self.sealed, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.owner, self.number, self.sealed, self.signature); }
   // Errors: Reject::not_canonical, of another size.
   [[nodiscard]] Checked<void> check() const;
   [[nodiscard]] Bytes32 locator() const;
@@ -82,22 +82,22 @@ constexpr std::size_t most_backup_content = SealedBackup::most - 64;
 // Anybody's who knows the locator. Answered by FoundBackup.
 struct AskBackup {
   Bytes32 locator{};
-  static auto fields(auto& self) { return std::tie(self.locator); }
+  static auto fields(auto& self, auto visit) { return visit(self.locator); }
 };
 // The owner's: keep this one in the place of the one before. On disk before it is answered by BackupKept.
 struct KeepBackup {
   SealedBackup backup;
-  static auto fields(auto& self) { return std::tie(self.backup); }
+  static auto fields(auto& self, auto visit) { return visit(self.backup); }
 };
 using BackupRequest = std::variant<AskBackup, KeepBackup>;
 
 struct BackupKept {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 struct FoundBackup {
   std::optional<SealedBackup> backup;
   List<Text<1, 255>, 1024> elsewhere;  // records ports of the other hospitals, "host:port"
-  static auto fields(auto& self) { return std::tie(self.backup, self.elsewhere); }
+  static auto fields(auto& self, auto visit) { return visit(self.backup, self.elsewhere); }
 };
 using BackupAnswer = std::variant<Refusal, BackupKept, FoundBackup>;
 

@@ -27,19 +27,19 @@ struct KeepSlot {
   Card card;
   Bytes32 hash{};  // H(slot)
   std::optional<EncodedSlot> slot;
-  static auto fields(auto& self) { return std::tie(self.card, self.hash, self.slot); }
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.hash, self.slot); }
 };
 // The patient's, or a doctor's with his licence. Answered by HolderAnswer, which is the slot.
 struct AskSlot {
   Identity patient;
   Bytes32 hash{};
   std::optional<SignedLicence> licence;
-  static auto fields(auto& self) { return std::tie(self.patient, self.hash, self.licence); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.hash, self.licence); }
 };
 // A patient's, as AskAccesses, to a hospital that she has not visited. Answered by Accesses.
 struct AskOpenings {
   std::uint64_t after = 0;
-  static auto fields(auto& self) { return std::tie(self.after); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 
 // SlotRequest is encoded as the VaultRequest of the same content. A wallet needs no other.
@@ -50,14 +50,14 @@ using SlotRequest = std::variant<KeepSlot, AskSlot, AskOpenings>;
 struct BringSlot {
   EmergencyRequest request;  // of kind "open", to this holder
   EncodedSlot slot;
-  static auto fields(auto& self) { return std::tie(self.request, self.slot); }
+  static auto fields(auto& self, auto visit) { return visit(self.request, self.slot); }
 };
 // Asks for the first round. Answered by HolderAnswer, which is a threshold::Blinding.
 struct BeginComparison {
   EmergencyRequest request;  // of kind "open", to this holder; its nonce is the guess's id
   std::uint64_t round = 0;   // of the sharing that the doctor knows
   threshold::OpeningRequest opening;
-  static auto fields(auto& self) { return std::tie(self.request, self.round, self.opening); }
+  static auto fields(auto& self, auto visit) { return visit(self.request, self.round, self.opening); }
 };
 // Carries the quorum's blindings in their order, as many as fit into one message. Answered by Done until the holder has
 // k of them, and then by HolderAnswer, which is a threshold::OpeningPart.
@@ -66,7 +66,7 @@ struct FinishComparison {
 
   TransactionHash htxu{};
   List<threshold::Blinding, most_blindings, 1> blindings;
-  static auto fields(auto& self) { return std::tie(self.htxu, self.blindings); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxu, self.blindings); }
 };
 
 using VaultRequest = std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison>;

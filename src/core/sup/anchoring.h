@@ -5,7 +5,6 @@
 
 #include <optional>
 #include <span>
-#include <tuple>
 #include <vector>
 
 #include "core/chain/mblock_header.h"
@@ -27,7 +26,7 @@ struct AnchorRules {
   // R17.5: ms of Sblock time between two steps of the beacon. With 0 every block weighs its work.
   std::uint64_t fresh_step = 0;
 
-  static auto fields(auto& self) { return std::tie(self.branch, self.depth, self.fresh_step); }
+  static auto fields(auto& self, auto visit) { return visit(self.branch, self.depth, self.fresh_step); }
   // Errors: Reject::genesis_parameters for a depth above 100, a step above a day, and a step where the branch is not
   // the heaviest.
   [[nodiscard]] Checked<void> check() const;
@@ -50,7 +49,7 @@ struct Beacon {
   // AnchorRules::fresh_step.
   void advance(Time sblock, std::uint64_t step);
 
-  static auto fields(auto& self) { return std::tie(self.stepped, self.count); }
+  static auto fields(auto& self, auto visit) { return visit(self.stepped, self.count); }
   friend bool operator==(const Beacon&, const Beacon&) = default;
 };
 

@@ -8,7 +8,7 @@ struct AdmittedToday {
   std::uint64_t day = 0;
   std::uint32_t count = 0;
 
-  static auto fields(auto& self) { return std::tie(self.day, self.count); }
+  static auto fields(auto& self, auto visit) { return visit(self.day, self.count); }
 };
 
 // A doctor's name stays with his hospital, and his versions follow each other.
@@ -315,3 +315,5 @@ void end_late_phase(TrieDraft& state, const SeatRules& rules, Time now) {
 }
 
 }  // namespace caduceus::sup
+
+template struct caduceus::Codec<caduceus::sup::CustodyWord>;

@@ -26,7 +26,7 @@ struct Custody {
   List<threshold::HolderNumber, threshold::most_holders> confirmed;  // have shown that they have their shares
   std::array<threshold::SharedSecret, secret_count> secrets;         // in the order of SecretName
 
-  static auto fields(auto& self) { return std::tie(self.round, self.epoch, self.holders, self.confirmed, self.secrets); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.epoch, self.holders, self.confirmed, self.secrets); }
 
   // Returns k.
   [[nodiscard]] std::size_t threshold() const { return secrets.front().commitments.items.size(); }
@@ -46,7 +46,7 @@ struct AdmissionRecord {
   List<Identity, threshold::most_holders> admitters;
   bool is_made = false;  // a new hospital's is not, until a quorum has admitted it
 
-  static auto fields(auto& self) { return std::tie(self.seal, self.admitters, self.is_made); }
+  static auto fields(auto& self, auto visit) { return visit(self.seal, self.admitters, self.is_made); }
 };
 
 // BeginHandOver is the authority's: it opens a round in which it deals its secrets.
@@ -54,14 +54,14 @@ struct BeginHandOver {
   std::uint64_t round = 1;
   G1 accounts;  // its key of accounts, which genesis has in G2 only
 
-  static auto fields(auto& self) { return std::tie(self.round, self.accounts); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.accounts); }
 };
 
 // AlreadyEnrolled is the authority's: it has issued keys for these subjects, which have no account.
 struct AlreadyEnrolled {
   List<Identity, 512, 1> subjects;
 
-  static auto fields(auto& self) { return std::tie(self.subjects); }
+  static auto fields(auto& self, auto visit) { return visit(self.subjects); }
 };
 
 // JoinRound makes a member a recipient. Once the hospitals hold the secrets, the first one opens the round.
@@ -70,7 +70,7 @@ struct JoinRound {
   G1 round_key;
   bool has_shares = false;  // of the sharing in force, so that it will deal
 
-  static auto fields(auto& self) { return std::tie(self.round, self.round_key, self.has_shares); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.round_key, self.has_shares); }
 };
 
 // Deals has one deal for each secret that its sender deals, in the order of SecretName.
@@ -78,7 +78,7 @@ struct Deals {
   std::uint64_t round = 1;
   List<threshold::Deal, secret_count, 1> deals;
 
-  static auto fields(auto& self) { return std::tie(self.round, self.deals); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.deals); }
 };
 
 struct Accusation {
@@ -86,7 +86,7 @@ struct Accusation {
   threshold::SecretName secret = threshold::SecretName::signing;
   threshold::Complaint complaint;
 
-  static auto fields(auto& self) { return std::tie(self.from, self.secret, self.complaint); }
+  static auto fields(auto& self, auto visit) { return visit(self.from, self.secret, self.complaint); }
 };
 
 // Verdict says that a recipient has checked all its shares, and names each dealer that gave it a wrong one.
@@ -94,14 +94,14 @@ struct Verdict {
   std::uint64_t round = 1;
   List<Accusation, threshold::most_holders + 1> accusations;
 
-  static auto fields(auto& self) { return std::tie(self.round, self.accusations); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.accusations); }
 };
 
 struct Receipts {
   std::uint64_t round = 1;
   std::array<threshold::ShareReceipt, secret_count> receipts;
 
-  static auto fields(auto& self) { return std::tie(self.round, self.receipts); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.receipts); }
 };
 
 // Admit is a member's word that the holders may issue keys to a newcomer.
@@ -109,7 +109,7 @@ struct Admit {
   Identity subject;  // the newcomer; for a patient, her account on MED
   Bytes32 seal{};    // threshold::Admission::seal()
 
-  static auto fields(auto& self) { return std::tie(self.subject, self.seal); }
+  static auto fields(auto& self, auto visit) { return visit(self.subject, self.seal); }
 };
 
 // CustodyWord is what a tx_custody can say.
@@ -128,7 +128,7 @@ struct RoundRecipient {
   threshold::HolderNumber dealer = 0;  // the number under which it deals; 0 if it has nothing to deal
   bool has_judged = false;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.round_key, self.dealer, self.has_judged); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.round_key, self.dealer, self.has_judged); }
 };
 
 // CustodyRound is the newest round of dealing. A round deals all five secrets at once, to the same recipients.
@@ -144,9 +144,8 @@ struct CustodyRound {
   List<std::uint16_t, threshold::most_holders + 1> standing;  // whose Deals are in the state
   std::optional<Custody> made;                                // while it waits for receipts
 
-  static auto fields(auto& self) {
-    return std::tie(self.number, self.epoch, self.phase, self.ends, self.threshold, self.previous, self.recipients, self.standing,
-                    self.made);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.number, self.epoch, self.phase, self.ends, self.threshold, self.previous, self.recipients, self.standing, self.made);
   }
 
   [[nodiscard]] bool is_hand_over() const { return previous.items.size() < secret_count; }
@@ -195,3 +194,5 @@ void end_late_phase(TrieDraft& state, const SeatRules& rules, Time now);
 void break_off_round(TrieDraft& state, Time now);
 
 }  // namespace caduceus::sup
+
+extern template struct caduceus::Codec<caduceus::sup::CustodyWord>;

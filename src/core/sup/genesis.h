@@ -4,7 +4,6 @@
 #pragma once
 
 #include <memory>
-#include <tuple>
 
 #include "core/base/codec.h"
 #include "core/chain/committee.h"
@@ -26,7 +25,7 @@ struct Authority {
   G1 accounts_possession;
   Blob<1, 4096> certificate;  // X.509, DER; issues all TLS certificates
 
-  static auto fields(auto& self) { return std::tie(self.parameters, self.accounts, self.accounts_possession, self.certificate); }
+  static auto fields(auto& self, auto visit) { return visit(self.parameters, self.accounts, self.accounts_possession, self.certificate); }
   // Errors: Reject::parameters_inconsistent, possession_invalid.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Authority&, const Authority&) = default;
@@ -37,7 +36,7 @@ struct Hospital {
   Identity identity;
   ConsensusKey consensus;
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.consensus); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.consensus); }
   // Errors: Reject::genesis_hospital, possession_invalid.
   [[nodiscard]] Checked<void> check() const;
   friend bool operator==(const Hospital&, const Hospital&) = default;
@@ -57,9 +56,9 @@ struct Genesis {
   Tail<Byte> format{with_orders};
   static constexpr Byte with_orders = 3, with_lists = 4;
 
-  static auto fields(auto& self) {
-    return std::tie(self.name, self.time, self.authority, self.hospitals, self.commit_depth, self.timing, self.med, self.anchoring,
-                    self.format);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.name, self.time, self.authority, self.hospitals, self.commit_depth, self.timing, self.med, self.anchoring,
+                 self.format);
   }
   // Errors: Reject::genesis_hospital if a hospital is named twice, two have one key, or format 4 lacks a key for lists;
   // genesis_parameters; unknown_value for a format that only newer programs know.

@@ -10,3 +10,5 @@ std::optional<Message> for_protocol_1(Message message) {
 }
 
 }  // namespace caduceus::sup
+
+template struct caduceus::Codec<caduceus::sup::Message>;

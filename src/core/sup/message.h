@@ -18,7 +18,7 @@ struct Proposal {
   SupBlock block;
   SignaturePart signature{};
 
-  static auto fields(auto& self) { return std::tie(self.block, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.signature); }
   friend bool operator==(const Proposal&, const Proposal&) = default;
 };
 
@@ -30,7 +30,7 @@ struct Vote {
   Place voter = 0;
   SignaturePart part{};
 
-  static auto fields(auto& self) { return std::tie(self.view, self.block, self.voter, self.part); }
+  static auto fields(auto& self, auto visit) { return visit(self.view, self.block, self.voter, self.part); }
   friend bool operator==(const Vote&, const Vote&) = default;
 };
 
@@ -39,7 +39,7 @@ struct Vote {
 struct Order {
   Vote said;
 
-  static auto fields(auto& self) { return std::tie(self.said); }
+  static auto fields(auto& self, auto visit) { return visit(self.said); }
   friend bool operator==(const Order&, const Order&) = default;
 };
 
@@ -53,7 +53,9 @@ struct Timeout {
   std::optional<TimeoutCertificate> tc;  // TC(view − 1), if held
   std::optional<Vote> vote;    // the sender's own vote of this view, if cast
 
-  static auto fields(auto& self) { return std::tie(self.view, self.sender, self.high_view, self.part, self.high_qc, self.tc, self.vote); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.view, self.sender, self.high_view, self.part, self.high_qc, self.tc, self.vote);
+  }
   friend bool operator==(const Timeout&, const Timeout&) = default;
 };
 
@@ -62,7 +64,7 @@ struct FetchRequest {
   BlockHash target{};
   Height above;
 
-  static auto fields(auto& self) { return std::tie(self.target, self.above); }
+  static auto fields(auto& self, auto visit) { return visit(self.target, self.above); }
   friend bool operator==(const FetchRequest&, const FetchRequest&) = default;
 };
 
@@ -76,7 +78,7 @@ struct FetchResponse {
   List<SupBlock, most_fetched_blocks, 1> blocks;
   Tail<QuorumCertificate> last;
 
-  static auto fields(auto& self) { return std::tie(self.target, self.blocks, self.last); }
+  static auto fields(auto& self, auto visit) { return visit(self.target, self.blocks, self.last); }
   friend bool operator==(const FetchResponse&, const FetchResponse&) = default;
 };
 
@@ -84,7 +86,7 @@ struct FetchResponse {
 struct SnapshotOffer {
   CommitProof proof;
 
-  static auto fields(auto& self) { return std::tie(self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.proof); }
   friend bool operator==(const SnapshotOffer&, const SnapshotOffer&) = default;
 };
 
@@ -94,7 +96,7 @@ struct SnapshotRequest {
   BlockHash block{};
   Blob<0, most_cursor_bytes> cursor;
 
-  static auto fields(auto& self) { return std::tie(self.block, self.cursor); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.cursor); }
   friend bool operator==(const SnapshotRequest&, const SnapshotRequest&) = default;
 };
 
@@ -105,7 +107,7 @@ struct SnapshotPart {
   Blob<0, most_cursor_bytes> next;
   Tail<TrieProof> proof;  // proves the newest entry; all entries so far are checked by it against the block's roots
 
-  static auto fields(auto& self) { return std::tie(self.block, self.cursor, self.content, self.next, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.cursor, self.content, self.next, self.proof); }
   friend bool operator==(const SnapshotPart&, const SnapshotPart&) = default;
 };
 
@@ -133,3 +135,5 @@ class Verified {
 };
 
 }  // namespace caduceus::sup
+
+extern template struct caduceus::Codec<caduceus::sup::Message>;

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
-#include <tuple>
 
 #include "core/base/number.h"
 
@@ -19,7 +18,7 @@ struct Timing {
   // Δ: a block of MED is held for this time before it is proposed to be observed (R17.2).
   std::uint64_t observe = 2000;
 
-  static auto fields(auto& self) { return std::tie(self.base, self.idle, self.flush, self.ahead, self.observe); }
+  static auto fields(auto& self, auto visit) { return visit(self.base, self.idle, self.flush, self.ahead, self.observe); }
   friend bool operator==(const Timing&, const Timing&) = default;
 };
 

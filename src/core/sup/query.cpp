@@ -62,3 +62,6 @@ Result<std::optional<CommitProof>> prove_commit(Height from, unsigned depth, con
 }
 
 }  // namespace caduceus::sup
+
+template struct caduceus::Codec<caduceus::sup::Question>;
+template struct caduceus::Codec<caduceus::sup::Reply>;

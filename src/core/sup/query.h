@@ -18,18 +18,18 @@ namespace caduceus::sup {
 struct Submit {
   SupTransaction transaction;
 
-  static auto fields(auto& self) { return std::tie(self.transaction); }
+  static auto fields(auto& self, auto visit) { return visit(self.transaction); }
 };
 
 struct AskStatus {
-  static auto fields(auto& /*self*/) { return std::tie(); }
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
 // AskBlock asks for the committed block of a height, or for the newest.
 struct AskBlock {
   std::optional<Height> height;
 
-  static auto fields(auto& self) { return std::tie(self.height); }
+  static auto fields(auto& self, auto visit) { return visit(self.height); }
 };
 
 // AskProof asks what stands under a key after the newest committed block, or for the proof that nothing does. An
@@ -38,7 +38,7 @@ struct AskProof {
   SnapshotTrie trie = SnapshotTrie::state;
   Blob<1, most_cursor_bytes - 1> key;
 
-  static auto fields(auto& self) { return std::tie(self.trie, self.key); }
+  static auto fields(auto& self, auto visit) { return visit(self.trie, self.key); }
 };
 
 using Question = std::variant<Submit, AskStatus, AskBlock, AskProof, AskEpochs>;
@@ -55,9 +55,8 @@ struct Status {
   std::uint64_t pooled = 0;  // counts transactions
   List<Place, SignerSet::most_signers> connected;
 
-  static auto fields(auto& self) {
-    return std::tie(self.net, self.place, self.view, self.newest, self.height, self.time, self.roots, self.first, self.pooled,
-                    self.connected);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.net, self.place, self.view, self.newest, self.height, self.time, self.roots, self.first, self.pooled, self.connected);
   }
 };
 
@@ -65,7 +64,7 @@ struct ProvenEntry {
   CommitProof commit;
   TrieProof proof;  // against the committed block's root
 
-  static auto fields(auto& self) { return std::tie(self.commit, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.commit, self.proof); }
 };
 
 using Reply = std::variant<Refusal, Committed, Status, SupBlock, ProvenEntry, EpochEnds>;
@@ -75,13 +74,13 @@ struct ClientRequest {
   std::uint64_t number = 0;
   Question question;
 
-  static auto fields(auto& self) { return std::tie(self.number, self.question); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.question); }
 };
 struct ClientAnswer {
   std::uint64_t number = 0;
   Reply reply;
 
-  static auto fields(auto& self) { return std::tie(self.number, self.reply); }
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.reply); }
 };
 
 // Returns the value that the proof shows as of its block, or nothing if there is none. Errors: as verify() of a
@@ -106,3 +105,6 @@ using HeaderAt = std::function<Result<std::optional<SupHeader>>(Height)>;
 [[nodiscard]] Result<std::optional<CommitProof>> prove_commit(Height from, unsigned depth, const HeaderAt& header_at);
 
 }  // namespace caduceus::sup
+
+extern template struct caduceus::Codec<caduceus::sup::Question>;
+extern template struct caduceus::Codec<caduceus::sup::Reply>;

@@ -16,7 +16,7 @@ struct Proposed {
   BlockHash block{};
   SignaturePart signature{};
 
-  static auto fields(auto& self) { return std::tie(self.view, self.block, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.view, self.block, self.signature); }
   friend bool operator==(const Proposed&, const Proposed&) = default;
 };
 
@@ -32,8 +32,8 @@ struct SafetyState {
   // block of this certificate is not held (R18).
   Tail<QuorumCertificate> entered;
 
-  static auto fields(auto& self) {
-    return std::tie(self.last_vote, self.last_timeout, self.last_proposal, self.lock, self.high_qc, self.tc, self.entered);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.last_vote, self.last_timeout, self.last_proposal, self.lock, self.high_qc, self.tc, self.entered);
   }
   friend bool operator==(const SafetyState&, const SafetyState&) = default;
 
@@ -53,7 +53,7 @@ struct Abstention {
   std::uint64_t quiet = 0;  // ms before `until` in which there must be no such signature
   bool is_another_seen = false;
 
-  static auto fields(auto& self) { return std::tie(self.until, self.quiet, self.is_another_seen); }
+  static auto fields(auto& self, auto visit) { return visit(self.until, self.quiet, self.is_another_seen); }
   friend bool operator==(const Abstention&, const Abstention&) = default;
 };
 // Begins the abstention of a replica that was restored at `now`, when the machine that it replaces was off. `margin` is

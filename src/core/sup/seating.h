@@ -66,7 +66,7 @@ struct HeldKey {
   Time made;
   std::optional<Time> rotates;  // when the hospital is to rotate to this key
 
-  static auto fields(auto& self) { return std::tie(self.key, self.made, self.rotates); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.made, self.rotates); }
   [[nodiscard]] EncodedG2 public_key() const { return EncodedG2::of(key.public_key); }
 };
 

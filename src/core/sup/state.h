@@ -83,7 +83,7 @@ struct SnapshotEntry {
   Blob<1, most_cursor_bytes - 1> key;
   Blob<1, most_trie_value> value;
 
-  static auto fields(auto& self) { return std::tie(self.trie, self.key, self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.trie, self.key, self.value); }
 };
 
 // Cuts SUP's state into parts, for a replica that joins or fell far behind, and puts it together from them

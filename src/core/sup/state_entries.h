@@ -15,7 +15,7 @@ struct Account {
   EncodedG1 sealing_key;   // E, verified
   Identity hospital;       // the doctor's hospital; a hospital names itself
 
-  static auto fields(auto& self) { return std::tie(self.opened, self.public_point, self.sealing_key, self.hospital); }
+  static auto fields(auto& self, auto visit) { return visit(self.opened, self.public_point, self.sealing_key, self.hospital); }
   friend bool operator==(const Account&, const Account&) = default;
 };
 
@@ -23,7 +23,7 @@ struct PatientAccount {
   Height opened;
   Bytes32 key_hash{};  // H(ID_C, L_C)
 
-  static auto fields(auto& self) { return std::tie(self.opened, self.key_hash); }
+  static auto fields(auto& self, auto visit) { return visit(self.opened, self.key_hash); }
   friend bool operator==(const PatientAccount&, const PatientAccount&) = default;
 };
 
@@ -32,7 +32,7 @@ struct Committed {
   Height height;
   Time time;
 
-  static auto fields(auto& self) { return std::tie(self.height, self.time); }
+  static auto fields(auto& self, auto visit) { return visit(self.height, self.time); }
   friend bool operator==(const Committed&, const Committed&) = default;
 };
 
@@ -40,7 +40,7 @@ struct EmergencyRecord {
   Committed committed;
   EmergencyTerms terms;
 
-  static auto fields(auto& self) { return std::tie(self.committed, self.terms); }
+  static auto fields(auto& self, auto visit) { return visit(self.committed, self.terms); }
   friend bool operator==(const EmergencyRecord&, const EmergencyRecord&) = default;
 };
 
@@ -49,7 +49,7 @@ struct DisputeRecord {
   DisputeTerms terms;
   std::optional<TransactionHash> answer;
 
-  static auto fields(auto& self) { return std::tie(self.committed, self.terms, self.answer); }
+  static auto fields(auto& self, auto visit) { return visit(self.committed, self.terms, self.answer); }
   friend bool operator==(const DisputeRecord&, const DisputeRecord&) = default;
 };
 
@@ -59,7 +59,7 @@ struct ObservedRecord {
   Height observed;
   std::uint64_t age = 0;
 
-  static auto fields(auto& self) { return std::tie(self.header, self.observed, self.age); }
+  static auto fields(auto& self, auto visit) { return visit(self.header, self.observed, self.age); }
 };
 
 // SblockRecord is an Sblock that an Mblock may name.
@@ -68,7 +68,7 @@ struct SblockRecord {
   Time time;
   std::uint64_t beacon = 0;  // the beacon's count
 
-  static auto fields(auto& self) { return std::tie(self.hash, self.time, self.beacon); }
+  static auto fields(auto& self, auto visit) { return visit(self.hash, self.time, self.beacon); }
 };
 
 // SblockTip is the newest Sblock, whose hash only its child knows. Before the first Sblock it is all zero.
@@ -79,7 +79,7 @@ struct SblockTip {
   // The oldest Sblock that an Mblock above the anchor may name: the one that the anchor names.
   Height oldest;
 
-  static auto fields(auto& self) { return std::tie(self.height, self.time, self.beacon, self.oldest); }
+  static auto fields(auto& self, auto visit) { return visit(self.height, self.time, self.beacon, self.oldest); }
 };
 
 // ChangeRecord is the change of the committee by which an epoch begins. Its block is the last of the epoch before.
@@ -87,7 +87,7 @@ struct ChangeRecord {
   Committed committed;
   SeatChange change;
 
-  static auto fields(auto& self) { return std::tie(self.committed, self.change); }
+  static auto fields(auto& self, auto visit) { return visit(self.committed, self.change); }
 };
 
 // Approval is a member's word for a join or an expulsion.
@@ -95,7 +95,7 @@ struct Approval {
   SeatChange change;
   Time time;
 
-  static auto fields(auto& self) { return std::tie(self.change, self.time); }
+  static auto fields(auto& self, auto visit) { return visit(self.change, self.time); }
 };
 constexpr std::size_t most_approvals = 8;
 using Approvals = List<Approval, most_approvals>;  // of one member, the oldest first

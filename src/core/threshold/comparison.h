@@ -18,7 +18,7 @@ struct Blinding {
   EncodedRow points;  // r_d·U
   LinearProof<2> proof;
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.points, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.points, self.proof); }
 };
 using Blindings = List<Blinding, most_holders, 1>;
 
@@ -27,7 +27,7 @@ struct OpeningPart {
   EncodedRow points;  // λ·x_j·(A_d + C + T) − r_d·(W − v_d·P1)
   LinearProof<3> proof;
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.points, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.points, self.proof); }
 };
 
 // Row has the points of a Blinding or an OpeningPart whose proof holds.
@@ -70,7 +70,7 @@ struct OpeningRequest {
   Guess guess;
   ScanProof proof;
 
-  static auto fields(auto& self) { return std::tie(self.guess, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.guess, self.proof); }
 };
 
 // CommittedOpening is what a holder knows of a committed tx_ur of kind "open".

@@ -17,7 +17,7 @@ struct Recipient {
   Identity hospital;
   G1 round_key;  // serves this round only, since deals stay on the chain for ever
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.round_key); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.round_key); }
 };
 
 // RoundKey is a recipient's number and the logarithm of its Recipient::round_key.
@@ -31,7 +31,9 @@ struct DealTerms {
   List<Recipient, most_holders, 1> recipients;
   std::optional<SharedSecret> previous;  // whose holders deal; without it the recipients draw the vault's key
 
-  static auto fields(auto& self) { return std::tie(self.net, self.name, self.round, self.threshold, self.recipients, self.previous); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.net, self.name, self.round, self.threshold, self.recipients, self.previous);
+  }
   // Errors: Reject::deal_terms, holder_unknown.
   [[nodiscard]] Checked<void> check() const;
   [[nodiscard]] Bytes32 id() const;
@@ -45,7 +47,9 @@ struct Deal {
   List<Scalar, most_holders, 1> shares;  // each with its pad added
   LinearProof<1> proof;
 
-  static auto fields(auto& self) { return std::tie(self.terms, self.dealer, self.commitments, self.ephemeral, self.shares, self.proof); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.terms, self.dealer, self.commitments, self.ephemeral, self.shares, self.proof);
+  }
   // Returns the hash of all but the proof.
   [[nodiscard]] Bytes32 id() const;
   // Takes the pad off a holder's share; `agreed` is round key·ephemeral. Errors: Reject::holder_unknown, deal_share.
@@ -58,14 +62,14 @@ struct Complaint {
   G1 agreed;
   LinearProof<1> proof;
 
-  static auto fields(auto& self) { return std::tie(self.dealer, self.holder, self.agreed, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.dealer, self.holder, self.agreed, self.proof); }
 };
 
 struct ShareReceipt {
   HolderNumber holder = 1;
   LinearProof<1> proof;
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.proof); }
 };
 
 // Deals the dealer's share of the previous sharing. Where the terms have none, `own` is the dealer's round key, and a

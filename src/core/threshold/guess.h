@@ -21,7 +21,7 @@ struct Guess {
   G1 w;          // Σ s_i·W_i + ρ·X
   G1 reply_key;  // T = b·P1
 
-  static auto fields(auto& self) { return std::tie(self.slot, self.doctor, self.compared, self.u, self.w, self.reply_key); }
+  static auto fields(auto& self, auto visit) { return visit(self.slot, self.doctor, self.compared, self.u, self.w, self.reply_key); }
   // Returns the nonce32 of the tx_ur that commits this guess.
   [[nodiscard]] Bytes32 id() const;
 };
@@ -42,8 +42,8 @@ struct ScanProof {
   Scalar reply_secret;
   Scalar opening;
 
-  static auto fields(auto& self) {
-    return std::tie(self.cross_term, self.challenge, self.signs, self.randomness, self.reply_secret, self.opening);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.cross_term, self.challenge, self.signs, self.randomness, self.reply_secret, self.opening);
   }
 };
 

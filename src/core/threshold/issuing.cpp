@@ -24,7 +24,7 @@ struct OpenKeyPart {
   LinearProof<3> proof;
   WipedVector<G1> products;  // follow the fields, without a count
 
-  static auto fields(auto& self) { return std::tie(self.response, self.agreement_g2, self.proof); }
+  static auto fields(auto& self, auto visit) { return visit(self.response, self.agreement_g2, self.proof); }
 };
 
 // Issuance is what the holders and the newcomer each derive from the admission and the nonce commitments.

@@ -26,7 +26,7 @@ struct Admission {
   G1 commitment;     // L_U1
   Identity account;  // a patient's account on MED; for anybody else the hospital that the account on SUP names
 
-  static auto fields(auto& self) { return std::tie(self.identity, self.commitment, self.account); }
+  static auto fields(auto& self, auto visit) { return visit(self.identity, self.commitment, self.account); }
   // Errors: Reject::transaction_parties.
   [[nodiscard]] Checked<void> check() const;
   // Return what SUP shows of it: whom it is for, which for a patient is her account, and its hash.
@@ -39,7 +39,7 @@ struct NonceCommitment {
   G1 hiding;   // D
   G1 binding;  // E
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.hiding, self.binding); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.hiding, self.binding); }
   friend bool operator==(const NonceCommitment&, const NonceCommitment&) = default;
 };
 using NonceCommitments = List<NonceCommitment, most_holders, 1>;
@@ -48,7 +48,7 @@ struct KeyPart {
   HolderNumber holder = 1;
   SealedTo sealed;  // to L_U1
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.sealed); }
 };
 
 // IssuingSession is a holder's memory between the rounds. The commitment goes to the newcomer.

@@ -37,8 +37,8 @@ struct MatchingSlot {
   LinearProof<1> proof;               // of the logarithms of u and C
   Signature signature;                // the patient's
 
-  static auto fields(auto& self) {
-    return std::tie(self.version, self.holders_key, self.usable, self.u, self.w, self.capsule, self.sealed, self.proof, self.signature);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.version, self.holders_key, self.usable, self.u, self.w, self.capsule, self.sealed, self.proof, self.signature);
   }
   // Errors: Reject::keyslot_version, template_unusable, scan_positions.
   [[nodiscard]] Checked<void> check() const;

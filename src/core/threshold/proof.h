@@ -66,7 +66,7 @@ struct Equation {
   G1 image;
   std::array<G1, Witnesses> bases;
 
-  static auto fields(auto& self) { return std::tie(self.image, self.bases); }
+  static auto fields(auto& self, auto visit) { return visit(self.image, self.bases); }
 };
 
 template <std::size_t Witnesses>
@@ -74,7 +74,7 @@ struct LinearProof {
   Scalar challenge;
   std::array<Scalar, Witnesses> responses;
 
-  static auto fields(auto& self) { return std::tie(self.challenge, self.responses); }
+  static auto fields(auto& self, auto visit) { return visit(self.challenge, self.responses); }
 };
 
 // Relation is a statement about 1 to 3 witnesses. Proving and verifying take constant time, so images may be secret.

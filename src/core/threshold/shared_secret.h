@@ -22,7 +22,7 @@ struct SharedSecret {
   HolderNumber holders = 1;               // n
   List<G1, most_holders, 1> commitments;  // a_0·P1 to a_{k−1}·P1
 
-  static auto fields(auto& self) { return std::tie(self.name, self.round, self.holders, self.commitments); }
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.round, self.holders, self.commitments); }
   // Errors: Reject::deal_terms.
   [[nodiscard]] Checked<void> check() const;
 
@@ -37,7 +37,7 @@ struct KeyShare {
   HolderNumber holder = 1;
   Secret<Scalar> value;
 
-  static auto fields(auto& self) { return std::tie(self.holder, self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.value); }
 };
 
 // IssuingSecrets are the four secrets of enrolment, in the order of SecretName.

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <tuple>
 #include <vector>
 
 #include "core/base/codec.h"
@@ -18,7 +17,7 @@ struct MerkleProof {
   std::uint32_t size = 1;
   List<Bytes32, 32> path;
 
-  static auto fields(auto& self) { return std::tie(self.index, self.size, self.path); }
+  static auto fields(auto& self, auto visit) { return visit(self.index, self.size, self.path); }
   // Errors: Reject::merkle_index if `index` is not below `size`; merkle_path_length if `path` has another number of
   // hashes than that way needs.
   [[nodiscard]] Checked<void> check() const;

@@ -18,7 +18,6 @@
 #include <functional>
 #include <optional>
 #include <span>
-#include <tuple>
 
 #include "core/base/codec.h"
 #include "core/trie/trie_node.h"
@@ -36,7 +35,7 @@ struct TrieNodeKey {
   Blob<0, NibbleRow::most> place;  // one half-byte in each byte
   Bytes32 hash{};
 
-  static auto fields(auto& self) { return std::tie(self.place, self.hash); }
+  static auto fields(auto& self, auto visit) { return visit(self.place, self.hash); }
   friend auto operator<=>(const TrieNodeKey&, const TrieNodeKey&) = default;
 };
 

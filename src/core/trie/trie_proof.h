@@ -3,7 +3,6 @@
 #pragma once
 
 #include <optional>
-#include <tuple>
 
 #include "core/base/codec.h"
 #include "core/trie/trie_node.h"
@@ -15,7 +14,7 @@ namespace caduceus {
 struct TrieProof {
   List<Blob<1, most_trie_node>, NibbleRow::most + 1> nodes;
 
-  static auto fields(auto& self) { return std::tie(self.nodes); }
+  static auto fields(auto& self, auto visit) { return visit(self.nodes); }
   friend bool operator==(const TrieProof&, const TrieProof&) = default;
 };
 

@@ -15,12 +15,12 @@ using store::Batch;
 struct RecordKey {
   TransactionHash htxm{};
   MblockHash block{};
-  static auto fields(auto& self) { return std::tie(self.htxm, self.block); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.block); }
 };
 struct RecordAt {
   std::uint32_t bundle = 0;
   std::uint32_t record = 0;
-  static auto fields(auto& self) { return std::tie(self.bundle, self.record); }
+  static auto fields(auto& self, auto visit) { return visit(self.bundle, self.record); }
 };
 
 }  // namespace

@@ -29,7 +29,7 @@ class MedStore final : public med::Archive {
   struct OpenRecord {
     std::uint64_t number = 0;
     MblockHash hash{};
-    static auto fields(auto& self) { return std::tie(self.number, self.hash); }
+    static auto fields(auto& self, auto visit) { return visit(self.number, self.hash); }
   };
   // Visits what the column `records` has of a block.
   static void for_each_record(const MblockHash& block, const MedBody& body,

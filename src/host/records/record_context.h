@@ -177,7 +177,7 @@ class RecordContext {
   template <class Then>
   void write(const roles::WriteSet& step, Then then) {
     const store::Batch batch = tables_.commit(step);
-    runtime_.write(batch, [this, steps = tables_.committed(), then = shared(std::move(then))] {
+    runtime_.write(batch, [this, steps = tables_.committed(), then = Shared(std::move(then))] {
       tables_.written(steps);
       (*then)();
     });
@@ -188,8 +188,8 @@ class RecordContext {
   // compute(Worker&) on a worker, then(what it returned) on the loop.
   template <class Compute, class Then>
   void work(Compute compute, Then then) {
-    runtime_.work([this, compute = shared(std::move(compute)), then = shared(std::move(then))](std::size_t worker) -> Runtime::Then {
-      auto found = shared((*compute)(*workers_[worker]));
+    runtime_.work([this, compute = Shared(std::move(compute)), then = Shared(std::move(then))](std::size_t worker) -> Runtime::Then {
+      auto found = Shared((*compute)(*workers_[worker]));
       return [then, found] { (*then)(std::move(*found)); };
     });
   }
@@ -197,7 +197,7 @@ class RecordContext {
   template <class Task>
   void run_exclusive(RecordCall call, Bytes about, Task task) {
     call.turn = about;
-    turns_.begin(about, [call = std::move(call), task = shared(std::move(task))]() mutable { (*task)(std::move(call)); });
+    turns_.begin(about, [call = std::move(call), task = Shared(std::move(task))]() mutable { (*task)(std::move(call)); });
   }
 
   // What a caller sent and was not answered is bounded, on all its connections and over the next ones: then nothing more is read from it.
@@ -231,10 +231,18 @@ class RecordContext {
   RecordContext(Runtime& runtime, const sup::Genesis& genesis, HospitalKeys keys, store::Store& store, ChainAccess& chains,
                 RecordStore records);
 
+  // Shared lets a std::function hold what cannot be copied. There are two hundred such types, and a std::shared_ptr<T>
+  // costs the compiler fifty functions for each.
   template <class T>
-  static auto shared(T value) {
-    return std::make_shared<T>(std::move(value));
-  }
+  class Shared {
+   public:
+    explicit Shared(T value) : held_(static_cast<void*>(new T(std::move(value))), &destroy) {}
+    T& operator*() const { return *static_cast<T*>(held_.get()); }
+
+   private:
+    static void destroy(void* value) { delete static_cast<T*>(value); }  // NOLINT(cppcoreguidelines-owning-memory)
+    std::shared_ptr<void> held_;
+  };
 
   static constexpr std::size_t most_kept = 4096;  // visits, parties
   static constexpr std::size_t request_charge = 64U << 10U;  // beside its bytes

@@ -19,7 +19,7 @@ using RecordId = store::BlobId;
 // "image/jpeg", "application/dicom"
 struct MediaType {
   Text<1, 255> text;
-  static auto fields(auto& self) { return std::tie(self.text); }
+  static auto fields(auto& self, auto visit) { return visit(self.text); }
   [[nodiscard]] Checked<void> check() const;  // Reject::media_type: it will stand in a header of HTTP
 };
 
@@ -30,7 +30,7 @@ struct KeptRecord {
   MediaType media_type;
   Secret<Bytes32> salt;
   SecretKey key;  // of the blob
-  static auto fields(auto& self) { return std::tie(self.size, self.hash, self.media_type, self.salt, self.key); }
+  static auto fields(auto& self, auto visit) { return visit(self.size, self.hash, self.media_type, self.salt, self.key); }
 };
 
 class RecordStore;

@@ -60,7 +60,9 @@ class SupReplay {
     bool has_state = false;  // the state's nodes are in `work`
     std::uint64_t executed = 0;
     std::uint64_t transactions = 0;
-    static auto fields(auto& self) { return std::tie(self.net, self.next, self.newest, self.has_state, self.executed, self.transactions); }
+    static auto fields(auto& self, auto visit) {
+      return visit(self.net, self.next, self.newest, self.has_state, self.executed, self.transactions);
+    }
   };
 
   void start(Height at, const std::optional<SupHeader>& header);

@@ -31,7 +31,7 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   struct BlockName {
     Height height;
     BlockHash hash{};
-    static auto fields(auto& self) { return std::tie(self.height, self.hash); }
+    static auto fields(auto& self, auto visit) { return visit(self.height, self.hash); }
     friend auto operator<=>(const BlockName&, const BlockName&) = default;
   };
 

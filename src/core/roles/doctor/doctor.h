@@ -34,7 +34,7 @@ struct DoctorLetter {
   Identity relay;
   Envelope envelope;
 
-  static auto fields(auto& self) { return std::tie(self.relay, self.envelope); }
+  static auto fields(auto& self, auto visit) { return visit(self.relay, self.envelope); }
 };
 
 // Tables 40 to 42. Numbers of letters ascend, and none is used again. The card of each patient whom the doctor met is kept: her L is pinned.

@@ -27,7 +27,9 @@ struct EmergencyCase {
   std::optional<sup::Committed> committed;
   List<IndexEntry, most_entries> entries;  // once it was opened
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries);
+  }
   [[nodiscard]] TransactionHash htxu() const { return hash_of(terms); }
 };
 
@@ -38,7 +40,7 @@ struct EmergencyReading {
   EmergencyScope scope;
   List<TransactionHash, most_records_at_once> records;  // htxM, in the order of the scope's
 
-  static auto fields(auto& self) { return std::tie(self.of_case, self.terms, self.scope, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.of_case, self.terms, self.scope, self.records); }
   [[nodiscard]] TransactionHash htxu() const { return hash_of(terms); }
 };
 // The request as it left, kept until its answer is opened: the hospital answers no other request of this reading.
@@ -46,7 +48,7 @@ struct AskedReading {
   EmergencyRequester requester;
   SealedTo sealed;
 
-  static auto fields(auto& self) { return std::tie(self.requester, self.sealed); }
+  static auto fields(auto& self, auto visit) { return visit(self.requester, self.sealed); }
 };
 
 // Tables 49 to 51.

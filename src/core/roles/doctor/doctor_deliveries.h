@@ -19,8 +19,8 @@ struct RecordDraft {
   Text<1, 128> media_type;
   Text<1, 4096> file;  // where the bytes lie
 
-  static auto fields(auto& self) {
-    return std::tie(self.upload, self.salt, self.record, self.size, self.title, self.media_type, self.file);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.upload, self.salt, self.record, self.size, self.title, self.media_type, self.file);
   }
 };
 
@@ -30,9 +30,9 @@ struct PendingDelivery {
   List<RecordDraft, 4096, 1> drafts;  // in the order of the delivery's records
 
   // The notes stand last, since release 0.1.0 kept deliveries without them.
-  static auto fields(auto& self) {
+  static auto fields(auto& self, auto visit) {
     auto& deliver = self.deliver;
-    return std::tie(deliver.patient, deliver.group, deliver.licence, deliver.records, self.drafts, deliver.notes);
+    return visit(deliver.patient, deliver.group, deliver.licence, deliver.records, self.drafts, deliver.notes);
   }
 };
 
@@ -78,7 +78,9 @@ struct WrittenRecord {
   bool withdraws = false;
   std::optional<RecordPlace> place;  // none until the hospital has the record
 
-  static auto fields(auto& self) { return std::tie(self.digest, self.written, self.title, self.replaces, self.withdraws, self.place); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.digest, self.written, self.title, self.replaces, self.withdraws, self.place);
+  }
 };
 
 // Tables 53 and 55.

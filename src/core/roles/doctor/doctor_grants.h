@@ -20,14 +20,14 @@ struct AskedQuestion {
   AnswerState state = AnswerState::waits;
   Text<0, 1024> words;  // of her denial
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.question, self.asked, self.state, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.question, self.asked, self.state, self.words); }
 };
 
 struct ReceivedGrant {
   GrantContent content;
   Time received;
 
-  static auto fields(auto& self) { return std::tie(self.content, self.received); }
+  static auto fields(auto& self, auto visit) { return visit(self.content, self.received); }
 };
 
 // The newest request by a grant. Its bytes are kept as they left: the same ones get the same answer for 120 s, and no
@@ -37,7 +37,7 @@ struct GrantFetch {
   SealedTo sealed;
   std::optional<Bytes32> opened;  // H(answer), once it was opened
 
-  static auto fields(auto& self) { return std::tie(self.requester, self.sealed, self.opened); }
+  static auto fields(auto& self, auto visit) { return visit(self.requester, self.sealed, self.opened); }
 };
 
 // What MED had of a record when it was fetched.
@@ -46,7 +46,7 @@ struct FetchedOnChain {
   bool is_final = false;
   Identity doctor;
 
-  static auto fields(auto& self) { return std::tie(self.height, self.is_final, self.doctor); }
+  static auto fields(auto& self, auto visit) { return visit(self.height, self.is_final, self.doctor); }
 };
 
 // A record that was fetched, and the file that it became.
@@ -58,7 +58,7 @@ struct FetchedFile {
   Bytes32 record{};  // hEMR under this salt: tells whether the file was changed
   std::optional<FetchedOnChain> on_chain;
 
-  static auto fields(auto& self) { return std::tie(self.place, self.htxm, self.file, self.salt, self.record, self.on_chain); }
+  static auto fields(auto& self, auto visit) { return visit(self.place, self.htxm, self.file, self.salt, self.record, self.on_chain); }
 };
 
 // A hospital's word that it gives nothing more by a grant.
@@ -72,7 +72,7 @@ struct GrantHistory {
   std::optional<GrantEnd> end;
   List<FetchedFile, most_records_at_once> files;  // of each record the newest
 
-  static auto fields(auto& self) { return std::tie(self.used, self.counted, self.end, self.files); }
+  static auto fields(auto& self, auto visit) { return visit(self.used, self.counted, self.end, self.files); }
 };
 
 // Tables 45 to 48, 52 and 56.
@@ -156,8 +156,8 @@ struct DoctorAccess {
   List<RecordPlace, most_records_at_once> records;  // that were asked for
   List<FetchedFile, most_records_at_once> files;  // that came in an emergency; a grant's are in its history
 
-  static auto fields(auto& self) {
-    return std::tie(self.kind, self.patient, self.hospital, self.right, self.purpose, self.reason, self.records, self.files);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.kind, self.patient, self.hospital, self.right, self.purpose, self.reason, self.records, self.files);
   }
 };
 

@@ -19,7 +19,7 @@ struct PatientNumber {
   Text<1, 512> system;  // a URI that says whose number it is
   Text<1, 256> value;
 
-  static auto fields(auto& self) { return std::tie(self.system, self.value); }
+  static auto fields(auto& self, auto visit) { return visit(self.system, self.value); }
   friend bool operator==(const PatientNumber&, const PatientNumber&) = default;
 };
 inline constexpr std::size_t most_numbers = 64;  // of one patient

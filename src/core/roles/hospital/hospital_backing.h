@@ -25,7 +25,7 @@ struct DoctorBackings {
   std::uint64_t day = 0;  // The day since 1970 on which the hospital last stood for him.
   std::uint32_t backings = 0;  // How many requests it signed on that day.
 
-  static auto fields(auto& self) { return std::tie(self.key, self.day, self.backings); }
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.day, self.backings); }
 };
 
 // Table 35: a doctor's entry under his identity. Under 0, which no identity begins with, stands whether emergencies
@@ -62,7 +62,7 @@ struct HeldDispute {
   TransactionHash htxu{};
   std::optional<Text<1, 4096>> answer;  // The first one given. It is on SUP, or being put there.
 
-  static auto fields(auto& self) { return std::tie(self.said, self.htxu, self.answer, self.is_answered); }
+  static auto fields(auto& self, auto visit) { return visit(self.said, self.htxu, self.answer, self.is_answered); }
   bool is_answered = false;  // Says that SUP has the answer.
 };
 

@@ -12,7 +12,7 @@ struct UploadedRecord {
   Bytes32 hash{};  // hEMR
   std::uint64_t size = 0;
 
-  static auto fields(auto& self) { return std::tie(self.body, self.hash, self.size); }
+  static auto fields(auto& self, auto visit) { return visit(self.body, self.hash, self.size); }
 };
 
 // What the hospital answered to a delivery, in case that it comes again.
@@ -20,7 +20,7 @@ struct TakenDelivery {
   Bytes32 delivery{};  // H of it
   Delivered answer;
 
-  static auto fields(auto& self) { return std::tie(self.delivery, self.answer); }
+  static auto fields(auto& self, auto visit) { return visit(self.delivery, self.answer); }
 };
 
 inline constexpr Table<std::pair<Identity, Slot>, TakenDelivery> taken_deliveries{18};  // by doctor and slot

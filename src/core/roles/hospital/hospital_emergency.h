@@ -24,7 +24,7 @@ struct OpeningsKey {
   Identity by;
   std::optional<Identity> patient;  // none: of all
 
-  static auto fields(auto& self) { return std::tie(self.day, self.by, self.patient); }
+  static auto fields(auto& self, auto visit) { return visit(self.day, self.by, self.patient); }
 };
 
 // Tables 26, 28, 33 and 34. In table 27 stand counts of before R21, which nobody reads.
@@ -62,7 +62,7 @@ void retire_tokens(WriteSet& step, const RetireTokens& retirement);
 struct AwaitedSlot {
   Identity account;  // the patient's on MED
   Bytes32 hash{};
-  static auto fields(auto& self) { return std::tie(self.account, self.hash); }
+  static auto fields(auto& self, auto visit) { return visit(self.account, self.hash); }
 };
 
 // Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which

@@ -13,7 +13,7 @@ struct KeptToken {
   Identity account;  // a patient's on MED, and else this hospital
   Time expires;
 
-  static auto fields(auto& self) { return std::tie(self.newcomer, self.account, self.expires); }
+  static auto fields(auto& self, auto visit) { return visit(self.newcomer, self.account, self.expires); }
 };
 // Has the tokens that the hospital gave out, by their names.
 inline constexpr Table<Bytes32, KeptToken> kept_tokens{98};

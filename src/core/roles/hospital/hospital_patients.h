@@ -12,7 +12,7 @@ struct Visit {
   Card card;  // as she showed it last
   Responder agreement;  // pending, until she confirms it; then pinned
 
-  static auto fields(auto& self) { return std::tie(self.card, self.agreement); }
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.agreement); }
 };
 
 // Table 14.
@@ -48,17 +48,17 @@ inline constexpr Table<Identity, PatientName> names_of_patients{39};
 
 struct NewRecord {
   TransactionHash htxm{};
-  static auto fields(auto& self) { return std::tie(self.htxm); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
 struct NewAccess {
   std::uint64_t number = 0;  // of the log entry
-  static auto fields(auto& self) { return std::tie(self.number); }
+  static auto fields(auto& self, auto visit) { return visit(self.number); }
 };
 
 // The record has a note: a letter NotedRecord after the record's own.
 struct NewNote {
   TransactionHash htxm{};
-  static auto fields(auto& self) { return std::tie(self.htxm); }
+  static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
 
 // What a hospital has to tell its patients (docs/protocol.md §5–§7): each is a letter to be written and left at the
@@ -67,7 +67,7 @@ struct Notice {
   Identity patient;
   std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote> what;
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.what); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.what); }
 };
 
 // Table 21: by number, in the order in which they are to arrive.

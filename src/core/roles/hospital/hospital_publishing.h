@@ -13,7 +13,7 @@ struct OpenBundle {
   // The groups keep their signatures: if the bundle is refused for good, they go into another.
   List<med::SignedGroup, Bundle::most_groups, 1> groups;
 
-  static auto fields(auto& self) { return std::tie(self.bundle, self.groups); }
+  static auto fields(auto& self, auto visit) { return visit(self.bundle, self.groups); }
 };
 
 // Tables 22 to 24.

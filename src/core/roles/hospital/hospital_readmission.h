@@ -24,7 +24,7 @@ struct Readmission {
   Time until;             // Her visit comes before that, or not at all.
   std::optional<Visit> visit;  // The one that she has begun and not confirmed. Only of a patient who keeps her name.
 
-  static auto fields(auto& self) { return std::tie(self.patient, self.reason, self.until, self.visit); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.reason, self.until, self.visit); }
 };
 // Table 37: by who she was.
 inline constexpr Table<Identity, Readmission> readmissions{37};

@@ -21,9 +21,9 @@ struct HeldRecord {
   bool is_erased = false;  // then title, factor, note and bytes are gone
   Tail<RecordNote> note{};  // the writer's, if he wrote one
 
-  static auto fields(auto& self) {
-    return std::tie(self.patient, self.place, self.terms, self.batch_size, self.body, self.title, self.media_type, self.size, self.factor,
-                    self.proof, self.is_erased, self.note);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patient, self.place, self.terms, self.batch_size, self.body, self.title, self.media_type, self.size, self.factor,
+                 self.proof, self.is_erased, self.note);
   }
 };
 
@@ -31,7 +31,7 @@ struct HeldRecord {
 struct InBundle {
   BundleHead bundle;
   MerkleProof path;
-  static auto fields(auto& self) { return std::tie(self.bundle, self.path); }
+  static auto fields(auto& self, auto visit) { return visit(self.bundle, self.path); }
 };
 
 // Tables 16 and 17.
@@ -60,8 +60,8 @@ struct HospitalCounts {
   std::uint64_t next_group = 0;
   std::uint64_t next_bundle = 0;
 
-  static auto fields(auto& self) {
-    return std::tie(self.patients, self.records, self.bytes, self.unpublished, self.next_notice, self.next_group, self.next_bundle);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.patients, self.records, self.bytes, self.unpublished, self.next_notice, self.next_group, self.next_bundle);
   }
 };
 

@@ -15,7 +15,7 @@ struct BackupLimits {
 struct HeldBackup {
   std::uint32_t day = 0;  // since 1970, on which it came: no more is kept of when
   SealedBackup backup;
-  static auto fields(auto& self) { return std::tie(self.day, self.backup); }
+  static auto fields(auto& self, auto visit) { return visit(self.day, self.backup); }
 };
 
 // Tables 6 to 8.

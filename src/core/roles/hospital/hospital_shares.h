@@ -11,14 +11,14 @@ struct RoundShares {
   std::uint64_t round = 0;
   std::array<threshold::KeyShare, sup::secret_count> shares;  // in the order of SecretName
 
-  static auto fields(auto& self) { return std::tie(self.round, self.shares); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.shares); }
 };
 
 struct OwnRoundKey {
   std::uint64_t round = 0;
   Secret<Scalar> secret;
 
-  static auto fields(auto& self) { return std::tie(self.round, self.secret); }
+  static auto fields(auto& self, auto visit) { return visit(self.round, self.secret); }
 };
 
 // OwnShares is what a hospital keeps on its disk, and in no backup: a share that was erased has to be gone.
@@ -26,7 +26,7 @@ struct OwnShares {
   std::optional<OwnRoundKey> round_key;
   List<RoundShares, 8> held;  // of the sharing in force, and of one that waits for receipts
 
-  static auto fields(auto& self) { return std::tie(self.round_key, self.held); }
+  static auto fields(auto& self, auto visit) { return visit(self.round_key, self.held); }
 };
 
 // HeldShares is what a holder answers by.

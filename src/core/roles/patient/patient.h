@@ -24,7 +24,7 @@ struct OutgoingLetter {
   Identity relay;
   Envelope envelope;
 
-  static auto fields(auto& self) { return std::tie(self.relay, self.envelope); }
+  static auto fields(auto& self, auto visit) { return visit(self.relay, self.envelope); }
 };
 
 // The key in a table that has one entry.
@@ -47,7 +47,7 @@ struct Departure {
   bool had_mail = false;     // the hospital was her relay, so the others have to learn of her new card
   bool is_followed = false;  // all is done that the wallet has to do about it
 
-  static auto fields(auto& self) { return std::tie(self.successor, self.had_mail, self.is_followed); }
+  static auto fields(auto& self, auto visit) { return visit(self.successor, self.had_mail, self.is_followed); }
 };
 // Table 92 has each hospital that has gone. No backup has it: SUP says it again.
 inline constexpr Table<Identity, Departure> departures{92};

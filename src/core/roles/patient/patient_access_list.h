@@ -17,7 +17,7 @@ using UnreadSignature = ByteArray<G1::encoded_size + 2 * Scalar::encoded_size>; 
 struct LoggedLicence {  // SignedLicence
   Licence licence;
   UnreadSignature signature{};
-  static auto fields(auto& self) { return std::tie(self.licence, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.licence, self.signature); }
 };
 struct LoggedGrantRequest {  // GrantRequest
   Policy policy;
@@ -28,8 +28,8 @@ struct LoggedGrantRequest {  // GrantRequest
   ByteArray<G2::encoded_size> alpha_cb{};
   UnreadProof proof{};
   LoggedLicence licence;
-  static auto fields(auto& self) {
-    return std::tie(self.policy, self.records, self.time, self.patient, self.t_b, self.alpha_cb, self.proof, self.licence);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.policy, self.records, self.time, self.patient, self.t_b, self.alpha_cb, self.proof, self.licence);
   }
 };
 struct LoggedEmergencyRequest {  // EmergencyRequest
@@ -41,8 +41,8 @@ struct LoggedEmergencyRequest {  // EmergencyRequest
   List<Bytes32, most_records_at_once> proofs;
   UnreadProof proof{};
   LoggedLicence licence;
-  static auto fields(auto& self) {
-    return std::tie(self.kind, self.scope, self.htxu, self.time, self.t_b, self.proofs, self.proof, self.licence);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.kind, self.scope, self.htxu, self.time, self.t_b, self.proofs, self.proof, self.licence);
   }
 };
 struct LoggedEntry {  // LogEntry
@@ -51,15 +51,15 @@ struct LoggedEntry {  // LogEntry
   Time time;
   Identity patient;
   std::variant<LoggedGrantRequest, LoggedEmergencyRequest> request;
-  static auto fields(auto& self) {
-    return std::tie(self.number, self.of_patient, self.previous, self.previous_of_patient, self.time, self.patient, self.request);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.number, self.of_patient, self.previous, self.previous_of_patient, self.time, self.patient, self.request);
   }
 };
 struct LoggedAccess {  // SignedLogEntry
   Identity hospital;
   LoggedEntry entry;
   UnreadSignature signature{};
-  static auto fields(auto& self) { return std::tie(self.hospital, self.entry, self.signature); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.entry, self.signature); }
 
   [[nodiscard]] const LoggedGrantRequest* consented() const { return std::get_if<LoggedGrantRequest>(&entry.request); }
   [[nodiscard]] const LoggedEmergencyRequest& emergency() const { return std::get<LoggedEmergencyRequest>(entry.request); }

@@ -16,7 +16,7 @@ struct FoundEmergency {
   sup::EmergencyRecord record;
   List<RecordName, most_records_at_once> records;  // of an opening, none
 
-  static auto fields(auto& self) { return std::tie(self.record, self.records); }
+  static auto fields(auto& self, auto visit) { return visit(self.record, self.records); }
 };
 
 // Tables 71 to 74, 83 and 84.
@@ -66,8 +66,8 @@ struct HeldDispute {
   std::optional<Text<0, 4096>> reply;  // the hospital's words, out of a letter that was verified
   bool is_answered = false;  // SUP has its tx_answer, of these words
 
-  static auto fields(auto& self) {
-    return std::tie(self.transaction, self.words, self.hospital, self.committed, self.is_told, self.reply, self.is_answered);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.transaction, self.words, self.hospital, self.committed, self.is_told, self.reply, self.is_answered);
   }
   [[nodiscard]] TransactionHash hash() const { return hash_of(transaction.terms); }
 };

@@ -13,7 +13,7 @@ struct HeldGrant {
   std::optional<RevokeGrant> revocation;  // her signed word, which is sent to the hospital until it is acknowledged
   std::optional<Time> revoked;  // when the hospital said that it has it on disk
 
-  static auto fields(auto& self) { return std::tie(self.policy, self.question, self.made, self.revocation, self.revoked); }
+  static auto fields(auto& self, auto visit) { return visit(self.policy, self.question, self.made, self.revocation, self.revoked); }
 };
 using PolicyId = ByteArray<16>;
 

@@ -53,8 +53,8 @@ struct Vault {
   bool is_on_med = false;
   Tail<List<Identity, 4096>> retired{};  // hospitals that take tokens of keyslots alone (R20), also after she enrols again
 
-  static auto fields(auto& self) {
-    return std::tie(self.key, self.slot, self.holders, self.is_held, self.call, self.is_on_med, self.retired);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.key, self.slot, self.holders, self.is_held, self.call, self.is_on_med, self.retired);
   }
 };
 
@@ -62,7 +62,7 @@ struct Vault {
 struct EntryForm {
   bool has_slot_token = true;  // τ_j of the keyslot (R20)
   bool has_note = false;  // its keywords are those of the record's writer (patient_records.h)
-  static auto fields(auto& self) { return std::tie(self.has_slot_token, self.has_note); }
+  static auto fields(auto& self, auto visit) { return visit(self.has_slot_token, self.has_note); }
 };
 // A record's entry.
 struct IndexedRecord {
@@ -71,7 +71,7 @@ struct IndexedRecord {
   bool is_on_med = false;  // in this form or the one before
   Tail<EntryForm> form{};
 
-  static auto fields(auto& self) { return std::tie(self.n, self.call, self.is_on_med, self.form); }
+  static auto fields(auto& self, auto visit) { return visit(self.n, self.call, self.is_on_med, self.form); }
 };
 
 // Tables 77 to 80, and 82.

@@ -175,7 +175,7 @@ struct EntryBefore {
   std::uint32_t n = 0;
   std::uint64_t call = 0;
   bool is_on_med = false;
-  static auto fields(auto& self) { return std::tie(self.n, self.call, self.is_on_med); }
+  static auto fields(auto& self, auto visit) { return visit(self.n, self.call, self.is_on_med); }
 };
 
 struct UpkeepTest : IndexTest {

@@ -16,7 +16,7 @@ struct HeldQuestion {
   Time sent;
   QuestionState state = QuestionState::open;
 
-  static auto fields(auto& self) { return std::tie(self.doctor, self.question, self.sent, self.state); }
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.question, self.sent, self.state); }
 };
 using QuestionId = ByteArray<16>;
 

@@ -17,7 +17,7 @@ namespace caduceus::roles::patient {
 struct SlotUpkeep {
   Bytes32 setting{};  // a hash of the members and of her relay, as they were then
   Time next;
-  static auto fields(auto& self) { return std::tie(self.setting, self.next); }
+  static auto fields(auto& self, auto visit) { return visit(self.setting, self.next); }
 };
 
 // Tables 104, 109 and 110 have one entry each, under 0.

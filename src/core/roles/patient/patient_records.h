@@ -14,7 +14,7 @@ struct RecordName {
   Identity hospital;
   RecordPlace place;
 
-  static auto fields(auto& self) { return std::tie(self.hospital, self.place); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.place); }
   friend auto operator<=>(const RecordName&, const RecordName&) = default;
 };
 
@@ -24,7 +24,7 @@ struct OnMed {
   Height height;
   bool is_final = false;
 
-  static auto fields(auto& self) { return std::tie(self.block, self.height, self.is_final); }
+  static auto fields(auto& self, auto visit) { return visit(self.block, self.height, self.is_final); }
   friend bool operator==(const OnMed&, const OnMed&) = default;
 };
 
@@ -34,7 +34,7 @@ struct HeldRecord {
   std::optional<ErasureReceipt> erased;
   Tail<Identity> keeper{};  // the successor that has the record, if its hospital has closed
 
-  static auto fields(auto& self) { return std::tie(self.notice, self.on_med, self.erased, self.keeper); }
+  static auto fields(auto& self, auto visit) { return visit(self.notice, self.on_med, self.erased, self.keeper); }
   [[nodiscard]] TransactionHash htxm() const { return hash_of(notice.terms); }
   [[nodiscard]] RecordName name() const { return {keeper.value.value_or(notice.terms.hospital), notice.place}; }
 };

@@ -15,7 +15,7 @@ struct LeftBackup {
   Identity hospital;
   std::uint64_t number = 0;
   Time time;
-  static auto fields(auto& self) { return std::tie(self.hospital, self.number, self.time); }
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.number, self.time); }
 };
 
 struct Recovery {
@@ -27,8 +27,8 @@ struct Recovery {
   List<Identity, 4096> to_tell;  // hospitals that are to write to her of her records again, since she recovered
   Time told;                     // when these were last asked
 
-  static auto fields(auto& self) {
-    return std::tie(self.code, self.number, self.essentials, self.made, self.left, self.to_tell, self.told);
+  static auto fields(auto& self, auto visit) {
+    return visit(self.code, self.number, self.essentials, self.made, self.left, self.to_tell, self.told);
   }
   // Counts the hospitals that have the newest backup.
   [[nodiscard]] std::size_t places() const;
