@@ -18,9 +18,8 @@ class sup_check : public SupHospitals {
     stop(3);
     // Goes on until a time-out certificate began a view. Votes that come late may certify the block after all.
     while (!safety().tc) {
-      const View before = safety().timed_out();
       stop(2);
-      ASSERT_TRUE(run_until([&] { return safety().timed_out() > before; }));
+      ASSERT_TRUE(run_until([&] { return safety().timed_out() == hospitals_[0]->server->node().replica().view(); }));
       start(2);
       ASSERT_TRUE(run_until([&] { return safety().voted() > safety().timed_out(); }));
     }
