@@ -97,8 +97,8 @@ export class Devnet {
   }
 
   async makeGenesis() {
-    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--authority', this.path('authority', 'authority'),
-      ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));
+    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--least-work', '20',
+      '--authority', this.path('authority', 'authority'), ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));
   }
   async startHospitals() {
     await inParallel(hospitals, 2, async (name) => {
@@ -138,9 +138,16 @@ export class Devnet {
     return this.daemon('authority').start(this.program, ['pkg', 'serve', '--dir', this.path('authority'), '--listen', this.network.pkg, '--json', ...this.words]);
   }
   // A hospital or a miner.
-  start(name, more = {}) {
-    const how = hospitals.includes(name) ? ['hospital', 'serve'] : ['miner', 'serve', '--cpu-share', '25'];
+  async start(name, more = {}) {
+    const how = hospitals.includes(name) ? ['hospital', 'serve'] : ['miner', 'serve', '--cpu-share', await this.minersShare()];
     return this.daemon(name).start(this.program, [...how, '--dir', this.path(name), '--json', ...this.words], more);
+  }
+  // In percent of a core: what two miners need for a block at the easiest target in about a second. More would only
+  // raise the difficulty, and take the processor from everything else.
+  async minersShare() {
+    const { med } = await this.call('consortium', 'show', this.path('genesis'));
+    const hashes = 2 ** 256 / Number(`0x${med.easiest_target}`);
+    return String(Math.min(100, Math.ceil(6 * hashes / 2 ** 20)));
   }
   get servers() { return [...(this.hasHandedOver ? [] : ['authority']), ...hospitals, ...miners]; }
 

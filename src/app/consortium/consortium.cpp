@@ -17,6 +17,7 @@ struct NewOptions : LanguageOption {
   std::vector<std::filesystem::path> hospitals;
   unsigned depth = 2;
   bool devnet = false;
+  unsigned least_work = 0;  // 0: as the kind of network has it
   std::filesystem::path out;
   bool json = false;
 
@@ -26,6 +27,8 @@ struct NewOptions : LanguageOption {
     command.add_option("--hospital", hospitals, "a hospital's public file; once for each, in the order of their places").required();
     command.add_option("--depth", depth, "certificates in a row that commit a block: 2, or 3 as published").range(2, 3);
     command.add_flag("--devnet", devnet, "a fast network, for trying things");
+    command.add_option("--least-work", least_work, "N: a block of MED takes 2^N hashes or more; 28 by default, 22 on a devnet")
+        .range(16, 64);
     command.add_option("--out", out, "the genesis").required();
     declare_language(command);
     command.add_flag("--json", json, "print one JSON object");
@@ -98,6 +101,11 @@ Result<void> make_new(const NewOptions& options) {
   genesis.format = {genesis.newest_format()};
   genesis.commit_depth = static_cast<Byte>(options.depth);
   genesis.med = options.devnet ? sup::devnet_med : sup::production_med;
+  if (options.least_work != 0) {
+    const unsigned bit = options.least_work - 1;  // the target 2^(256 − N), counted from its highest bit
+    genesis.med.easiest_target = {};
+    genesis.med.easiest_target.at(bit / 8) = static_cast<Byte>(0x80U >> (bit % 8));
+  }
   genesis.anchoring = options.devnet ? sup::devnet_anchoring : sup::production_anchoring;
   if (options.devnet) genesis.timing = sup::devnet_timing;
   const Bytes bytes = encode(genesis);

@@ -46,6 +46,13 @@ TEST_F(Consortia, a_genesis_names_its_hospitals) {
   expect_failure(caduceus("consortium show " + path("h1.token")), "is not a genesis");
 }
 
+TEST_F(Consortia, the_least_work_of_a_block_can_be_chosen) {
+  EXPECT_EQ(found(both(), " --least-work 15").status, 2);
+  const Outcome made = found(both(), " --devnet --least-work 20 --json");
+  ASSERT_EQ(made.status, 0) << made.output;
+  EXPECT_EQ(nlohmann::json::parse(made.output).at("med").at("easiest_target"), "000010" + std::string(58, '0'));  // 2^236
+}
+
 TEST_F(Consortia, who_does_not_belong_there_is_refused) {
   expect_failure(found(" --hospital " + member("h1") + " --hospital " + member("h1")), "(genesis_hospital)");
   expect_failure(found(" --hospital " + member("dr-lee")), "is no hospital");
