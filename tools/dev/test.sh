@@ -141,7 +141,7 @@ is_released() {
   ((step_status == 0))
 }
 
-# Tests between real processes run one at a time, and mostly wait. What only computes, and so has no clock to miss, gets
+# Tests between real processes run one at a time, and often wait. What only computes, and so has no clock to miss, gets
 # the processor meanwhile.
 computing='^(sim|fuzz|browser)\.'
 pure='base|crypto|trie|door|chain|threshold|med|sup|roles|fhir|published|attacks|properties|selfish'  # labels
