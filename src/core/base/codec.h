@@ -109,7 +109,7 @@ template <class T>
   return value;
 }
 
-// A type's fields() calls a function with all of them. A tuple of them would cost the compiler ten times as much.
+// A type's fields() calls a function with all of them. A tuple of them would cost the compiler several functions a field.
 struct IgnoreFields {
   void operator()(const auto&... /*fields*/) const {}
 };
