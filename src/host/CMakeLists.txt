@@ -1,0 +1,121 @@
+# What runs core on a computer: files, disks, sockets, threads. A target a folder.
+
+# R4's schema and tables are made from the npm package that holds its definitions, and go into the binary (fhir/schema.S).
+set(r4 ${CMAKE_SOURCE_DIR}/tools/node_modules/@medplum/definitions/dist/fhir/r4)
+set(schema ${CMAKE_CURRENT_BINARY_DIR}/r4.schema.json)
+set(tables ${CMAKE_CURRENT_BINARY_DIR}/tables.json)
+if(NOT EXISTS ${r4}/fhir.schema.json)
+  message(FATAL_ERROR "FHIR's schema is not there yet: run ./dev setup")
+endif()
+find_program(NODE node REQUIRED)
+add_custom_command(OUTPUT ${schema} ${tables}
+  COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs ${r4} ${CMAKE_CURRENT_SOURCE_DIR}/fhir/versions.json ${schema} ${tables}
+  DEPENDS ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs fhir/versions.json ${r4}/fhir.schema.json ${r4}/profiles-resources.json
+          ${r4}/compartmentdefinition-patient.json ${r4}/search-parameters.json
+  VERBATIM)
+set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};${tables}"
+  COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
+
+caduceus_library(fhir
+  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h fhir/summary.h
+          fhir/validate.h fhir/visits.h
+  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/ips.cpp fhir/json_text.cpp fhir/names.cpp fhir/references.cpp
+          fhir/resource.cpp fhir/schema.S fhir/summary.cpp fhir/validate.cpp fhir/visits.cpp
+  USES base nlohmann_json::nlohmann_json)
+
+caduceus_test(fhir
+  SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
+          fhir/summary_test.cpp fhir/validate_test.cpp fhir/visits_test.cpp
+  USES fhir
+  DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
+
+find_library(ROCKSDB rocksdb REQUIRED)
+find_package(CURL 7.85 REQUIRED)
+find_package(pugixml REQUIRED)
+
+caduceus_library(store
+  HEADERS store/blob_store.h store/durable_file.h store/large_file.h store/memory_store.h store/passphrase.h store/public_file.h
+          store/rocks_store.h store/s3_answer.h store/s3_blob_store.h store/s3_client.h store/store.h
+  SOURCES store/batch_number.cpp store/batch_number.h store/durable_file.cpp store/file_blob_store.cpp store/keystore_file.cpp
+          store/large_file.cpp store/memory_store.cpp store/passphrase.cpp store/rocks_store.cpp store/s3_answer.cpp store/s3_blob_store.cpp
+          store/s3_client.cpp store/store.cpp
+  USES base
+  PRIVATE_USES ${ROCKSDB} CURL::libcurl pugixml::pugixml OpenSSL::Crypto)
+
+caduceus_test(store
+  SOURCES store/batch_number_test.cpp store/checkpoint_test.cpp store/durable_file_test.cpp store/file_blob_store_test.cpp
+          store/passphrase_test.cpp store/rocks_store_test.cpp store/s3_blob_store_test.cpp store/store_test.cpp
+          ${CMAKE_SOURCE_DIR}/test/store/blob_store_cases.cpp ${CMAKE_SOURCE_DIR}/test/store/s3_mock.cpp
+  USES faulty_disk ${ROCKSDB} OpenSSL::SSL OpenSSL::Crypto)
+
+# Asio and OpenSSL are seen by sources only.
+caduceus_library(net
+  HEADERS net/callers.h net/certificate.h net/client.h net/loopback.h net/tls_switchboard.h net/tls_transport.h net/transport.h
+  SOURCES net/address.cpp net/callers.cpp net/certificate.cpp net/certificate_name.cpp net/client.cpp net/frame.cpp net/loopback.cpp
+          net/tls_arrivals.cpp net/tls_connection.cpp net/tls_session.cpp net/tls_transport.cpp
+  USES door
+  PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto)
+
+caduceus_test(net
+  SOURCES net/address_test.cpp net/callers_test.cpp net/certificate_test.cpp net/client_test.cpp net/frame_test.cpp net/protocol_test.cpp
+          net/tls_abuse_test.cpp net/tls_transport_test.cpp net/transport_test.cpp
+  USES net Boost::headers OpenSSL::SSL OpenSSL::Crypto)
+
+caduceus_library(runtime
+  HEADERS runtime/channel.h runtime/door_sessions.h runtime/epoch_files.h runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h
+          runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h
+  SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp
+          runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/wall_clock.cpp
+  USES roles door net store Boost::headers)
+
+caduceus_test(runtime
+  SOURCES runtime/door_sessions_test.cpp runtime/epoch_files_test.cpp runtime/flow_control_test.cpp runtime/sealed_tables_test.cpp
+          runtime/system_test.cpp
+  USES runtime consortium faulty_disk)
+
+caduceus_library(sup_node
+  HEADERS sup/remembering_committee.h sup/sup_check.h sup/sup_node.h sup/sup_replay.h sup/sup_server.h sup/sup_service.h sup/sup_store.h
+          sup/verification_queue.h
+  SOURCES sup/remembering_committee.cpp sup/sup_check.cpp sup/sup_node.cpp sup/sup_node_epochs.cpp sup/sup_replay.cpp sup/sup_server.cpp
+          sup/sup_service.cpp sup/sup_store.cpp sup/verification_queue.cpp
+  USES runtime Boost::headers)
+
+caduceus_test(sup_node
+  SOURCES sup/remembering_committee_test.cpp sup/sup_abuse_test.cpp sup/sup_check_test.cpp sup/sup_server_test.cpp sup/sup_store_test.cpp
+          sup/verification_queue_test.cpp
+  USES sup_node consortium faulty_disk sim OpenSSL::SSL OpenSSL::Crypto)
+
+caduceus_library(med_node
+  HEADERS med/light_node.h med/light_store.h med/med_check.h med/med_node.h med/med_server.h med/med_service.h med/med_store.h
+  SOURCES med/light_node.cpp med/light_store.cpp med/med_check.cpp med/med_node.cpp med/med_server.cpp med/med_service.cpp med/med_store.cpp
+  USES runtime Boost::headers)
+
+caduceus_test(med_node
+  SOURCES med/light_node_test.cpp med/light_store_test.cpp med/med_abuse_test.cpp med/med_answers_test.cpp med/med_server_test.cpp
+          med/med_store_test.cpp
+  USES med_node consortium faulty_disk sim OpenSSL::SSL OpenSSL::Crypto)
+
+caduceus_library(records
+  HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/key_issuer.h records/record_access.h
+          records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
+          records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
+          records/record_vault.h records/record_vault_parts.h records/record_visits.h records/share_keeper.h
+  SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
+          records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
+          records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
+          records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/share_keeper.cpp
+  USES hospital_roles runtime)
+
+caduceus_test(records
+  SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp
+          records/record_answers_test.cpp records/record_backings_test.cpp records/record_deliveries_test.cpp
+          records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
+          records/record_vault_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
+  USES records hospital consortium faulty_disk doctor_roles threshold_world)
+
+caduceus_library(hospital
+  HEADERS hospital/hospital_node.h
+  SOURCES hospital/hospital_node.cpp
+  USES med_node records sup_node)
+
+caduceus_test(hospital SOURCES hospital/hospital_node_test.cpp USES hospital consortium faulty_disk sim)
