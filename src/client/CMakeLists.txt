@@ -36,28 +36,30 @@ caduceus_library(patient_client
   USES operation network_client patient_roles fhir nlohmann_json::nlohmann_json)
 
 caduceus_library(doctor_client
-  HEADERS doctor/access_tokens.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h doctor/doctor_grants.h
-          doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h doctor/doctor_status.h
-          doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
-  SOURCES doctor/access_tokens.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp doctor/doctor_emergency.cpp
-          doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp doctor/doctor_operations.cpp
-          doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp doctor/emergency_case.cpp
-          doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp doctor/shown_records.cpp
+  HEADERS doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
+          doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
+          doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
+  SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
+          doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
+          doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
+          doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
+          doctor/shown_records.cpp
   USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
-  HEADERS hospital/desk.h hospital/hospital_audit.h hospital/hospital_folder.h hospital/hospital_invite.h hospital/hospital_status.h
-          hospital/kept_licences.h hospital/record_search.h hospital/seat_changes.h
-  SOURCES hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_closing.cpp hospital/hospital_disputes.cpp
-          hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp hospital/hospital_members.cpp
-          hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/record_search.cpp hospital/seat_changes.cpp
+  HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
+          hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/record_search.h hospital/seat_changes.h
+  SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
+          hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
+          hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/record_search.cpp
+          hospital/seat_changes.cpp
   USES operation network_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
           doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/emr_import_test.cpp doctor/received_content_test.cpp
-          doctor/record_sources_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
+          doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp

@@ -7,6 +7,7 @@
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
+#include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/network/node_client.h"
 #include "core/base/shown_text.h"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "client/doctor/card_input.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_grants.h"
 #include "client/doctor/doctor_operations.h"

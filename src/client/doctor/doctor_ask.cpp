@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "client/doctor/card_input.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_grants.h"
 #include "client/doctor/doctor_operations.h"

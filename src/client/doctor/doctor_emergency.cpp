@@ -2,6 +2,7 @@
 // is shown, and the patient sees it when she wakes.
 #include <nlohmann/json.hpp>
 
+#include "client/doctor/card_input.h"
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"

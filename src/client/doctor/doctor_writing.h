@@ -4,6 +4,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "client/doctor/card_input.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"

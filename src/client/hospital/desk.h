@@ -74,8 +74,8 @@ template <std::size_t Min, std::size_t Max>
 
 void add_hiring(std::vector<Operation<Desk>>& table);           // hire: it needs no node, nor does the next one
 void add_doctors(std::vector<Operation<Desk>>& table);          // doctors, revoke, reinstate
-void add_hospital_status(std::vector<Operation<Desk>>& table);  // status, audit
-void add_access_log(std::vector<Operation<Desk>>& table);       // log
+void add_hospital_status(std::vector<Operation<Desk>>& table);  // status
+void add_access_log(std::vector<Operation<Desk>>& table);       // audit, log
 void add_pins(std::vector<Operation<Desk>>& table);             // reset-pin
 void add_record_search(std::vector<Operation<Desk>>& table);    // records, patients, erase
 void add_disputes(std::vector<Operation<Desk>>& table);         // disputes, answer

@@ -159,6 +159,16 @@ nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence
   return json;
 }
 
+Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
+  TRY(const auto entries, whole_log(desk, 0));
+  TRY(const Audited audited, audit_log(desk, entries));
+  return Report{{"ok", "", true},
+                {"", "", desk.say(Phrase::log_is_well)},
+                {"entries", desk.say(Phrase::entries_of_log), entries.size()},
+                {"consented", desk.say(Phrase::given_with_consent), audited.consented},
+                {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies}};
+}
+
 Result<Report> log(Desk& desk, const LogInput& input) {
   std::uint64_t after = input.after;
   if (input.newest) {
@@ -200,6 +210,7 @@ Result<Audited> audit_log(Desk& desk, const std::vector<roles::LogEntry>& entrie
 }
 
 void add_access_log(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation("audit", "check its access log, against SUP too", "hospital audit --dir h1", audit));
   table.push_back(operation("log", "its access log: who was given what, and by what right", "hospital log --dir h1", log));
 }
 

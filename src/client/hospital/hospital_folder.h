@@ -5,85 +5,23 @@
 //                                             (consensus_keys.h)
 //   DIR/network.json                          where all are (network_file.h)
 //   DIR/hospital.json                         HospitalConfig: {"mine": false, "publish_seconds": 30,
-//                                             "confirm_emergencies": true}; with "blobs" (BlobService) where
+//                                             "confirm_emergencies": true}; with "blobs" (hospital_blobs.h) where
 //                                             these are elsewhere
 //   DIR/records, DIR/blobs                    its tables and the records' keys; their bytes
 //   DIR/checkpoint                            a copy of DIR/records, while a backup is made
-//   DIR/backups.json                          on which disks its backups are (BackupDisks)
+//   DIR/backups.json                          on which disks its backups are (backup_disks.h)
 //   DIR/licences                              what it gave its doctors (kept_licences.h)
 //   DIR/restored                              there from a restore on, until the node's first start
 //   DIR/wallet-link                           where its door serves the wallet, as the node was last started
 #pragma once
 
-#include <filesystem>
-#include <nlohmann/json_fwd.hpp>
-#include <optional>
-
+#include "client/hospital/hospital_blobs.h"
 #include "client/network/network_file.h"
-#include "client/operation/command.h"
 #include "client/words/phrases.h"
-#include "core/base/number.h"
-#include "core/base/result.h"
 #include "host/records/record_context.h"
-#include "host/store/blob_store.h"
 #include "host/store/durable_file.h"
-#include "host/store/s3_blob_store.h"
 
 namespace caduceus {
-
-// Where a hospital's blobs are: files in its folder, or objects of an S3 service.
-// Nothing: in its folder.
-using BlobService = std::optional<store::S3Service>;
-
-struct BlobOptions {
-  std::string place;  // "s3://BUCKET", or empty
-  std::string endpoint, region = store::S3Service().region;
-  std::filesystem::path credentials, ca;
-
-  void declare(const Command& command);
-  // Its files by their absolute paths. Failure: what is missing or of no such form.
-  [[nodiscard]] Result<BlobService> service(Language language = language_of({})) const;
-};
-
-// As it stands in hospital.json: {"endpoint": "https://…", "bucket": …, "region": …, "credentials": PATH, "ca": PATH or
-// ""}.
-[[nodiscard]] nlohmann::json to_json(const store::S3Service& service);
-// Nothing, where it is of no such form.
-[[nodiscard]] BlobService blob_service_of(const nlohmann::json& json);
-
-// The folder is that of the files, if they are files. Failure: as the stores'.
-[[nodiscard]] Result<std::unique_ptr<store::BlobStore>> open_blobs(const BlobService& service, const std::filesystem::path& folder);
-
-// "s3://BUCKET at https://…", or the folder.
-[[nodiscard]] std::string to_string(const BlobService& service, const std::filesystem::path& folder);
-
-// Returns the folder on which the disk is mounted that has this path, or would have it.
-[[nodiscard]] std::filesystem::path mounted_at(const std::filesystem::path& path);
-
-// On which disks a hospital's backups are, and when the last one was made. The folder where a disk is mounted is there
-// without the disk, too, and empty: a backup in it would fill the machine's own disk, and be lost with it.
-// DIR/backups.json: {"/srv/caduceus-backup/h1": {"disk": "/srv/caduceus-backup", "time": 1796083200000}}: a backup's
-// folder, where its disk was mounted, and when the backup was made. A release before wrote the disk alone, as a text.
-class BackupDisks {
- public:
-  explicit BackupDisks(const std::filesystem::path& hospital) : file_(hospital / "backups.json") {}
-
-  // Errors: the disk with the backups of this folder is not mounted now. Nothing is made in the folder.
-  [[nodiscard]] Result<void> check(const std::filesystem::path& backup, Language language) const;
-  // Keeps in mind that a backup was made there.
-  [[nodiscard]] Result<void> remember(const std::filesystem::path& backup, Time now) const;
-
-  // The newest backup. `made` is nothing where a release before made it, which wrote no time.
-  struct Last {
-    std::filesystem::path backup;
-    std::optional<Time> made;
-  };
-  // Returns nothing if no backup was made.
-  [[nodiscard]] std::optional<Last> last() const;
-
- private:
-  std::filesystem::path file_;
-};
 
 struct HospitalConfig {
   static constexpr std::uint64_t longest_publish = 3600;

@@ -1,5 +1,4 @@
-// caduceus hospital status, audit: what a hospital's node keeps, where it is on both chains, what needs attention, and
-// whether its access log holds.
+// caduceus hospital status: what a hospital's node keeps, where it is on both chains, and what needs attention.
 #include "client/hospital/hospital_status.h"
 
 #include <openssl/err.h>
@@ -10,7 +9,6 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
-#include "client/hospital/hospital_audit.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/operation/report.h"
@@ -173,16 +171,6 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   return report;
 }
 
-Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
-  TRY(const auto entries, whole_log(desk, 0));
-  TRY(const Audited audited, audit_log(desk, entries));
-  return Report{{"ok", "", true},
-                {"", "", desk.say(Phrase::log_is_well)},
-                {"entries", desk.say(Phrase::entries_of_log), entries.size()},
-                {"consented", desk.say(Phrase::given_with_consent), audited.consented},
-                {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies}};
-}
-
 }  // namespace
 
 Result<std::vector<Contradiction>> find_contradictions(const CommitteeChain& committees, const Prove& prove, Language language) {
@@ -252,7 +240,6 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
 void add_hospital_status(std::vector<Operation<Desk>>& table) {
   table.push_back(
       operation("status", "what its node keeps, where it is on both chains, and what needs attention", "hospital status --dir h1", status));
-  table.push_back(operation("audit", "check its access log, against SUP too", "hospital audit --dir h1", audit));
 }
 
 }  // namespace caduceus

@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 
+#include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/kept_licences.h"
 #include "client/network/sup_client.h"

@@ -1,0 +1,80 @@
+#include "client/doctor/card_input.h"
+
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+
+#include "client/operation/operation.h"
+#include "core/base/shown_text.h"
+#include "core/roles/doctor/patient_names.h"
+#include "host/store/public_file.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::string_view role = "patient:";
+
+// Returns the cards of the patients who may be meant: by "Ann Lee", else by "patient:4f…#1" or how it begins.
+std::vector<roles::Card> cards_of(const DoctorSession& session, const std::string& text) {
+  const roles::WriteSet view = session.step();
+  std::vector<roles::Card> all;
+  view.for_each_under(roles::doctor_patients, {}, [&](const Identity& /*patient*/, const roles::Card& card) {
+    all.push_back(card);
+    return true;
+  });
+  std::vector<roles::Card> found;
+  std::ranges::copy_if(all, std::back_inserter(found), [&](const roles::Card& card) {
+    const auto name = view.get(roles::patient_names, card.patient.identity);
+    return name && roles::is_same_name(name->value, text);
+  });
+  if (!found.empty()) return found;
+  std::string id = trimmed_id(text);
+  if (!id.starts_with(role)) id.insert(0, role);
+  std::ranges::copy_if(all, std::back_inserter(found), [&](const roles::Card& card) {
+    return id.size() > role.size() && to_string(card.patient.identity).starts_with(id);
+  });
+  return found;
+}
+
+// Reads "patient:4f…#1", or "4f…" alone.
+Result<Identity> parse_identity(const DoctorSession& session, const std::string& given) {
+  const std::string text = trimmed_id(given);
+  const std::size_t begin = text.starts_with(role) ? role.size() : 0, hash = std::min(text.find('#'), text.size());
+  Identity named{Role::patient, {text.substr(begin, hash - begin)}, 1};
+  const char* const end = text.data() + text.size();
+  const bool has_version = hash < text.size();
+  const auto read = has_version ? std::from_chars(text.data() + hash + 1, end, named.version) : std::from_chars_result{end, std::errc()};
+  const auto good = read.ec == std::errc() && read.ptr == end ? decode<Identity>(encode(named)) : reject(Reject::identity_version);
+  if (!good) return session.refused(session.say(Phrase::the_patient, {one_line(given)}), good.error());
+  return *good;
+}
+
+}  // namespace
+
+void CardInput::declare(const Command& command) {
+  const auto by_card = command.add_option("--patient", card, "the patient's card");
+  command
+      .add_option("--known", known, "instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her")
+      .excludes(by_card);
+}
+
+Result<roles::Card> CardInput::read(const DoctorSession& session) const {
+  if (!card.empty()) return load<roles::Card>(card, "a patient's card");
+  if (known.empty()) return session.fail(Phrase::whose_card);
+  const std::vector<roles::Card> found = cards_of(session, known);
+  if (found.empty()) return session.fail(Phrase::not_met, {one_line(known)});
+  if (found.size() == 1) return found.front();
+  std::string all;
+  for (const roles::Card& one : found) all += (all.empty() ? "" : ", ") + to_string(one.patient.identity);
+  return session.fail(Phrase::several_met, {one_line(known), all});
+}
+
+Result<Identity> CardInput::read_identity(const DoctorSession& session) const {
+  const bool has_file = !card.empty() && std::filesystem::exists(card);
+  const bool is_met = !known.empty() && !cards_of(session, known).empty();
+  if (!has_file && !is_met && !(card.empty() && known.empty())) return parse_identity(session, known.empty() ? card.string() : known);
+  TRY(const roles::Card hers, read(session));
+  return hers.patient.identity;
+}
+
+}  // namespace caduceus
