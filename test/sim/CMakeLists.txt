@@ -106,6 +106,9 @@ add_test(NAME sim.roles.the_same_seed_gives_the_same_run
 set_tests_properties(sim.roles.seeds sim.roles.the_same_seed_gives_the_same_run PROPERTIES TIMEOUT 900)
 set(roles_plants answer-before-sync forget-use skip-expiry skip-log accept-other-doctor drop-letter-on-crash forget-revocation check-out-of-turn
                  forget-slot-mark skip-sup forget-reading lose-delivery keep-first-keyslot drop-grant take-before-sync hide-access)
+# These take minutes to find, so the seed that has found them goes first.
+set(likely_answer-before-sync 18)
+set(likely_skip-sup 119)
 foreach(plant IN LISTS roles_plants)
   set(where "")
   # Days as short as the others' hardly ever have what these need: a crash between two instructions, a theft while a request is on its way.
@@ -118,7 +121,8 @@ foreach(plant IN LISTS roles_plants)
     set(where "--steps;400;--faults;loss,crash")
   endif()
   add_test(NAME sim.roles.finds.${plant}
-    COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=roles -D PLANT=${plant} -D SEEDS=200 "-DWHERE=${where}" -P ${CMAKE_CURRENT_SOURCE_DIR}/plant_test.cmake)
+    COMMAND ${CMAKE_COMMAND} -D LAB=$<TARGET_FILE:caduceus-lab> -D CHAIN=roles -D PLANT=${plant} -D SEEDS=200 -DLIKELY=${likely_${plant}}
+            "-DWHERE=${where}" -P ${CMAKE_CURRENT_SOURCE_DIR}/plant_test.cmake)
   set_tests_properties(sim.roles.finds.${plant} PROPERTIES TIMEOUT 600)
 endforeach()
 

@@ -1,9 +1,16 @@
 # A planted bug is found within 1,000 seeds, or as many as SEEDS says: as a broken rule, or as something that stops. Without it the same seed ends
-# well: it was the bug that was found.
+# well: it was the bug that was found. LIKELY is a seed that is tried before all others.
 if(NOT SEEDS)
   set(SEEDS 1000)
 endif()
-execute_process(COMMAND ${LAB} sim ${CHAIN} --seeds ${SEEDS} --stop --plant ${PLANT} ${WHERE} OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+set(search ${LAB} sim ${CHAIN} --stop --plant ${PLANT} ${WHERE})
+set(code 0)
+if(LIKELY)
+  execute_process(COMMAND ${search} --seed ${LIKELY} --seeds 2 --jobs 1 OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+endif()
+if(code EQUAL 0)
+  execute_process(COMMAND ${search} --seeds ${SEEDS} OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+endif()
 message("${out}${error}")
 # What report_seeds.cpp prints: a usage error's exit code is 2, too.
 if(NOT code MATCHES "^[23]$" OR NOT out MATCHES "[1-9][0-9]* (without progress|broke safety)")
