@@ -1,9 +1,8 @@
 # Core's vectors and unit tests, linked to the objects that the module is made of. src/browser/CMakeLists.txt adds this
 # folder. Left out are RapidCheck's tests, which catch exceptions, and those of what the module does not have.
 set(googletest /usr/src/googletest)
-add_executable(tests heap_test.cpp system.cpp ${root}/test/vectors.cpp ${root}/test/attacks/bad_points.cpp ${root}/src/core/base/check.cpp
-  ${root}/src/core/base/reject.cpp
-  ${googletest}/googletest/src/gtest-all.cc ${googletest}/googlemock/src/gmock-all.cc ${googletest}/googletest/src/gtest_main.cc)
+file(CONFIGURE OUTPUT googletest_unit.cpp CONTENT "#include <src/gtest-all.cc>\n#include <src/gmock-all.cc>\n#include <src/gtest_main.cc>\n")
+add_executable(tests system.cpp ${CMAKE_CURRENT_BINARY_DIR}/googletest_unit.cpp)
 target_include_directories(tests SYSTEM PRIVATE ${googletest}/googletest ${googletest}/googletest/include ${googletest}/googlemock
   ${googletest}/googlemock/include)
 target_compile_options(tests PRIVATE -O0 -fno-lto -fno-whole-program-vtables -fno-virtual-function-elimination -fexceptions
@@ -16,9 +15,12 @@ target_link_options(tests PRIVATE LINKER:${few_inlined},--unresolved-symbols=ign
 target_link_options(tests PRIVATE LINKER:-mllvm=-wholeprogramdevirt-skip=*,-mllvm=-enable-vfe=false)
 
 wallet_unit(tests tests
+  ../test/ vectors
+  ../test/attacks/ bad_points
+  ../test/browser/ heap_test
   core/crypto/ answer_test group_test keystore_test secret_test sharing_test vectors_aggregate_test vectors_emergency_test
     vectors_first_visit_test vectors_grant_test vectors_hash_test vectors_registration_test
-  core/base/ identity_test rng_test
+  core/base/ check identity_test reject rng_test
   core/door/ session_test x509_test
   core/chain/ committee_test
   core/trie/ merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test
