@@ -18,6 +18,7 @@ class AppWorld : public testing::Test {
   void SetUp() override {
     std::ofstream(path("passphrase")) << "open sesame\n";
     ASSERT_EQ(caduceus("pkg init --dir " + path("authority") + sesame()).status, 0);
+    weaken("authority/master.keystore");
     start_authority();
   }
   void TearDown() override { EXPECT_EQ(authority_->stop(), 0); }
@@ -25,6 +26,12 @@ class AppWorld : public testing::Test {
   [[nodiscard]] std::string path(const std::string& name) const { return (folder_.path() / name).string(); }
   [[nodiscard]] std::string sesame() const { return " --passphrase-file " + path("passphrase"); }
   [[nodiscard]] static Outcome caduceus(const std::string& arguments) { return run(CADUCEUS_BINARY " " + arguments); }
+
+  // Makes a keystore cost nothing to open, which each command does.
+  void weaken(const std::string& keystore) const {
+    const Outcome weakened = run(CADUCEUS_DEMO " weaken " + path(keystore) + sesame());
+    ASSERT_EQ(weakened.status, 0) << weakened.output;
+  }
 
   void start_authority() {
     authority_.reset();
@@ -48,6 +55,7 @@ class AppWorld : public testing::Test {
     ASSERT_EQ(token.status, 0) << token.output;
     const Outcome enrolled = enrol(name, name);
     ASSERT_EQ(enrolled.status, 0) << enrolled.output;
+    weaken(name + "/member.keystore");
   }
   // Enrols a patient, under a name that the authority draws.
   void join_patient(const std::string& folder) const {
@@ -56,6 +64,7 @@ class AppWorld : public testing::Test {
     ASSERT_EQ(token.status, 0) << token.output;
     const Outcome enrolled = enrol(folder, folder);
     ASSERT_EQ(enrolled.status, 0) << enrolled.output;
+    weaken(folder + "/member.keystore");
   }
   [[nodiscard]] MemberSecrets secrets_of(const std::string& name) const {
     auto secrets = MemberFolder(path(name)).open(SecretBytes(as_bytes("open sesame")));

@@ -42,8 +42,9 @@ caduceus_unit(app_tests app_test app_test.cpp command_line_test.cpp command_refe
 add_executable(app_test ${app_tests})
 target_link_libraries(app_test PRIVATE commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})
-target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"
+target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduceus>" CADUCEUS_DEMO="$<TARGET_FILE:caduceus-demo>"
+  CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"
   CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 target_compile_options(app_test PRIVATE ${test_optimisation})
-add_dependencies(app_test caduceus)
+add_dependencies(app_test caduceus caduceus-demo)
 gtest_discover_tests(app_test PROPERTIES TIMEOUT 120)

@@ -4,14 +4,13 @@
 //   node bad_input_test.mjs BUILD
 import { execFile, execFileSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { inParallel } from '../../tools/devnet/process.mjs';
-import { Devnet, doctors, hospitals, patients, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, doctors, forTest, hospitals, patients } from '../../tools/devnet/world.mjs';
 
 const seconds = (n) => n * 1000;
 
@@ -105,7 +104,7 @@ async function molest(port, random, own) {
   return () => silent.forEach((socket) => socket.destroy());
 }
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'bad-input-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('bad-input'));
 const wrong = [];
 const note = (what) => { wrong.push(what); console.error(`WRONG: ${what}`); };
 

@@ -1,15 +1,13 @@
 // A hospital that asks for PINs backs its doctor's emergencies only with his; the operator lets him choose another one, lists her doctors, and revokes
 // one for as long as his last licence lasts (docs/protocol.md R23, R24). No log names a patient.
 //   node confirmation_test.mjs BUILD
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, patients, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, patients } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'confirmation-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('confirmation'));
 const [hospital, doctor, name] = ['h4', 'dr-okafor', 'dr-okafor.h4'];
 
 const fileOf = (pin) => {

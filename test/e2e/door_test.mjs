@@ -1,12 +1,11 @@
 // Anybody at a hospital's public door: both chains in both languages, and a patient's receipt, checked without a network
 // and by the command line. What was changed is refused, and a loader's flood is held off.
 //   node door_test.mjs BUILD [KEEP]   KEEP: a folder that gets the genesis and a receipt, as an example
-import { copyFileSync, mkdtempSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
-import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { forTest } from '../../tools/devnet/world.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
@@ -20,7 +19,7 @@ class TownWithDoor extends Town {
   }
 }
 
-const net = new TownWithDoor({ dir: mkdtempSync(join(tmpdir(), 'door-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new TownWithDoor(forTest('door'));
 const chain = `http://${net.door}/chain`;
 const wrong = []; // what no page may do
 let browser;

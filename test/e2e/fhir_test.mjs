@@ -2,19 +2,18 @@
 // their way, read, write and ask; what is refused is said so that they can show it.
 //   node fhir_test.mjs BUILD
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Agent, clients, resourcesOf } from './fhir/agent.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'fhir-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('fhir'));
 const fixtures = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4');
 const people = { 'pat-a': 'Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json', 'pat-b': 'Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json' };
 const bundleOf = (name) => JSON.parse(readFileSync(join(fixtures, people[name]), 'utf8'));

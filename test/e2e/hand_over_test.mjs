@@ -2,17 +2,15 @@
 // hospital is down. Then hospitals that have no shares get some.
 //   node hand_over_test.mjs BUILD
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, hospitals } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
 
 class Hospitals extends Devnet {
   get members() { return [...hospitals, 'm1', 'dr-lee']; }
 }
-const net = new Hospitals({ dir: mkdtempSync(join(tmpdir(), 'hand-over-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Hospitals(forTest('hand-over'));
 const command = ['pkg', 'hand-over', '--genesis', net.path('genesis'), ...hospitals.flatMap((name) => ['--node', `${name}=${net.network.hospitals[name].sup}`])];
 const handOver = (...more) => net.attemptOf('authority', ...command, ...more);
 const shares = (name = 'h1') => net.of(name, 'hospital', 'shares');

@@ -2,11 +2,9 @@
 // invitation, and a security key is asked for once there is one.
 //   node house_test.mjs BUILD
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
 
@@ -37,7 +35,7 @@ class House extends Devnet {
   }
 }
 
-const net = new House({ dir: mkdtempSync(join(tmpdir(), 'house-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new House(forTest('house'));
 const wrong = []; // what no page may do
 let browser, somebody;
 

@@ -1,15 +1,13 @@
 // A patient enrols her biometrics again: whoever opened her index before does not read on, the new one has everything, and a wallet that was restored
 // from a backup of before says so.
 //   node index_test.mjs BUILD
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'index-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('index'));
 const scan = net.path('scan'), backup = net.path('pat-a.backup');
 
 async function until(what, ask, patience = 180_000) {

@@ -1,16 +1,13 @@
 // SIGKILLs at random instants over all roles of a devnet under a load of shares; then a checker: nothing acknowledged is lost, no slot is
 // used twice, no use of a grant is counted twice or forgotten.
 //   node kills_test.mjs BUILD [KILLS] [SEED]
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Commands, Dice, Killer } from './kills.mjs';
 import { Load } from './load.mjs';
 
 const kills = Number(process.argv[3] ?? 40), seed = Number(process.argv[4] ?? 1);
 if (!(kills >= 20) || !Number.isInteger(seed)) throw new Error('node kills_test.mjs BUILD [KILLS, 20 or more, to reach all roles] [SEED]');
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'kills-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('kills'));
 const load = new Load(net);
 const began = Date.now();
 const seconds = () => Math.round((Date.now() - began) / 1000);

@@ -1,10 +1,7 @@
 // What a patient, a doctor and a hospital's clerk do in a browser, with real processes behind the pages.
 //   node pages_test.mjs BUILD [en-GB|zh-CN] [360|1280]
 // The whole story is told in this language and at this width; with the others each page is opened.
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { forTest } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { consent, filmOfCard, handOver } from './pages/consent.mjs';
 import { atTheDesk } from './pages/desk.mjs';
@@ -12,7 +9,7 @@ import { emergency } from './pages/emergency.mjs';
 import { Person } from './pages/person.mjs';
 import { desk, doctor, patient, Town } from './pages/town.mjs';
 
-const net = new Town({ dir: mkdtempSync(join(tmpdir(), 'pages-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Town(forTest('pages'));
 const screen = { locale: process.argv[3] ?? 'en-GB', width: Number(process.argv[4] ?? 360) };
 const screens = ['en-GB', 'zh-CN'].flatMap((locale) => [360, 1280].map((width) => ({ locale, width })));
 const wrong = []; // what no page may do

@@ -1,15 +1,13 @@
 // A doctor gets what can be had: one record was erased, one hospital is down, and the rest arrives all the same, in an emergency and by a grant.
 //   node reading_test.mjs BUILD
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { share } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'reading-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('reading'));
 const doctor = 'dr-okafor', card = net.path('pat-a', 'card'), scan = net.path('scan');
 
 const bundle = { resourceType: 'Bundle', type: 'collection', entry: [

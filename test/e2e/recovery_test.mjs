@@ -1,15 +1,13 @@
 // A patient loses her computer while a hospital is down, and comes back by the code that she has on paper: the same identity, her grants, and
 // her records again. The lost computer is found; later she ends the code.
 //   node recovery_test.mjs BUILD
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, doctors, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, doctors, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'recovery-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('recovery'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const doctorOf = (hospital) => Object.keys(doctors).find((name) => doctors[name] === hospital);
 

@@ -1,15 +1,14 @@
 // A hospital is backed up while it runs, lost, and put back on another machine: what was in the backup is there; it waits as R5 and SUP's safety
 // ask; then it is like the others. A doctor's folder that was put back from an old copy waits, too. Both chains go from hospital to hospital in a file.
 //   node restore_test.mjs BUILD
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { share, fetch, verified } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'restore-')), build: process.argv[2], port: portsOfMyOwn() });
+const net = new Devnet(forTest('restore'));
 const backup = net.path('backup');
 
 function expect(condition, what) {

@@ -3,14 +3,12 @@
 //   node start_test.mjs BUILD
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'start-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('start'));
 const about = (value) => JSON.stringify(value).slice(0, 800);
 const invite = (hospital, role, ...more) => net.of(hospital, 'hospital', 'invite', '--role', role, ...more);
 const start = (folder, role, invitation) => net.attemptOf(folder, role, 'start', invitation);

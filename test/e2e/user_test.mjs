@@ -1,15 +1,13 @@
 // What patients, doctors and a hospital's clerk rely on, done as they do it: what can be had is given, a record stands once and in the right
 // chart, lists tell the truth, nothing is lost with a computer.
 //   node user_test.mjs BUILD
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'user-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('user'));
 const card = net.path('pat-a', 'card');
 const about = (value) => JSON.stringify(value).slice(0, 800);
 

@@ -65,7 +65,7 @@ class Verify : public AppWorld {
     const auto end = std::chrono::steady_clock::now() + patience;
     while (!done()) {
       if (std::chrono::steady_clock::now() > end) return false;
-      std::this_thread::sleep_for(std::chrono::seconds(1));  // to ask takes a core: a keystore is opened
+      std::this_thread::sleep_for(std::chrono::seconds(1));
     }
     return true;
   }

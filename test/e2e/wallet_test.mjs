@@ -1,15 +1,12 @@
 // A patient whose wallet is in her own browser, with real processes behind a hospital's door. It prints what it measured.
 //   node wallet_test.mjs BUILD [KILLS]   KILLS: only kills tabs, so many times
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { forTest } from '../../tools/devnet/world.mjs';
 import { curious, lying, meddling } from './wallet/lies.mjs';
 import { killedAtBackup, kills, noMemory, noRoom, offline, secondTab, update, wiped } from './wallet/mishaps.mjs';
 import { begin, consent, emergency, records } from './wallet/story.mjs';
 import { openPhone, TownWithWallets } from './wallet/town.mjs';
 
-const net = new TownWithWallets({ dir: mkdtempSync(join(tmpdir(), 'wallet-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new TownWithWallets(forTest('wallet'));
 const her = { wrong: [], figures: {} }; // gets her phone, her tab, her card and her code
 const killed = () => kills(net, her, Number(process.argv[3] ?? 5));
 const story = [consent, records, emergency, curious, offline, secondTab, killedAtBackup, meddling, noRoom, noMemory, update, wiped, lying];

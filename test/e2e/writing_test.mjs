@@ -1,14 +1,13 @@
 // A doctor writes a record once, also when her hospital is down, in the right chart; corrects it, and withdraws another one. The patient sees both.
 //   node writing_test.mjs BUILD
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from '../../tools/demo/story.mjs';
-import { Devnet, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'writing-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new Devnet(forTest('writing'));
 const luna = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');
 const card = () => ['--patient', net.path('pat-a', 'card')];
 const doctor = (...args) => net.attemptOf('dr-chen', 'doctor', ...args);

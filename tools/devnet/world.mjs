@@ -5,8 +5,9 @@
 //   DIR/genesis, DIR/network.json, DIR/passphrase
 //   DIR/done/STEP       what is done once, and need not be done again
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { Daemon, inParallel, run } from './process.mjs';
 
 export const hospitals = ['h1', 'h2', 'h3', 'h4'];
@@ -19,6 +20,10 @@ export const patients = ['pat-a', 'pat-b'];
 // is killed would not find its own again.
 export const portsOfMyOwn = () => 20_000 + (process.pid % 250) * 50;
 
+// What a test makes its devnet of: a new folder, the build that its command line names, ports of its own, and keystores that cost nothing to open.
+export const forTest = (name) => (
+  { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true });
+
 export class CommandFailed extends Error {
   constructor(args, outcome) {
     super(`caduceus ${args.join(' ')}: ${outcome.err || outcome.out || `status ${outcome.status}`}`);
@@ -27,8 +32,8 @@ export class CommandFailed extends Error {
 }
 
 export class Devnet {
-  constructor({ dir, build = 'build/release', port = 7300 }) {
-    Object.assign(this, { dir, port, program: join(build, 'caduceus'), lab: join(build, 'caduceus-demo') });
+  constructor({ dir, build = 'build/release', port = 7300, hasWeakKeystores = false }) {
+    Object.assign(this, { dir, port, hasWeakKeystores, program: join(build, 'caduceus'), lab: join(build, 'caduceus-demo') });
   }
 
   hospitalOf(doctor) { return doctors[doctor]; }
@@ -69,7 +74,10 @@ export class Devnet {
     if (!existsSync(this.path('passphrase'))) writeFileSync(this.path('passphrase'), `${randomBytes(18).toString('base64')}\n`, { mode: 0o600 });
     writeFileSync(this.path('network.json'), `${JSON.stringify(this.network, null, 2)}\n`);
     tell('authority');
-    await this.once('authority', () => this.call('pkg', 'init', '--dir', this.path('authority'), ...this.words));
+    await this.once('authority', async () => {
+      await this.call('pkg', 'init', '--dir', this.path('authority'), ...this.words);
+      await this.weaken('authority', 'master.keystore');
+    });
     await this.startAuthority();
     tell('enrol');
     await inParallel(this.members, 4, (name) => this.once(`enrol-${name}`, () => this.enrol(name)));
@@ -119,10 +127,18 @@ export class Devnet {
     await this.call('pkg', 'token', '--dir', this.path('authority'), '--role', role, ...who, '--address', this.network.pkg, '--out', token);
     await this.of(name, 'enrol', '--token', token);
     rmSync(token, { force: true });
+    await this.weaken(name, 'member.keystore');
   }
-  register(name) {
+  async register(name) {
     const nodes = hospitals.flatMap((hospital) => ['--node', `${hospital}=${this.network.hospitals[hospital].sup}`]);
-    return this.of(name, 'register', '--genesis', this.path('genesis'), '--pkg', this.network.pkg, ...nodes);
+    const registered = await this.of(name, 'register', '--genesis', this.path('genesis'), '--pkg', this.network.pkg, ...nodes);
+    if (patients.includes(name)) await this.weaken(name, 'account.keystore');
+    return registered;
+  }
+  async weaken(member, keystore) {
+    if (!this.hasWeakKeystores) return;
+    const { status, err } = await run(this.lab, ['weaken', this.path(member, keystore), ...this.words]);
+    if (status !== 0) throw new Error(err);
   }
 
   // The authority deals its secrets to the hospitals, and is gone for good.

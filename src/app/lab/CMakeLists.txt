@@ -1,15 +1,15 @@
 # caduceus-lab: the benchmarks and the simulator. Never installed; nothing in `caduceus` links it.
 add_compile_options($<$<CONFIG:Release>:-O1>)  # these are only its options and its output
-caduceus_unit(commands lab kill.cpp report_seeds.cpp sim.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
-add_executable(caduceus-lab ${commands} main.cpp selfish_miner.cpp)
+caduceus_unit(commands lab kill.cpp report_seeds.cpp selfish_miner.cpp sim.cpp sim_med.cpp sim_roles.cpp sim_selfish.cpp)
+add_executable(caduceus-lab ${commands} main.cpp)
 target_link_libraries(caduceus-lab PRIVATE crypto chain sup med roles  # first, as for `caduceus`
   commands scanner_and_cheats bench e2e sim nlohmann_json::nlohmann_json CLI11::CLI11 caduceus_flags)
 target_compile_definitions(caduceus-lab PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 add_dependencies(caduceus-lab caduceus)  # it runs it: bench share
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
-# caduceus-demo: the laboratory's commands that ./dev demo runs, so that it need not build benchmarks and simulator.
-caduceus_unit(cheats scanner_and_cheats attack.cpp scan.cpp)
+# caduceus-demo: the laboratory's commands that ./dev demo and the tests of commands run, so that they need not build benchmarks and simulator.
+caduceus_unit(cheats scanner_and_cheats attack.cpp scan.cpp weaken.cpp)
 add_library(scanner_and_cheats OBJECT ${cheats})
 target_include_directories(scanner_and_cheats PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(scanner_and_cheats PUBLIC commands CLI11::CLI11 nlohmann_json::nlohmann_json)

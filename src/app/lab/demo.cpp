@@ -1,4 +1,4 @@
-// caduceus-demo: what the demo runs beside caduceus (tools/demo). Never installed.
+// caduceus-demo: what the demo (tools/demo) and the tests on a devnet run beside caduceus. Never installed.
 #include <CLI/CLI.hpp>
 
 #include "app/lab/lab_commands.h"
@@ -10,6 +10,7 @@ int main(int argc, char** argv) {
   int status = 0;
   add_scan(app, status);
   add_attacks(app, status);
+  add_weaken(app, status);
   CLI11_PARSE(app, argc, argv);
   return status;
 }

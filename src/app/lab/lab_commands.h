@@ -27,6 +27,10 @@ void add_kill(CLI::App& app, int& status);
 // it is not, and why.
 void add_scan(CLI::App& app, int& status);
 
+// Adds `weaken`: a keystore at Argon2id's least cost, for tests. When it runs it sets `status`: 0 done, 1 it could not,
+// and why.
+void add_weaken(CLI::App& app, int& status);
+
 // Adds `selfish-miner`: a miner of MED that keeps its blocks to itself until others are one behind (Eyal and Sirer).
 // Everything else of it is the product's.
 void add_selfish_miner(CLI::App& app, int& status);

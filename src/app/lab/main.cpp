@@ -14,7 +14,7 @@
 #include "bench/selfish/selfish.h"
 #include "bench/share/share.h"
 #include "bench/sup/sup.h"
-#include "client/hospital/hospital_folder.h"
+#include "client/hospital/hospital_blobs.h"
 
 namespace {
 
@@ -110,6 +110,7 @@ int run(int argc, char** argv) {
   add_selfish_miner(app, status);
   add_scan(app, status);
   add_attacks(app, status);
+  add_weaken(app, status);
 
   try {
     app.parse(argc, argv);
@@ -121,7 +122,7 @@ int run(int argc, char** argv) {
     caduceus::bench::print_biometric_rates(templates, std::cout);
     return 0;
   }
-  for (const char* const alone : {"attack", "kill", "scan", "selfish-miner", "sim"}) {
+  for (const char* const alone : {"attack", "kill", "scan", "selfish-miner", "sim", "weaken"}) {
     if (app.got_subcommand(alone)) return status;
   }
   if (sup.parsed()) {
