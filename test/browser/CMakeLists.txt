@@ -1,7 +1,10 @@
 # Core's vectors and unit tests, linked to the objects that the module is made of. src/browser/CMakeLists.txt adds this
 # folder. Left out are RapidCheck's tests, which catch exceptions, and those of what the module does not have.
 set(googletest /usr/src/googletest)
-file(CONFIGURE OUTPUT googletest_unit.cpp CONTENT "#include <src/gtest-all.cc>\n#include <src/gmock-all.cc>\n#include <src/gtest_main.cc>\n")
+file(CONFIGURE OUTPUT googletest_unit.cpp CONTENT "#include \"${googletest}/googletest/src/gtest-all.cc\"
+#include \"${googletest}/googlemock/src/gmock-all.cc\"
+#include \"${googletest}/googletest/src/gtest_main.cc\"
+")
 add_executable(tests system.cpp ${CMAKE_CURRENT_BINARY_DIR}/googletest_unit.cpp)
 target_include_directories(tests SYSTEM PRIVATE ${googletest}/googletest ${googletest}/googletest/include ${googletest}/googlemock
   ${googletest}/googlemock/include)
