@@ -1,7 +1,7 @@
 // Machines on one network, on this one: each is a network namespace with an address of its own, and a tree of its own over this machine's (overlayfs).
 // As root; whoever uses it runs in namespaces of its own (isolate()), so that nothing is left when it ends.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -65,6 +65,8 @@ export class Machines {
     mkdirSync(this.root(name, 'srv', 'exchange'), { recursive: true });
     must('mount', '--bind', join(this.folder, 'shared'), this.root(name, 'srv', 'exchange'));
     writeFileSync(this.root(name, 'etc', 'hosts'), hosts);
+    // Else each machine indexes all of its manuals when a package comes or goes.
+    rmSync(this.root(name, 'var', 'lib', 'man-db', 'auto-update'), { force: true });
     mkdirSync(this.root(name, 'usr', 'local', 'sbin'), { recursive: true });
     copyFileSync(join(here, 'systemctl'), this.root(name, 'usr', 'local', 'sbin', 'systemctl'));
     chmodSync(this.root(name, 'usr', 'local', 'sbin', 'systemctl'), 0o755);
