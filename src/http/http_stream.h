@@ -3,6 +3,7 @@
 
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
+#include <optional>
 
 namespace caduceus {
 
