@@ -2,16 +2,18 @@
 // secrets move with the members. Then a founder closes, a wallet wakes up that has slept through all of it, and a patient takes her
 // records from a thief.
 //   node members_test.mjs BUILD [SEED]
-import { cpSync, existsSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, renameSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
-import { forTest, hospitals } from '../../tools/devnet/world.mjs';
+import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { Dice } from './kills.mjs';
 import { Load } from './load.mjs';
 import { DevnetWithNewcomers, until } from './newcomers.mjs';
 
-const net = new DevnetWithNewcomers(forTest('members'));
+const net = new DevnetWithNewcomers({ dir: mkdtempSync(join(tmpdir(), 'members-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const dice = new Dice(Number(process.argv[3] ?? 1));
 const load = new Load(net);
 const began = Date.now();

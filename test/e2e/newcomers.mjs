@@ -44,7 +44,6 @@ export class DevnetWithNewcomers extends Devnet {
     const token = this.path(`${name}.token`);
     await this.call('pkg', 'token', '--dir', this.path('authority'), '--role', 'hospital', '--name', name, '--address', this.network.pkg, '--out', token);
     await this.of(name, 'enrol', '--token', token);
-    await this.weaken(name, 'member.keystore');
     return this.applyEnrolled(name);
   }
   // After the hand-over the first member invites a hospital, and the others give their word for its keys.
@@ -54,7 +53,6 @@ export class DevnetWithNewcomers extends Devnet {
     const [, fingerprint] = await until(`${name} waits`, async () => /--fingerprint "(.*)"/.exec((await this.attemptOf(name, ...enrol)).err));
     for (const member of others) await until(`${member} admits ${name}`, () => this.of(member, 'hospital', 'admit', '--hospital', name, '--fingerprint', fingerprint));
     await until(`${name} enrols`, () => this.of(name, ...enrol));
-    await this.weaken(name, 'member.keystore');
   }
   async applyEnrolled(name) {
     this.newcomers.push(name);
