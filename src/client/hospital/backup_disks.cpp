@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t most_json = std::size_t{1} << 20U;
 
 // Returns the same name with and without a slash at the end.
-std::string name_of(const fs::path& backup) { return (fs::absolute(backup) / "").lexically_normal().parent_path().string(); }
+std::string backup_name(const fs::path& backup) { return (fs::absolute(backup) / "").lexically_normal().parent_path().string(); }
 
 bool is_above(const fs::path& folder, const fs::path& path) {
   return folder != path && std::ranges::mismatch(folder, path).in1 == folder.end();
@@ -47,7 +47,7 @@ fs::path mounted_at(const fs::path& path) {
 
 Result<void> BackupDisks::check(const fs::path& backup, Language language) const {
   const nlohmann::json known = load_disks(file_);
-  const auto found = known.find(name_of(backup));
+  const auto found = known.find(backup_name(backup));
   const std::string disk = found == known.end() ? "" : disk_in(*found);
   if (disk.empty() || !is_above(mounted_at(backup), disk)) return {};
   return failure(say(language, Phrase::backup_disk_missing, {backup.string(), disk, file_.string()}));
@@ -55,7 +55,7 @@ Result<void> BackupDisks::check(const fs::path& backup, Language language) const
 
 Result<void> BackupDisks::remember(const fs::path& backup, Time now) const {
   nlohmann::json known = load_disks(file_);
-  known[name_of(backup)] = {{"disk", mounted_at(backup).string()}, {"time", now.value()}};
+  known[backup_name(backup)] = {{"disk", mounted_at(backup).string()}, {"time", now.value()}};
   return write_durably(file_, as_bytes(known.dump() + "\n"), IfExists::replace);
 }
 
