@@ -27,7 +27,7 @@ class AppWorld : public testing::Test {
   [[nodiscard]] std::string sesame() const { return " --passphrase-file " + path("passphrase"); }
   [[nodiscard]] static Outcome caduceus(const std::string& arguments) { return run(CADUCEUS_BINARY " " + arguments); }
 
-  // Makes a keystore cost nothing to open, which each command does.
+  // Seals a keystore again at the least cost, since every command opens one.
   void weaken(const std::string& keystore) const {
     const Outcome weakened = run(CADUCEUS_DEMO " weaken " + path(keystore) + sesame());
     ASSERT_EQ(weakened.status, 0) << weakened.output;

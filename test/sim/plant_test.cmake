@@ -6,6 +6,7 @@ endif()
 set(search ${LAB} sim ${CHAIN} --stop --plant ${PLANT} ${WHERE})
 set(code 0)
 if(LIKELY)
+  # Of one seed alone the laboratory prints another report than is read below.
   execute_process(COMMAND ${search} --seed ${LIKELY} --seeds 2 --jobs 1 OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
 endif()
 if(code EQUAL 0)

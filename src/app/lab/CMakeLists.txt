@@ -8,7 +8,7 @@ target_compile_definitions(caduceus-lab PRIVATE CADUCEUS_VERSION="${PROJECT_VERS
 add_dependencies(caduceus-lab caduceus)  # it runs it: bench share
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
-# caduceus-demo: the laboratory's commands that ./dev demo and the tests of commands run, so that they need not build benchmarks and simulator.
+# caduceus-demo: what ./dev demo and the tests of commands need of the laboratory, without its benchmarks and simulators.
 caduceus_unit(cheats scanner_and_cheats attack.cpp scan.cpp weaken.cpp)
 add_library(scanner_and_cheats OBJECT ${cheats})
 target_include_directories(scanner_and_cheats PRIVATE ${CMAKE_SOURCE_DIR})
