@@ -98,11 +98,13 @@ void show_beginning(const PageServer& server, Language language, std::uint64_t e
                {"", "", say(language, Phrase::page_link_works_once, {server.link_file().string()})}});
 }
 
-void wait_for_end() {
+Result<void> run_until_stopped(const std::function<Result<void>()>& begin) {
   boost::asio::io_context loop(1);
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
   signals.async_wait([](const boost::system::error_code& /*error*/, int /*signal*/) {});
+  TRY_VOID(begin());
   loop.run();
+  return {};
 }
 
 }  // namespace caduceus

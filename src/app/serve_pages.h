@@ -77,8 +77,9 @@ struct ServeOptions : SessionOptions<S> {
 
 // Says to people how often mail is read, and where the pages are.
 void show_beginning(const PageServer& server, Language language, std::uint64_t every);
-// Returns at SIGINT or SIGTERM. The next one ends the program at once, whatever it does.
-void wait_for_end();
+// Runs `begin`, and then waits for SIGINT or SIGTERM. One that comes during `begin` counts, since whoever reads there that the
+// program is ready may end it. The next one ends the program at once, whatever it does. Errors: those of `begin`.
+[[nodiscard]] Result<void> run_until_stopped(const std::function<Result<void>()>& begin);
 
 // Shows a newcomer the welcome first, unless a passphrase is given: a program that names a wrong folder is told so.
 // `beside` begins what else serves the same session, and ends before the pages.
@@ -102,14 +103,16 @@ template <class S>
   settings.on_progress = [](const std::string& how_far) { std::cerr << how_far << '\n'; };
   PagePlace place{member.table_key(), welcomed ? welcomed->port : options.port, {}, {}, welcomed ? welcomed->token : ""};
   TRY(const auto server, PageServer::open(*session, pages, std::move(settings), std::move(place)));
-  if (!options.json) show_beginning(*server, session->language(), options.every);
-  if (options.json && options.port != 0) show(true, {{"page", "", server->link()}});
-  server->start();
   std::shared_ptr<void> other;
-  if (beside) {
-    TRY(other, beside(*session, *server));
-  }
-  wait_for_end();
+  TRY_VOID(run_until_stopped([&]() -> Result<void> {
+    if (!options.json) show_beginning(*server, session->language(), options.every);
+    if (options.json && options.port != 0) show(true, {{"page", "", server->link()}});
+    server->start();
+    if (beside) {
+      TRY(other, beside(*session, *server));
+    }
+    return {};
+  }));
   if (!options.json) std::cerr << session->say(Phrase::page_ends) << '\n';
   return {};
 }

@@ -1,7 +1,8 @@
 // A hospital keeps its software: FHIR on a doctor's agent. All the demo's records go in and out; clients of others find
 // their way, read, write and ask; what is refused is said so that they can show it.
 //   node fhir_test.mjs BUILD
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { dirname, join } from 'node:path';
@@ -146,6 +147,15 @@ async function details(agent, { id, token, count }) {
   expect(grants.every(({ uses_left }) => uses_left === 0), JSON.stringify(grants.map(({ state }) => state)));
 }
 
+// Its first line comes before FHIR is served, and a signal that follows at once ends it in order.
+async function stoppedAtOnce() {
+  const places = ['--port', String(net.port + 47), '--fhir', `127.0.0.1:${net.port + 46}`];
+  const agent = spawn(net.program, ['doctor', 'serve', '--dir', net.path('dr-chen'), ...places, '--json', ...net.words], { timeout: 60_000, killSignal: 'SIGKILL' });
+  agent.stdout.once('data', () => agent.kill('SIGTERM'));
+  const [status, signal] = await once(agent, 'exit');
+  expect(status === 0, `it ended with ${status ?? signal}`);
+}
+
 async function elsewhere() {
   const refused = await net.attemptOf('dr-chen', 'doctor', 'serve', '--fhir', '0.0.0.0:7090');
   expect(refused.status === 1 && refused.err.includes('--fhir-certificate'), refused.err);
@@ -247,6 +257,7 @@ async function main() {
   await step('clients of others', () => clients(net, writer, token, ids['pat-a']));
   await step('a hospital that does not answer', () => silence(net, writer, reader, token, ids['pat-b']));
   await step('an emergency', () => emergency(net, reader));
+  await step('stopped as soon as it has spoken', stoppedAtOnce);
   await step('from other computers by TLS alone', elsewhere);
   for (const agent of agents) await agent.stop();
   await net.down();

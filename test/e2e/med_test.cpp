@@ -87,6 +87,7 @@ TEST_F(Med, who_is_no_node_or_is_asked_for_nothing_says_so) {
   expect_failure(caduceus("med block --dir " + path("h1") + sesame() + " --height 1000000"), "(block-not-here)");
   EXPECT_EQ(caduceus("med mine --dir " + path("m1") + sesame() + " --cpu-share 101").status, 2);
 
+  ASSERT_TRUE(soon([&] { return !seen(0).empty(); })) << "until its first line, a signal ends it as it ends any program";
   EXPECT_EQ(followers_[0]->stop(), 0);
   const std::string light = " --dir " + path("l1") + sesame();
   expect_failure(caduceus("light proof --record 12" + light), "is no htxM");

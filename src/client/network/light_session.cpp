@@ -105,13 +105,13 @@ std::vector<std::optional<RecordSearch::Found>> LightSession::find(std::span<con
 }
 
 void LightSession::follow(std::function<void()> on_changed) {
-  on_changed_ = std::move(on_changed);
-  on_changed_();
   boost::asio::signal_set signals(loop_, SIGINT, SIGTERM);
   signals.async_wait([&](const boost::system::error_code& /*error*/, int /*signal*/) {
     transport_->stop();
     loop_.stop();
   });
+  on_changed_ = std::move(on_changed);
+  on_changed_();  // whoever hears this may send the signal
   loop_.run();
 }
 
