@@ -20,13 +20,12 @@ struct WeakenOptions {
 };
 
 Result<void> weaken(const WeakenOptions& options) {
-  constexpr Argon2Cost least{.memory = 8, .passes = 1, .lanes = 1};
   TRY(const SecretBytes passphrase, read_passphrase(ReadFromFile{options.passphrase}, ""));
   TRY(const SecretBytes sealed, load_keystore_file(options.keystore));
   const auto content = open_keystore(sealed.expose(), passphrase);
   if (!content) return failure("cannot open the keystore {0}: {1}", {options.keystore.string(), Failure::of(content.error())});
   SystemRandom random;
-  return write_durably(options.keystore, seal_keystore(*content, passphrase, least, random), IfExists::replace);
+  return write_durably(options.keystore, seal_keystore(*content, passphrase, least_argon2_cost, random), IfExists::replace);
 }
 
 }  // namespace

@@ -226,15 +226,14 @@ Result<BackedUp> restore_backup(const BackupContents& contents, const std::files
 }
 
 Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& content_of, const SecretKey& key, Rng& rng) {
-  constexpr Argon2Cost least{8, 1, 1};
   const SecretBytes passphrase(ByteView(key.expose()));
   TRY(Backup backup, gather(source));
   for (BackupFile& file : backup.files.items) {
     if (!file.name.value.ends_with(".keystore")) continue;
     TRY(const SecretBytes content, content_of(file.name.value));
-    file.bytes.value = seal_keystore(content, passphrase, least, rng);
+    file.bytes.value = seal_keystore(content, passphrase, least_argon2_cost, rng);
   }
-  return seal_backup(backup, passphrase, least, rng);
+  return seal_backup(backup, passphrase, least_argon2_cost, rng);
 }
 
 Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, const SecretBytes& own,

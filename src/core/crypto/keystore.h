@@ -19,6 +19,9 @@ struct Argon2Cost {
   [[nodiscard]] Checked<void> check() const;
 };
 
+// The least that Argon2 takes: for a passphrase that is a random key, and for tests.
+constexpr Argon2Cost least_argon2_cost{.memory = 8, .passes = 1, .lanes = 1};
+
 // Takes memory · passes: about 0.1 s with the default.
 [[nodiscard]] Bytes seal_keystore(const SecretBytes& content, const SecretBytes& passphrase, const Argon2Cost& cost, Rng& rng);
 

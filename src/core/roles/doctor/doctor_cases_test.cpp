@@ -179,7 +179,7 @@ TEST_F(DoctorEmergency, a_case_is_over_after_a_day) {
 
 struct doctor_pin : testing::Test {
   static SecretBytes pin(std::string_view text) { return SecretBytes(as_bytes(text)); }
-  static constexpr Argon2Cost cost{8, 1, 1};
+  static constexpr Argon2Cost cost = least_argon2_cost;
 
   SeededRng rng{3};
   MemoryTables tables;
