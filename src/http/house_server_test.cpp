@@ -21,10 +21,10 @@ using nlohmann::json;
 using std::chrono::milliseconds;
 
 // Asks over TLS, and looks at nobody's certificate but by this name.
-std::string ask_over_tls(const std::string& at, const std::string& request, const char* name) {
+std::string ask_over_tls(std::string at, const std::string& request, const char* name) {
   const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   const std::unique_ptr<BIO, decltype(&BIO_free_all)> connection(BIO_new_ssl_connect(context.get()), BIO_free_all);
-  BIO_set_conn_hostname(connection.get(), at.c_str());
+  BIO_set_conn_hostname(connection.get(), at.data());
   if (BIO_do_connect(connection.get()) != 1) return "no connection";
   SSL* tls = nullptr;
   BIO_get_ssl(connection.get(), &tls);

@@ -50,7 +50,7 @@ struct S3Mock::Tls {
 
   // With a certificate of its own, which it writes to a file as the CA's.
   explicit Tls(const std::filesystem::path& ca) {
-    const Owned<EVP_PKEY, EVP_PKEY_free> key(EVP_EC_gen("P-256"));
+    const Owned<EVP_PKEY, EVP_PKEY_free> key(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"));
     const Owned<X509, X509_free> certificate(X509_new());
     X509_set_version(certificate.get(), X509_VERSION_3);
     ASN1_INTEGER_set(X509_get_serialNumber(certificate.get()), 1);

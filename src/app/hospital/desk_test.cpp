@@ -218,7 +218,7 @@ TEST_F(InvitationsWithoutNode, a_patient_starts_and_goes_on_later) {
   const auto json = nlohmann::json::parse(invited.output);
   const auto invitation = read_invitation(json.at("invitation").get<std::string>());
   ASSERT_TRUE(invitation) << invited.output;
-  EXPECT_EQ(to_string(invitation->newcomer), json.at("identity"));
+  EXPECT_EQ(to_string(invitation->newcomer), json.at("identity").get<std::string>());
   EXPECT_EQ(json.at("token"), path("bea.token"));
   EXPECT_EQ(invitation->records.value, "127.0.0.1:2");
   EXPECT_EQ(invitation->net, genesis_.network());

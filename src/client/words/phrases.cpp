@@ -12,16 +12,17 @@ struct Wording {
   std::string_view english;
   std::string_view chinese;
 };
-constexpr std::array wordings{
-#define CADUCEUS_PHRASE(phrase, english, chinese) Wording{english, chinese},
+// Clang deduces the length of no std::array that has more than 256 elements.
+constexpr auto wordings = std::to_array<Wording>({
+#define CADUCEUS_PHRASE(phrase, english, chinese) {english, chinese},
     CADUCEUS_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE
-};
+});
 
 }  // namespace
 
 Language language_of(const std::string& option) {
-  std::string name = option;
+  std::string_view name = option;
   for (const char* variable : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
     const char* const value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): nobody sets it
     if (name.empty() && value != nullptr) name = value;
