@@ -90,10 +90,8 @@ Work aggregate_verify_floor(AggregateVerifyFloor input);
 struct Recipe {
   std::size_t g1_multiplications = 0;      // blst_p1_mult, 255 bits
   std::size_t g2_multiplications = 0;      // blst_p2_mult, 255 bits
-  // blst_p1s_mult_pippenger, each of so many points
   std::vector<std::size_t> multi_products{};  // blst_p1s_mult_pippenger, each of this many points
   std::vector<std::size_t> pairings{};        // blst_miller_loop_n, each of this many, and blst_final_exp
-  // NOLINTEND(readability-redundant-member-init)
   std::size_t g1_hashes = 0;               // blst_hash_to_g1
   std::size_t g2_hashes = 0;               // blst_hash_to_g2
   std::size_t scalar_hashes = 0;           // blst_expand_message_xmd of hash_size bytes, blst_scalar_from_be_bytes

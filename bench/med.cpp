@@ -50,6 +50,7 @@ struct Block {
       }
     }
     std::vector<med::SignedBundle> bundles;
+    bundles.reserve(load.hospitals);
     for (std::size_t i = 0; i < load.hospitals; ++i) bundles.push_back(world.bundle(world.hospital(i), std::move(groups[i]), now, 0));
     body = world.body(bundles);
     root = transaction_tree(body).root();

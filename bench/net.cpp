@@ -59,7 +59,7 @@ struct Pair {
 // BareTcp is a connection over this machine's loopback, which passes the same bytes by bare system calls.
 class BareTcp {
  public:
-  BareTcp() {
+  BareTcp() : from_(::socket(AF_INET, SOCK_STREAM, 0)) {
     const int listener = ::socket(AF_INET, SOCK_STREAM, 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
@@ -67,7 +67,6 @@ class BareTcp {
     socklen_t size = sizeof address;
     auto* const generic = reinterpret_cast<sockaddr*>(&address);
     CHECK(::bind(listener, generic, size) == 0 && ::listen(listener, 1) == 0 && ::getsockname(listener, generic, &size) == 0);
-    from_ = ::socket(AF_INET, SOCK_STREAM, 0);
     CHECK(::connect(from_, generic, size) == 0);
     to_ = ::accept(listener, nullptr, nullptr);
     ::close(listener);

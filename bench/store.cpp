@@ -96,6 +96,7 @@ class StoreBench {
   // Stores records by this many threads at a time, one each.
   void put_at_once(std::size_t threads) {
     std::vector<std::jthread> all;
+    all.reserve(threads);
     for (std::size_t i = 0; i < threads; ++i) all.emplace_back([&] { static_cast<void>(records_.put(buffer_, size_)); });
   }
 
@@ -231,7 +232,7 @@ Fields measure_import(const MaybeS3& service, double seconds) {
   while (all.size() < least_store_rounds || Clock::now() < end) {
     all.push_back(us_of([&] {
       for (const fhir::Emr& emr : import().records) {
-        const Bytes& content = std::get<Bytes>(emr.content);
+        const auto& content = std::get<Bytes>(emr.content);
         static_cast<void>(records.put(content, content.size()));
       }
     }));

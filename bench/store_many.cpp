@@ -59,6 +59,7 @@ std::vector<RecordId> fill(RecordStore& records, std::size_t count) {
   Bytes content(record_size);
   SeededRng(1).fill(content);
   std::vector<std::jthread> all;
+  all.reserve(threads);
   for (std::size_t i = 0; i < threads; ++i) {
     all.emplace_back([&] {
       for (std::size_t number = next++; number < count; number = next++) {

@@ -23,7 +23,6 @@ class LongChains {
     CHECK(sup_store && med_store);
     sup_store_ = *std::move(sup_store);
     med_store_ = *std::move(med_store);
-    newest_ = miner_.genesis;
   }
 
   [[nodiscard]] const med::MedMiner& miner() const { return miner_; }
@@ -113,7 +112,7 @@ class LongChains {
   med::MedMiner miner_ = med::MedMiner::easy();
   std::unique_ptr<SupStore> sup_store_;
   std::unique_ptr<MedStore> med_store_;
-  MblockHeader newest_;
+  MblockHeader newest_ = miner_.genesis;
   Height sup_height_;
   QuorumCertificate certificate_{{}, {}, SignerSet(hospitals), {}};
   sup::Output sup_output_;

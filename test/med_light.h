@@ -40,6 +40,7 @@ class TestCommittee {
   }
   static std::vector<G2> public_keys(const std::vector<BlsKey>& keys) {
     std::vector<G2> out;
+    out.reserve(keys.size());
     for (const BlsKey& key : keys) out.push_back(key.public_key);
     return out;
   }

@@ -25,6 +25,7 @@ class MedWorld : public SupWorld {
   [[nodiscard]] RecordLine line(Time written) { return {rng.bytes<32>(), written}; }
   [[nodiscard]] std::vector<RecordLine> lines(std::size_t count, Time written) {
     std::vector<RecordLine> all;
+    all.reserve(count);
     for (std::size_t i = 0; i < count; ++i) all.push_back(line(written));
     return all;
   }
@@ -61,7 +62,9 @@ class MedWorld : public SupWorld {
 
   [[nodiscard]] MedBody body(const std::vector<med::SignedBundle>& bundles, const std::vector<med::SignedCall>& calls = {}) const {
     std::vector<const med::SignedBundle*> all_bundles;
+    all_bundles.reserve(bundles.size());
     std::vector<const med::SignedCall*> all_calls;
+    all_calls.reserve(calls.size());
     for (const auto& one : bundles) all_bundles.push_back(&one);
     for (const auto& one : calls) all_calls.push_back(&one);
     auto made = med::make_body(keys().net, all_bundles, all_calls, {});

@@ -20,7 +20,7 @@ struct Outcome {
 inline Outcome run(const std::string& command_line) {
   FILE* const pipe = ::popen((command_line + " 2>&1").c_str(), "r");
   Outcome outcome{-1, {}};
-  std::array<char, 4096> buffer;
+  std::array<char, 4096> buffer{};
   while (const std::size_t n = std::fread(buffer.data(), 1, buffer.size(), pipe)) outcome.output.append(buffer.data(), n);
   outcome.status = WEXITSTATUS(::pclose(pipe));
   return outcome;
@@ -49,7 +49,7 @@ class Process {
   Process& operator=(const Process&) = delete;
   ~Process() {
     stop(SIGKILL);
-    std::fclose(output_);
+    std::fclose(output_);  // NOLINT(cppcoreguidelines-owning-memory): this is its owner
   }
 
   // Returns the process's id, or 0 once it was stopped.

@@ -27,7 +27,7 @@ class replica : public testing::Test {
   void start() {
     ledger_ = std::make_unique<sim::CountingLedger>();
     Membership me{net_, committee_, key_, 0, rules_, {200, 1000, 5, 2000}, Time(1000)};
-    replica_.emplace(std::move(me), *ledger_, archive_, Recovered{state_, committed_, held_, abstention_}, now_, wall());
+    replica_.emplace(me, *ledger_, archive_, Recovered{state_, committed_, held_, abstention_}, now_, wall());
     out_ = take();
   }
   [[nodiscard]] Time wall() const { return Time(1000 + now_.value()); }

@@ -68,7 +68,7 @@ class SupWorld {
 
  private:
   Member enrol(const Identity& identity, const Identity& hospital);
-  const Member& hospital_of(const Member& doctor) const;
+  [[nodiscard]] const Member& hospital_of(const Member& doctor) const;
 
   MasterSecrets secrets_;
   BlsKey pkg_;

@@ -58,9 +58,7 @@ void Attacker::show_up_to(std::uint32_t height) {
 void Attacker::found(BlockId block) {
   const bool is_race = !own_.empty() && shown_ == own_.size() && height() == public_height();
   own_.push_back(block);
-  if (!strategy_.withholds) {
-    show(own_.size());
-  } else if (is_race && !strategy_.forks_stubbornly) {
+  if (!strategy_.withholds || (is_race && !strategy_.forks_stubbornly)) {
     show(own_.size());
   } else if (strategy_.picks && own_.size() == 1 && MerkleTree(std::vector{around_.blocks()[block].hash}).root()[0] >= 0x80) {
     show(1);

@@ -60,7 +60,7 @@ class Supervisor {
   [[nodiscard]] bool anchor_next();
   void list();
   void list_for_the_attacker();
-  void observe(BlockId block);
+  void observe(BlockId id);
   [[nodiscard]] bool follows(BlockId block) const;
   // Returns true if such a leader makes the next Sblock.
   [[nodiscard]] bool is_fourth(FourthLeader who) const { return (index_ % 4 == 0 ? setup_->fourth : FourthLeader::honest) == who; }
@@ -104,6 +104,7 @@ class Game final : public Surroundings {
   Game(const GameSetup& setup, std::uint64_t seed);
   Game(const Game&) = delete;
   Game& operator=(const Game&) = delete;
+  ~Game() override = default;
 
   Outcome play(std::uint64_t blocks);
 

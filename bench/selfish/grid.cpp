@@ -54,6 +54,14 @@ bool is_pointless(const sup::AnchorRules& rules, const Strategy& strategy) {
   return !strategy.knows_sup && (strategy.leads_stubbornly || strategy.forks_stubbornly || strategy.trails > 0);
 }
 
+// Adds a cell for each share of the hash power. γ varies only for an attacker without other means.
+void add_attackers(std::vector<Cell>& cells, const sup::AnchorRules& rules, unsigned ratio, Means means) {
+  for (const double gamma : {0.0, 0.5, 1.0}) {
+    if (means != Means::none && gamma != 0.5) continue;
+    for (const double alpha : {0.10, 0.15, 0.20, 0.25, 0.30, 0.35, 0.40, 0.45, 0.47}) cells.push_back({rules, ratio, gamma, alpha, means});
+  }
+}
+
 }  // namespace
 
 std::string_view word(Means means) {
@@ -139,14 +147,8 @@ std::vector<Cell> whole_grid() {
   std::vector<Cell> cells;
   for (const sup::AnchorRules& rules : all_rules()) {
     for (const unsigned ratio : {1U, 5U, 30U}) {
-      if (is_unsupervised(rules) && ratio != 1) continue;
       for (const Means means : {Means::none, Means::lying_leader, Means::eclipse, Means::outage}) {
-        if (is_unsupervised(rules) && means != Means::none) continue;
-        for (const double gamma : {0.0, 0.5, 1.0}) {
-          if (means != Means::none && gamma != 0.5) continue;
-          for (const double alpha : {0.10, 0.15, 0.20, 0.25, 0.30, 0.35, 0.40, 0.45, 0.47})
-            cells.push_back({rules, ratio, gamma, alpha, means});
-        }
+        if (!is_unsupervised(rules) || (ratio == 1 && means == Means::none)) add_attackers(cells, rules, ratio, means);
       }
     }
   }
@@ -238,6 +240,7 @@ void run_selfish(const SelfishOptions& options, std::ostream& out) {
     }
   };
   std::vector<std::jthread> workers;
+  workers.reserve(options.jobs);
   for (unsigned i = 0; i < options.jobs; ++i) workers.emplace_back(work);
   for (std::size_t i = 0; i < chosen.size(); ++i) {
     std::unique_lock lock(mutex);

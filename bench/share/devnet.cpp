@@ -107,6 +107,7 @@ Result<void> Patient::receive_records(const SupWorld::Member& hospital, std::siz
   }
   records_ = pat::records_of(step());
   std::vector<RecordPlace> places;
+  places.reserve(records());
   for (std::size_t i = 0; i < records(); ++i) places.push_back(place(i));
   auto visit = pat::visit_at(step(), hospital.identity());
   auto factors = pat::factors_of(step(), hospital.identity(), places);

@@ -18,6 +18,7 @@ class Patient {
   Patient(const Folders& folders, const Consortium& consortium, SupWorld::Person person, const Identity& relay);
   Patient(const Patient&) = delete;
   Patient& operator=(const Patient&) = delete;
+  ~Patient() = default;
 
   [[nodiscard]] const Identity& identity() const { return person_.identity(); }
   [[nodiscard]] const SupWorld::Patient& known() const { return person_.known; }

@@ -139,6 +139,7 @@ Result<void> with_each(std::vector<RecordCaller>& callers, What what) {
   std::vector<Result<void>> done(callers.size());
   {
     std::vector<std::jthread> threads;
+    threads.reserve(callers.size());
     for (std::size_t i = 0; i < callers.size(); ++i) threads.emplace_back([&, i] { done[i] = what(callers[i]); });
   }
   for (const auto& one : done) TRY_VOID(one);

@@ -28,10 +28,10 @@ Cluster::Cluster(const Consortium& consortium, const Options& options)
       processes_(addresses_.size()) {
   void* const shared = ::mmap(nullptr, sizeof(CryptoCounts), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   CHECK(shared != MAP_FAILED);
-  counts_ = new (shared) CryptoCounts{};
+  counts_ = std::construct_at(static_cast<CryptoCounts*>(shared));
   std::array<int, 2> ends{};
   CHECK(::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) == 0);
-  spawner_ = ::fork();
+  spawner_ = ::fork();  // NOLINT(cppcoreguidelines-prefer-member-initializer): the child needs all that is above
   CHECK(spawner_ >= 0);
   if (spawner_ == 0) {
     ::close(ends[0]);

@@ -58,7 +58,7 @@ class CountedKey final : public CommitteeKey {
 
 class Cluster {
  public:
-  enum class Mode { order, real };
+  enum class Mode : std::uint8_t { order, real };
 
   struct Options {
     Mode mode = Mode::order;

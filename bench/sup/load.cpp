@@ -164,6 +164,7 @@ LoadFigures Meter::finish() const {
 LoadFigures order_load(const Consortium& consortium, const Cluster& cluster, std::uint64_t outstanding, double seconds) {
   Window window(cluster.size(), (cluster.size() - 1) / 3 + 1, outstanding);
   std::vector<std::jthread> threads;
+  threads.reserve(cluster.size());
   for (std::size_t place = 0; place < cluster.size(); ++place) {
     threads.emplace_back([&window, place, client = cluster.connect(place, consortium.world.doctor(0).identity())](
                              const std::stop_token& stop) mutable { send_and_hear(std::move(client), place, window, stop); });
@@ -257,6 +258,7 @@ LoadFigures RealClient::load(std::uint64_t outstanding, double seconds) {
   const auto end = Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
   {
     std::vector<std::jthread> threads;
+    threads.reserve(clients_.size());
     for (Client& client : clients_) {
       threads.emplace_back([&] {
         std::unordered_map<std::uint64_t, Clock::time_point> under_way;

@@ -109,8 +109,9 @@ Tables tables_of(const Command& program) {
       if (is_flag(option)) continue;
       std::string choices;
       for (const std::string& one : option.choices) choices += one + " ";
-      if (choices.empty()) any.push_back(path + " " + name);
-      if (!choices.empty()) tables.values += branch({path + " " + name}, "known=" + one_word(choices));
+      const std::string place = (path + " ").append(name);
+      if (choices.empty()) any.push_back(place);
+      if (!choices.empty()) tables.values += branch({place}, "known=" + one_word(choices));
     }
     tables.words += branch({path}, "known=" + one_word(words + "--help"));
   });

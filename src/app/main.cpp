@@ -12,7 +12,7 @@
 // NOLINTNEXTLINE(bugprone-exception-escape): CLI11 throws of options that are declared wrongly, and ends the process as it should
 int main(int argc, char** argv) {
   // A flushed write buffer goes back to the system, which malloc would keep: its threshold rises by itself unless it is set.
-  ::mallopt(M_MMAP_THRESHOLD, 256 * 1024);
+  ::mallopt(M_MMAP_THRESHOLD, 256 * 1024);  // NOLINT(concurrency-mt-unsafe): there is no other thread yet
 
   if (!caduceus::openssl_has_its_algorithms()) {
     std::cerr

@@ -44,7 +44,7 @@ std::string words_of(Language language, const std::string& module, std::span<cha
     words.emplace(key, is_chinese ? "未通过核验" : "it does not pass its check");  // what only programs meet is told by its name
     file += key + '\0' + words.extract(key).mapped() + '\0';
   }
-  for (const auto& [key, text] : words) file += key + '\0' + text + '\0';
+  for (const auto& [key, text] : words) file.append(key + '\0').append(text + '\0');
   return file;
 }
 

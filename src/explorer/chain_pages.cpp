@@ -213,10 +213,10 @@ Result<json> hospitals_now(const ChainView& view) {
     signers = view.names_of(view.newest()->certificate());
   }
   for (unsigned i = 0; block && i < most_looked_at && missing > 0; ++i) {
-    for (std::size_t place = 0; place < all.size(); ++place) {
-      if (std::ranges::count(signers, all[place]["name"].get<std::string>()) == 0 || !all[place]["height"].is_null()) continue;
-      all[place]["height"] = block->height.value();
-      all[place]["time"] = block->time.value();
+    for (json& one : all) {
+      if (std::ranges::count(signers, one["name"].get<std::string>()) == 0 || !one["height"].is_null()) continue;
+      one["height"] = block->height.value();
+      one["time"] = block->time.value();
       --missing;
     }
     signers = view.names_of(block->justify);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include "host/med/med_store.h"
 #include "host/runtime/epoch_files.h"
@@ -60,14 +61,14 @@ Result<void> ChainView::read_open() {
   TRY_VOID(read);
   std::map<MblockHash, Work> sums;  // work from the lowest of these blocks on
   std::optional<MblockHash> best;
-  for (auto hash = hashes.rbegin(); hash != hashes.rend(); ++hash) {
-    TRY(const auto header, mblock_header(*hash));
+  for (const MblockHash& hash : std::views::reverse(hashes)) {
+    TRY(const auto header, mblock_header(hash));
     if (!header) continue;
     const auto parent = sums.find(header->previous);
     const Work sum = header->work() + (parent == sums.end() ? Work() : parent->second);
-    if (!best || sum > sums.at(*best)) best = *hash;  // of equal ones the first
-    sums.emplace(*hash, sum);
-    open_.push_back({*hash, *header, false});
+    if (!best || sum > sums.at(*best)) best = hash;  // of equal ones the first
+    sums.emplace(hash, sum);
+    open_.push_back({hash, *header, false});
   }
   for (auto block = open_.rbegin(); best && block != open_.rend(); ++block) {
     if (block->hash != *best) continue;

@@ -31,7 +31,7 @@ class RateLimits {
 
  private:
   struct Bucket {
-    double tokens;
+    double tokens = 0;
     Moment filled;
   };
   Rate rate_;

@@ -1,4 +1,5 @@
 // Implements FhirChart: fetches the records that a request may read, and gives their bytes and resources.
+#include <ranges>
 #include <set>
 
 #include "client/doctor/doctor_reading.h"
@@ -20,6 +21,8 @@ bool is_unchanged_since(const roles::FetchedFile& file, ByteView bytes) {
   hasher.add(bytes);
   return hasher.finish() == file.record;
 }
+
+bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
 
 }  // namespace
 
@@ -50,31 +53,32 @@ std::optional<Identity> FhirChart::patient(const std::string& id) const {
   return found;
 }
 
+void FhirChart::fetch(const roles::GrantId& grant) {
+  std::vector<RecordPlace> places;
+  for (const ReadableRecord& one : view_.records) {
+    if (is_away(one) && one.fetch_by == grant) places.push_back(*one.place);
+  }
+  std::ranges::sort(places);
+  // The doctor's pages put what they fetch into the same folder, and find it there.
+  const auto out = session_.folder() / received_folder / ("grant-" + to_hex(grant).substr(0, 16));
+  const auto reading = fetch_granted(session_, grant, RecordPlaces{places}, out);
+  for (const ReadableRecord& one : view_.records) {
+    if (!is_away(one) || one.fetch_by != grant) continue;
+    if (!reading) missing_.insert_or_assign(one.id, refusal_of(reading.error()));
+    for (const MissingRecord& missing : reading ? reading->missing : std::vector<MissingRecord>()) {
+      if (missing.place == one.place) missing_.insert_or_assign(one.id, refusal_of(missing.why, missing.reason));
+    }
+  }
+}
+
 FhirResult<void> FhirChart::bring(const std::function<bool(const ReadableRecord&)>& is_wanted) {
-  const auto is_away = [](const ReadableRecord& one) { return one.file.empty() && one.fetch_by; };
   std::set<roles::GrantId> grants;
   for (const ReadableRecord& one : view_.records) {
     if (is_away(one) && is_wanted(one)) grants.insert(*one.fetch_by);
   }
   if (grants.empty()) return {};
   if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
-  for (const roles::GrantId& grant : grants) {
-    std::vector<RecordPlace> places;
-    for (const ReadableRecord& one : view_.records) {
-      if (is_away(one) && one.fetch_by == grant) places.push_back(*one.place);
-    }
-    std::ranges::sort(places);
-    // The doctor's pages put what they fetch into the same folder, and find it there.
-    const auto out = session_.folder() / received_folder / ("grant-" + to_hex(grant).substr(0, 16));
-    const auto reading = fetch_granted(session_, grant, RecordPlaces{places}, out);
-    for (const ReadableRecord& one : view_.records) {
-      if (!is_away(one) || one.fetch_by != grant) continue;
-      if (!reading) missing_.insert_or_assign(one.id, refusal_of(reading.error()));
-      for (const MissingRecord& missing : reading ? reading->missing : std::vector<MissingRecord>()) {
-        if (missing.place == one.place) missing_.insert_or_assign(one.id, refusal_of(missing.why, missing.reason));
-      }
-    }
-  }
+  for (const roles::GrantId& grant : grants) fetch(grant);
   look_anew();
   for (const auto& [id, why] : missing_) {
     const ReadableRecord* const record = find(id);
@@ -123,14 +127,13 @@ std::vector<ServedResource> FhirChart::patients(const std::string& only) const {
   // The newest record with a Patient in it says who she is.
   std::vector<ServedResource> found;
   std::set<Identity> known;
-  for (auto one = view_.records.rbegin(); one != view_.records.rend(); ++one) {
-    const bool is_wanted = only.empty() || patient_id(one->patient) == only;
-    if (!is_wanted || known.contains(one->patient) || one->file.extension() != ".json") continue;
-    const auto bytes = bytes_of(*one);
+  for (const ReadableRecord& one : std::views::reverse(view_.records)) {
+    const bool is_wanted = only.empty() || patient_id(one.patient) == only;
+    if (!is_wanted || known.contains(one.patient) || one.file.extension() != ".json") continue;
+    const auto bytes = bytes_of(one);
     if (!bytes) continue;
-    for (ServedResource& resource :
-         resources_in(as_text(bytes->expose()), {one->id, patient_id(one->patient), one->since, request_.base})) {
-      if (resource.type == "Patient" && known.insert(one->patient).second) found.push_back(std::move(resource));
+    for (ServedResource& resource : resources_in(as_text(bytes->expose()), {one.id, patient_id(one.patient), one.since, request_.base})) {
+      if (resource.type == "Patient" && known.insert(one.patient).second) found.push_back(std::move(resource));
     }
   }
   return caduceus::patients(view_, found);

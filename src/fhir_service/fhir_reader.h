@@ -19,6 +19,7 @@ class FhirChart {
   FhirChart(DoctorSession& session, const FhirRequest& request, Asks asks);
   FhirChart(const FhirChart&) = delete;
   FhirChart& operator=(const FhirChart&) = delete;
+  ~FhirChart() = default;
 
   [[nodiscard]] const AgentView& view() const { return view_; }
   [[nodiscard]] const ReadableRecord* find(const std::string& id) const;
@@ -41,6 +42,8 @@ class FhirChart {
 
  private:
   void look_anew();
+  // Fetches all records of a grant that are not here, and notes why one did not come.
+  void fetch(const roles::GrantId& grant);
 
   DoctorSession& session_;
   const FhirRequest& request_;

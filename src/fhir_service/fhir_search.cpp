@@ -195,42 +195,51 @@ class Match {
   json json_;
 };
 
+// Puts a parameter into the search. Returns why it cannot: fhir_unknown_parameter if its name means nothing here.
+std::optional<Phrase> take_parameter(FhirSearch& search, const std::string& name, const std::string& value) {
+  const std::string_view plain = std::string_view(name).substr(0, name.find(':'));
+  const SearchParameter* const known = find_parameter(plain);
+  if (name == "_count") {
+    const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), search.count);
+    if (error != std::errc() || end != value.data() + value.size()) return Phrase::fhir_bad_value;
+    search.count = std::min(search.count, FhirSearch::most_count);
+  } else if (name == "_sort") {
+    search.is_descending = value.starts_with('-');
+    search.sort = value.substr(search.is_descending ? 1 : 0);
+    if (search.sort != "date" && search.sort != "_lastUpdated") return Phrase::fhir_bad_sort;
+  } else if (name == "_type") {
+    search.types = values_of(value);
+  } else if (known != nullptr) {
+    const bool names_type = known->kind == SearchKind::reference && name.substr(plain.size()) == ":Patient";
+    if (plain.size() != name.size() && !names_type) return Phrase::fhir_no_modifier;
+    FhirSearch::Filter filter{known, values_of(value)};
+    const bool is_good = std::ranges::all_of(filter.values, [&](const std::string& one) { return is_value_of(*known, one); });
+    if (!is_good) return Phrase::fhir_bad_value;
+    search.filters.push_back(std::move(filter));
+  } else if (std::ranges::find(formats, name) == formats.end()) {
+    return Phrase::fhir_unknown_parameter;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 FhirResult<FhirSearch> FhirSearch::read(const std::string& path, const FhirParameters& parameters, bool is_strict, Language language) {
   FhirSearch search;
   search.path = path;
   for (const auto& [name, value] : parameters) {
-    const auto refused = [&](Phrase phrase) { return tl::unexpected(wrong(language, phrase, {name, value})); };
     if (name == next_page) {
       search.after = value;
       continue;
     }
-    const std::string_view plain = std::string_view(name).substr(0, name.find(':'));
-    const SearchParameter* const known = find_parameter(plain);
-    if (name == "_count") {
-      const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), search.count);
-      if (error != std::errc() || end != value.data() + value.size()) return refused(Phrase::fhir_bad_value);
-      search.count = std::min(search.count, most_count);
-    } else if (name == "_sort") {
-      search.is_descending = value.starts_with('-');
-      search.sort = value.substr(search.is_descending ? 1 : 0);
-      if (search.sort != "date" && search.sort != "_lastUpdated") return refused(Phrase::fhir_bad_sort);
-    } else if (name == "_type") {
-      search.types = values_of(value);
-    } else if (known != nullptr) {
-      const bool names_type = known->kind == SearchKind::reference && name.substr(plain.size()) == ":Patient";
-      if (plain.size() != name.size() && !names_type) return refused(Phrase::fhir_no_modifier);
-      Filter filter{known, values_of(value)};
-      const bool is_good = std::ranges::all_of(filter.values, [&](const std::string& one) { return is_value_of(*known, one); });
-      if (!is_good) return refused(Phrase::fhir_bad_value);
-      search.filters.push_back(std::move(filter));
-    } else if (std::ranges::find(formats, name) == formats.end()) {
-      if (is_strict) return refused(Phrase::fhir_unknown_parameter);
+    const std::optional<Phrase> refusal = take_parameter(search, name, value);
+    if (!refusal) {
+      search.applied.emplace_back(name, value);
+    } else if (*refusal == Phrase::fhir_unknown_parameter && !is_strict) {
       search.ignored.push_back(name);
-      continue;
+    } else {
+      return tl::unexpected(wrong(language, *refusal, {name, value}));
     }
-    search.applied.emplace_back(name, value);
   }
   return search;
 }

@@ -74,6 +74,7 @@ class RecordBundle {
 
   [[nodiscard]] std::vector<ServedResource> resources() const {
     std::vector<ServedResource> all;
+    all.reserve(entries_.size());
     for (std::size_t i = 0; i < entries_.size(); ++i) all.push_back(resource(i));
     return all;
   }

@@ -114,6 +114,7 @@ Result<std::unique_ptr<HouseServer>> HouseServer::open(HouseSettings settings) {
   return made;
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): only out of memory, which ends the program anyhow
 HouseServer::~HouseServer() {
   if (server_) server_->stop();
 }

@@ -34,7 +34,7 @@ constexpr auto quietly = asio::as_tuple(asio::use_awaitable);
 constexpr std::size_t piece_bytes = 64U << 10U;
 
 struct Connection {
-  enum class State {
+  enum class State : std::uint8_t {
     waits,  // for a request
     works,
     hears  // events
@@ -188,15 +188,15 @@ class HttpServer::Sockets {
   }
 
   // Agrees on keys, where there is TLS.
-  asio::awaitable<bool> begin(Connection& one) {
-    if (!one.stream.tls()) co_return true;
-    one.stream.tcp().expires_after(limits_.header);
-    const auto [error] = co_await one.stream.tls()->async_handshake(asio::ssl::stream_base::server, quietly);
+  asio::awaitable<bool> begin(std::shared_ptr<Connection> one) const {
+    if (!one->stream.tls()) co_return true;
+    one->stream.tcp().expires_after(limits_.header);
+    const auto [error] = co_await one->stream.tls()->async_handshake(asio::ssl::stream_base::server, quietly);
     co_return !error;
   }
 
   asio::awaitable<void> serve(std::shared_ptr<Connection> one) {
-    bool goes_on = co_await begin(*one);
+    bool goes_on = co_await begin(one);
     while (goes_on && !one->is_closed) goes_on = co_await serve_request(one);
     // A socket that is closed with unread bytes takes its last answer back: they are read away.
     one->state = Connection::State::waits;
@@ -262,7 +262,7 @@ class HttpServer::Sockets {
   }
 
   // Reads at most so many bytes. Returns 0, or the status by which the request is refused.
-  asio::awaitable<unsigned> read_body(std::shared_ptr<Connection> one, std::uint64_t left) {
+  asio::awaitable<unsigned> read_body(std::shared_ptr<Connection> one, std::uint64_t left) const {
     Parser& parser = *one->parser;
     HttpRequest& request = one->request;
     if (parser.content_length().value_or(0) > left) co_return 413;
@@ -293,7 +293,7 @@ class HttpServer::Sockets {
   }
 
   // Returns false if the reader has left, or does not read.
-  asio::awaitable<bool> write(std::shared_ptr<Connection> one, HttpResponse response, bool is_head, bool goes_on) {
+  asio::awaitable<bool> write(std::shared_ptr<Connection> one, HttpResponse response, bool is_head, bool goes_on) const {
     const std::string head = head_of(response, goes_on);
     const std::string_view body = is_head ? std::string_view() : response.body;
     std::array parts{asio::buffer(head), asio::buffer(body.substr(0, piece_bytes))};
@@ -321,7 +321,7 @@ class HttpServer::Sockets {
     if (count > limits_.event_streams) oldest->close();
   }
 
-  asio::awaitable<void> write_events(std::shared_ptr<Connection> one) {
+  asio::awaitable<void> write_events(std::shared_ptr<Connection> one) const {
     // Who reads events asks nothing more on this connection: what comes is its end.
     one->socket().async_wait(tcp::socket::wait_read, [one](const Error& /*error*/) { one->close(); });
     while (!one->is_closed) {
@@ -349,6 +349,7 @@ class HttpServer::Sockets {
 };
 
 HttpServer::HttpServer(std::unique_ptr<Sockets> sockets) : sockets_(std::move(sockets)) {}
+// NOLINTNEXTLINE(bugprone-exception-escape): only out of memory, which ends the program anyhow
 HttpServer::~HttpServer() { stop(); }
 
 Result<std::unique_ptr<HttpServer>> HttpServer::listen(const HttpPlace& place, HttpService& service, const HttpLimits& limits) {

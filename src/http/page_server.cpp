@@ -11,7 +11,7 @@
 namespace caduceus {
 namespace {
 
-constexpr std::uint64_t a_day = 24 * 60 * 60;  // seconds
+constexpr std::uint64_t a_day = 86'400;  // seconds
 
 }  // namespace
 
@@ -81,6 +81,7 @@ void PageServer::start() {
   server_->start();
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): only out of memory, which ends the program anyhow
 PageServer::~PageServer() {
   if (server_) server_->stop();
 }

@@ -75,7 +75,7 @@ std::string PageEvents::news() {
 
 std::string PageEvents::progress(const std::string& text) { return event("progress", {{"text", text}}); }
 
-PageFiles::PageFiles(fs::path folder) : sent_(folder / "sent-files"), received_(std::move(folder) / "received") {
+PageFiles::PageFiles(const fs::path& folder) : sent_(folder / "sent-files"), received_(folder / "received") {
   remove_old(sent_);
   // Only its owner may look into it. Without it, begin() fails.
   static_cast<void>(make_folder(sent_));
@@ -134,6 +134,7 @@ PageService::PageService(Served served, PageSettings settings, HttpServer& serve
   });
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): only out of memory, which ends the program anyhow
 PageService::~PageService() {
   work_.stop();
   served_.session.on_progress({});

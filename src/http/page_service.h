@@ -42,7 +42,7 @@ class PageEvents {
 // operation makes lands in FOLDER/received.
 class PageFiles final : public InputFiles {
  public:
-  explicit PageFiles(std::filesystem::path folder);
+  explicit PageFiles(const std::filesystem::path& folder);
   PageFiles(const PageFiles&) = delete;
   PageFiles& operator=(const PageFiles&) = delete;
   ~PageFiles() override;  // removes the files that were sent to it

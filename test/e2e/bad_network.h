@@ -40,6 +40,7 @@ class BadNetwork {
   [[nodiscard]] static Result<std::unique_ptr<BadNetwork>> make(std::size_t hosts, std::uint64_t seed);
   BadNetwork(const BadNetwork&) = delete;
   BadNetwork& operator=(const BadNetwork&) = delete;
+  ~BadNetwork() = default;
 
   [[nodiscard]] static std::string address(std::size_t host) { return "10.77.0." + std::to_string(host + 1); }
   // The calling thread moves to this host: what it opens from now on is there.

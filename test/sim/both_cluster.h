@@ -17,7 +17,7 @@
 
 namespace caduceus::sim {
 
-enum class BothEnd { ok = 0, no_progress = 2, broken = 3 };
+enum class BothEnd : std::uint8_t { ok = 0, no_progress = 2, broken = 3 };
 
 struct BothReport {
   BothEnd end = BothEnd::ok;

@@ -71,8 +71,8 @@ void BothNode::start_sup() {
   const auto place = static_cast<sup::Place>(number_);
   sup::Membership me{cluster_.net_,   *cluster_.committee_, *cluster_.keys_[place], place,
                      cluster_.rules_, cluster_.timing_,     cluster_.genesis_.time};
-  sup_->replica = std::make_unique<sup::Replica>(std::move(me), *sup_->ledger, sup_->disk, sup_->disk.recover(), cluster_.kernel_.now(),
-                                                 cluster_.wall());
+  sup_->replica =
+      std::make_unique<sup::Replica>(me, *sup_->ledger, sup_->disk, sup_->disk.recover(), cluster_.kernel_.now(), cluster_.wall());
 }
 
 void BothNode::crash() {

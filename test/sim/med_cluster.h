@@ -18,7 +18,7 @@
 
 namespace caduceus::sim {
 
-enum class MedEnd { ok = 0, no_progress = 2, broken = 3 };
+enum class MedEnd : std::uint8_t { ok = 0, no_progress = 2, broken = 3 };
 
 struct MedReport {
   MedEnd end = MedEnd::ok;

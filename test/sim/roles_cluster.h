@@ -15,7 +15,7 @@ namespace caduceus::sim {
 
 class CustodyRun;
 
-enum class RolesEnd { ok = 0, no_progress = 2, broken = 3 };
+enum class RolesEnd : std::uint8_t { ok = 0, no_progress = 2, broken = 3 };
 
 struct RolesReport {
   RolesEnd end = RolesEnd::ok;

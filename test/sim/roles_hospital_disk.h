@@ -22,7 +22,11 @@ class Power {
   void fail_after(std::size_t writes) { left_ = writes; }
   void come_back() { left_.reset(); }
   // Returns whether a write is kept.
-  bool takes_write() { return !left_ || (*left_ > 0 && (*left_)-- > 0); }
+  bool takes_write() {
+    if (left_ == 0U) return false;
+    if (left_) --*left_;
+    return true;
+  }
 
  private:
   std::optional<std::size_t> left_;

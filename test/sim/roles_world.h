@@ -104,7 +104,7 @@ class RolesLedger final : public med::StorageView {
   [[nodiscard]] std::optional<sup::Committed> revocation(const Identity& doctor) const;
 
   // These are MED's.
-  enum class Fate { absent, in_block, final };
+  enum class Fate : std::uint8_t { absent, in_block, final };
   struct Place {
     RecordTerms terms;
     Height height;

@@ -18,7 +18,7 @@ namespace caduceus::sim {
 
 // Plant is a bug to be found: each leaves one clause of docs/protocol.md §8 or §14 out. They are put into a correct
 // replica from outside: as a wrong rule, as a disk that forgets, or as a host that drops what it should pass on.
-enum class Plant {
+enum class Plant : std::uint8_t {
   double_vote,
   commit_non_consecutive,
   vote_after_timeout,
@@ -134,7 +134,7 @@ std::optional<MedFaults> med_faults_named(std::string_view words);
 std::string to_string(const MedFaults& faults);
 
 // MedPlant is a bug to be found.
-enum class MedPlant { none, keep_losing_branch, forget_block_on_crash, forget_bundles, believe_any_record };
+enum class MedPlant : std::uint8_t { none, keep_losing_branch, forget_block_on_crash, forget_bundles, believe_any_record };
 std::optional<MedPlant> med_plant_named(std::string_view name);
 
 struct MedSetup {
@@ -170,7 +170,7 @@ std::optional<BothFaults> both_faults_named(std::string_view words);
 std::string to_string(const BothFaults& faults);
 
 // BothPlant is a bug to be found.
-enum class BothPlant {
+enum class BothPlant : std::uint8_t {
   none,
   vote_blindly,  // hospitals vote for what they do not hold
   greedy_pool,  // SUP's pools give one hospital all the room there is
@@ -226,7 +226,7 @@ std::string to_string(const RolesFaults& faults);
 
 // RolesPlant is a bug to be found. A hospital's is in what its service is given: disk, clock, chains or connections. A
 // person's is in the host around the roles.
-enum class RolesPlant {
+enum class RolesPlant : std::uint8_t {
   answer_before_sync,   // a hospital answers a request before its use is on disk
   forget_use,           // the use of a grant is not counted
   skip_expiry,          // a hospital's clock is a minute behind

@@ -13,7 +13,7 @@
 
 namespace caduceus::sim {
 
-enum class SupEnd { ok = 0, no_progress = 2, broken = 3 };
+enum class SupEnd : std::uint8_t { ok = 0, no_progress = 2, broken = 3 };
 
 struct SupReport {
   SupEnd end = SupEnd::ok;

@@ -88,7 +88,7 @@ void SupNode::start() {
   ++life_;
   sup::Membership me = take_seat(disk_.committees);
   ledger_ = make_ledger();
-  replica_ = std::make_unique<sup::Replica>(std::move(me), ledger_->ledger(), disk_, disk_.recover(), cluster_.kernel_.now(), wall());
+  replica_ = std::make_unique<sup::Replica>(me, ledger_->ledger(), disk_, disk_.recover(), cluster_.kernel_.now(), wall());
   cluster_.checker_.restarts(number_, disk_.height());
   if (committees_.epoch() > 0) cluster_.broadcast(*this, sup::newest_end(committees_));
   flush();

@@ -32,7 +32,7 @@ struct SupDisk final : sup::Archive {
 
 class SupNode {
  public:
-  enum class Kind { honest, twin, lying, down, leaving };
+  enum class Kind : std::uint8_t { honest, twin, lying, down, leaving };
 
   SupNode(SupCluster& cluster, std::size_t number, std::size_t hospital, Kind kind);
 

@@ -239,7 +239,7 @@ Result<Checked<Identity>> EnrolmentAuthority::newcomer(const Identity& hospital,
     if (!request.name.value.empty() || request.version != 1) return reject(Reject::token_identity);
     return Identity{Role::patient, {to_hex(random.bytes<10>())}, 1};
   }
-  const Identity doctor{Role::doctor, {request.name.value}, request.version};
+  Identity doctor{Role::doctor, {request.name.value}, request.version};
   if (request.role != Role::doctor || !decode<Identity>(encode(doctor))) return reject(Reject::token_identity);
   TRY(const auto issued, load_if_there<Issued>(folder_.issued(doctor), "a record of what was issued"));
   if (issued) return reject(issued->hospital == hospital ? Reject::identity_enrolled : Reject::account_hospital);

@@ -193,6 +193,7 @@ Result<void> hand_over(const HandOverOptions& options) {
   TRY(const sup::Custody custody, HandOverRun(options, genesis, secrets, std::move(client)).run());
   TRY_VOID(folder.end_hand_over(true));
   std::vector<std::string> holders;
+  holders.reserve(custody.holders.items.size());
   for (const Identity& one : custody.holders.items) holders.push_back(one.name.value);
   Report report{{"holders", options.say(Phrase::shares_holders), holders},
                 {"threshold", options.say(Phrase::shares_threshold), custody.threshold()}};

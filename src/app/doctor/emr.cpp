@@ -55,7 +55,7 @@ Result<void> import(const EmrImportOptions& options) {
       const std::string why = import_in_words(session.language(), file, imported.error().message);
       if (files.size() == 1) return failure(why);
       output.fail(file, imported.error().message);
-      std::cerr << "caduceus: " << why << std::endl;
+      std::cerr << "caduceus: " << why << '\n';
       continue;
     }
     resources += imported->resources;

@@ -6,7 +6,7 @@
 #include <charconv>
 #include <thread>
 
-#include "app/commands.h"
+#include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_pages.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
@@ -100,6 +100,15 @@ struct HospitalServeOptions : LanguageOption {
     declare_language(command);
     command.add_flag("--json", json, "print one JSON object when it listens");
   }
+
+  [[nodiscard]] HospitalNode::Options of_node(const Identity& self, const HospitalConfig& config) const {
+    HospitalNode::Options node;
+    node.sup = {threads, keep_blocks == 0 ? ~std::uint64_t{0} : keep_blocks};
+    node.med.threads = threads;
+    if (config.mines) node.med.mining = MedServer::Mining{self, 1, share};
+    node.folder = directory;
+    return node;
+  }
 };
 
 // The records ports of the other hospitals.
@@ -124,6 +133,17 @@ Result<void> keep_rules(store::Store& records, const MemberSecrets& member, cons
 
 std::string port_of(const std::string& address) { return address.substr(address.rfind(':') + 1); }
 
+// Says who serves, at which ports, and how far its chains are.
+std::vector<Shown> shown_of_node(const LanguageOption& words, const Identity& self, const HospitalPorts& ports, HospitalNode& node) {
+  const med::Chain& med = node.med().node().node().chain();
+  const std::vector<std::string> all_ports{port_of(ports.sup), port_of(ports.med), port_of(ports.records)};
+  return {{"identity", words.say(Phrase::hospital), to_string(self)},
+          {"ports", words.say(Phrase::node_ports), all_ports},
+          {"sup_height", words.say(Phrase::newest_sblock), node.sup().node().replica().committed().height().value()},
+          {"height", words.say(Phrase::newest_mblock), med.best().height().value()},
+          {"anchor_height", words.say(Phrase::newest_final_mblock), med.anchor().height().value()}};
+}
+
 Result<void> serve_hospital(const HospitalServeOptions& options) {
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
@@ -134,13 +154,11 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY_VOID(check_sup_member(secrets, genesis));
   const Identity self = secrets.known.identity;
   TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
-  TRY(const HospitalPorts ports, [&]() -> Result<HospitalPorts> {
-    const auto own = network.hospitals.find(self.name.value);
-    if (own == network.hospitals.end()) {
-      return options.fail(Phrase::listens_nowhere, {(options.directory / "network.json").string(), to_string(self)});
-    }
-    return own->second;
-  }());
+  const auto own = network.hospitals.find(self.name.value);
+  if (own == network.hospitals.end()) {
+    return options.fail(Phrase::listens_nowhere, {(options.directory / "network.json").string(), to_string(self)});
+  }
+  const HospitalPorts& ports = own->second;
   TRY(std::vector<PeerAddress> sup_peers_of_ours, sup_peers(genesis, committees, self, network.sup_nodes()));
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
@@ -163,14 +181,9 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);
   boost::asio::io_context loop(1);
-  HospitalNode::Options node_options;
-  node_options.sup = {options.threads, options.keep_blocks == 0 ? ~std::uint64_t{0} : options.keep_blocks};
-  node_options.med.threads = options.threads;
-  if (config.mines) node_options.med.mining = MedServer::Mining{self, 1, options.share};
-  node_options.folder = options.directory;
   SupMember member = sup_member(options.directory, secrets, passphrase, committees, sup_peers_of_ours);
   TRY(const auto node, HospitalNode::open(loop, genesis, std::move(member), {*sup_store, *med_store}, identities_of(med_peers_of_ours),
-                                          std::move(node_options)));
+                                          options.of_node(self, config)));
   secrets.consensus.reset();
   LocalChains chains(node->sup(), node->med());
   const auto credentials = [&] { return secrets.credentials(); };
@@ -191,16 +204,10 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const auto admits = [&server = *records](const Caller& caller) { return server.admits(caller); };
   listeners.push_back(
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
-  const med::Chain& med = node->med().node().node().chain();
-  const std::vector<std::string> all_ports{port_of(ports.sup), port_of(ports.med), port_of(ports.records)};
-  std::vector<Shown> shown{{"identity", options.say(Phrase::hospital), to_string(self)},
-                           {"ports", options.say(Phrase::node_ports), all_ports},
-                           {"sup_height", options.say(Phrase::newest_sblock), node->sup().node().replica().committed().height().value()},
-                           {"height", options.say(Phrase::newest_mblock), med.best().height().value()},
-                           {"anchor_height", options.say(Phrase::newest_final_mblock), med.anchor().height().value()},
-                           {"mining", options.say(Phrase::mining), config.mines},
-                           {"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())},
-                           {"network", options.say(Phrase::network), to_hex(genesis.network())}};
+  std::vector<Shown> shown = shown_of_node(options, self, ports, *node);
+  shown.push_back({"mining", options.say(Phrase::mining), config.mines});
+  shown.push_back({"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())});
+  shown.push_back({"network", options.say(Phrase::network), to_hex(genesis.network())});
   if (pages) shown.push_back(pages->shown());
   if (door) shown.push_back({"door", options.say(Phrase::door_is_open), door->link()});
   if (!wallet_link.empty()) shown.push_back({"wallet", options.say(Phrase::door_has_wallet), wallet_link});
@@ -231,14 +238,13 @@ void DoorOptions::declare(const Command& command) {
 
 Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const Explorer::Source& source, const Network& network,
                                                      TlsCredentials hospital, const LanguageOption& words) {
-  std::unique_ptr<PublicDoor> door;
-  if (options.place.empty()) return door;
+  if (options.place.empty()) return nullptr;
   auto place = place_in(options.place);
   if (!place) return words.fail(Phrase::door_wants_place, {options.place});
   if (!options.certificate.empty()) {
     place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
   }
-  door.reset(new PublicDoor(source));
+  std::unique_ptr<PublicDoor> door(new PublicDoor(source));
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
     const auto link = wallet_link_at(options.url);

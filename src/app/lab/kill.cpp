@@ -52,7 +52,7 @@ int run_kill(KillOptions options, bool on_bad_network, bool json) {
     object["frames_cut"] = counts.cut;
     object["frames_too_many"] = counts.too_many;
   }
-  std::cout << object.dump(json ? -1 : 2) << std::endl;
+  std::cout << object.dump(json ? -1 : 2) << '\n' << std::flush;
   if (options.late_joiner && report.broken.empty() && report.first_of_late_joiner <= 1) {
     std::cerr << "caduceus-lab: the late hospital has all blocks: it did not join through a snapshot\n";
     return 3;

@@ -66,9 +66,11 @@ class Pool {
     if (worker.process == 0) {
       // A simulation allocates and frees all the time: to give memory back and take it again was two thirds of its
       // time.
+      // NOLINTBEGIN(concurrency-mt-unsafe): a new process has one thread
       ::mallopt(M_TRIM_THRESHOLD, 1 << 30);
       ::mallopt(M_MMAP_THRESHOLD, 1 << 30);
       ::mallopt(M_TOP_PAD, 64 << 20);
+      // NOLINTEND(concurrency-mt-unsafe)
       close(ends[0]);
       for (std::uint64_t seed = worker.next; seed < end_; seed += workers_.size()) {
         write_all(ends[1], std::to_string(seed) + "\n");

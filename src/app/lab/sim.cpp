@@ -116,39 +116,46 @@ struct CountOptions {
   bool json = false;
 };
 
-// A row for each size, depth and case; with replicas down, the mean over several choices of who is.
+// Prints one row; with replicas down, the mean over several choices of who is. Returns whether each of them decided.
+bool count_row(const CountOptions& options, std::uint16_t n, unsigned depth, bool down) {
+  bool has_decided = true;
+  DecisionCost mean;
+  const std::uint64_t seeds = down ? options.seeds : 1;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    SupSetup setup{.seed = seed, .replicas = n, .depth = depth, .faults = {.down = down}, .plant = {}};
+    const DecisionCost cost = decision_cost(setup, options.heights);
+    if (cost.heights == 0) has_decided = false;
+    mean.messages_a_decision += cost.messages_a_decision / static_cast<double>(seeds);
+    mean.views_a_commit += cost.views_a_commit / static_cast<double>(seeds);
+    mean.milliseconds_a_commit += cost.milliseconds_a_commit / static_cast<double>(seeds);
+  }
+  const int replicas_down = down ? (n - 1) / 3 : 0;
+  const int pbft = 2 * n * (n - 1);  // pre-prepare n − 1, prepare (n − 1)², commit n(n − 1)
+  if (options.json) {
+    std::cout << nlohmann::ordered_json{{"replicas", n},
+                                        {"depth", depth},
+                                        {"down", replicas_down},
+                                        {"messages_a_decision", mean.messages_a_decision},
+                                        {"pbft", pbft},
+                                        {"views_a_commit", mean.views_a_commit},
+                                        {"ms_a_commit", mean.milliseconds_a_commit}};
+  } else {
+    std::cout << std::fixed << std::setprecision(1) << std::setw(4) << n << std::setw(6) << depth << std::setw(7) << replicas_down
+              << std::setw(17) << mean.messages_a_decision << std::setw(9) << pbft << std::setw(12) << std::setprecision(2)
+              << mean.views_a_commit << std::setw(13) << std::setprecision(0) << mean.milliseconds_a_commit;
+  }
+  std::cout << '\n' << std::flush;
+  return has_decided;
+}
+
+// A row for each size, depth and case.
 int count_messages(const CountOptions& options) {
   if (!options.json) std::cout << "   n  depth  down   messages/decision  PBFT   views/commit   ms/commit\n";
   int status = 0;
   for (const std::uint16_t n : std::array<std::uint16_t, 5>{4, 7, 16, 31, 64}) {
     for (const unsigned depth : {3U, 2U}) {
       for (const bool down : {false, true}) {
-        DecisionCost mean;
-        const std::uint64_t seeds = down ? options.seeds : 1;
-        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-          SupSetup setup{.seed = seed, .replicas = n, .depth = depth, .faults = {.down = down}, .plant = {}};
-          const DecisionCost cost = decision_cost(setup, options.heights);
-          if (cost.heights == 0) status = 2;
-          mean.messages_a_decision += cost.messages_a_decision / static_cast<double>(seeds);
-          mean.views_a_commit += cost.views_a_commit / static_cast<double>(seeds);
-          mean.milliseconds_a_commit += cost.milliseconds_a_commit / static_cast<double>(seeds);
-        }
-        const int replicas_down = down ? (n - 1) / 3 : 0;
-        const int pbft = 2 * n * (n - 1);  // pre-prepare n − 1, prepare (n − 1)², commit n(n − 1)
-        if (options.json) {
-          std::cout << nlohmann::ordered_json{{"replicas", n},
-                                              {"depth", depth},
-                                              {"down", replicas_down},
-                                              {"messages_a_decision", mean.messages_a_decision},
-                                              {"pbft", pbft},
-                                              {"views_a_commit", mean.views_a_commit},
-                                              {"ms_a_commit", mean.milliseconds_a_commit}}
-                    << std::endl;
-        } else {
-          std::cout << std::fixed << std::setprecision(1) << std::setw(4) << n << std::setw(6) << depth << std::setw(7) << replicas_down
-                    << std::setw(17) << mean.messages_a_decision << std::setw(9) << pbft << std::setw(12) << std::setprecision(2)
-                    << mean.views_a_commit << std::setw(13) << std::setprecision(0) << mean.milliseconds_a_commit << std::endl;
-        }
+        if (!count_row(options, n, depth, down)) status = 2;
       }
     }
   }

@@ -48,7 +48,7 @@ class PieceWriter {
   }
 
  private:
-  void put(ByteView bytes) { file_.write(as_text(bytes).data(), static_cast<std::streamsize>(bytes.size())); }
+  void put(ByteView bytes) { file_ << as_text(bytes); }
 
   std::filesystem::path path_;
   std::ofstream file_;

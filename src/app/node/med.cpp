@@ -65,6 +65,7 @@ Result<void> med_status(const QuestionOptions& options) {
   TRY(const med::Status status, ask<med::Status>(opened, med::AskStatus{}));
   if (status.net != opened.genesis.network()) return options.fail(Phrase::node_of_other_network, {to_hex(status.net)});
   std::vector<std::string> connected;
+  connected.reserve(status.connected.items.size());
   for (const Identity& one : status.connected.items) connected.push_back(to_string(one));
   show(options.json, {{"network", options.say(Phrase::network), to_hex(status.net)},
                       {"height", options.say(Phrase::newest_block), status.height.value()},

@@ -143,6 +143,7 @@ Result<void> ExampleNetwork::write_network() const {
   return write_durably(path("network.json"), as_bytes(all.dump(2) + "\n"), IfExists::replace);
 }
 
+// NOLINTNEXTLINE(readability-make-member-function-const): a command changes the network
 Result<json> ExampleNetwork::call(std::vector<std::string> command) {
   static std::atomic<unsigned> number = 0;  // several run at a time
   command.emplace_back("--json");

@@ -66,7 +66,7 @@ class FrontClient {
 // Returns what a new hospital's operator reads out to the members: 128 bits of its admission's seal, in groups.
 [[nodiscard]] std::string admission_fingerprint(const Bytes32& seal);
 
-enum class Enrolment { none, begun, done };
+enum class Enrolment : std::uint8_t { none, begun, done };
 // Says how far somebody has enrolled in a folder.
 [[nodiscard]] Enrolment enrolment_in(const MemberFolder& folder);
 

@@ -80,7 +80,7 @@ struct BackupNote {
 
 // What became of the backup after something that must not be lost.
 struct BackupNews {
-  enum class State { has_all, written, no_place, failed };
+  enum class State : std::uint8_t { has_all, written, no_place, failed };
   State state = State::has_all;
   std::string detail;  // the backup's place, or why it was not written
 };

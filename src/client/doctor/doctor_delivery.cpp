@@ -87,6 +87,12 @@ tl::unexpected<Failure> is_over(DoctorSession& session, const roles::PendingDeli
   return session.fail(Phrase::delivery_is_over, {titles_of(pending), why});
 }
 
+// What is neither a receipt nor a refusal decides nothing.
+roles::RefusedDelivery meaning_of_response(const roles::RecordResponse& response) {
+  const auto* const refusal = std::get_if<Refusal>(&response);
+  return refusal == nullptr ? roles::RefusedDelivery::waits : roles::meaning_of(*refusal);
+}
+
 }  // namespace
 
 Result<RecordFile> RecordFile::open(const DoctorSession& session, const std::filesystem::path& path, std::optional<std::uint64_t> size) {
@@ -107,7 +113,7 @@ Result<SecretBytes> RecordFile::read(const DoctorSession& session, std::uint64_t
 }
 
 Result<std::filesystem::path> make_scratch(DoctorSession& session) {
-  const auto folder = session.folder() / unsent / scratch;
+  auto folder = session.folder() / unsent / scratch;
   std::error_code ignored;
   std::filesystem::remove_all(folder, ignored);
   TRY_VOID(make_folder(folder));
@@ -150,9 +156,7 @@ Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery 
   const auto is_kept = [&](const Failure& why) { return session.fail(Phrase::signed_and_kept, {session.say(why)}); };
   const Identity& hospital = session.self().hospital();
   bool is_uploaded = which == Delivery::first, is_signed_again = false;
-  if (is_uploaded) {
-    if (const auto done = upload_all(session, pending); !done) return is_kept(done.error());
-  }
+  if (const auto done = is_uploaded ? upload_all(session, pending) : Result<void>(); !done) return is_kept(done.error());
   while (true) {
     const auto response = session.hospitals().exchange(hospital, pending.deliver);
     if (!response) return is_kept(response.error());
@@ -162,8 +166,7 @@ Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery 
       TRY_VOID(session.write(change));
       return *delivered;
     }
-    const auto* const refusal = std::get_if<Refusal>(&*response);
-    const auto meaning = refusal == nullptr ? roles::RefusedDelivery::waits : roles::meaning_of(*refusal);
+    const roles::RefusedDelivery meaning = meaning_of_response(*response);
     const Failure why = RecordsClient::unexpected(hospital, *response).value();
     if (meaning == roles::RefusedDelivery::is_over) return is_over(session, pending, session.say(why));
     if (meaning == roles::RefusedDelivery::wants_bytes && !is_uploaded) {

@@ -160,6 +160,7 @@ Result<Report> cases(DoctorSession& session, const OfflineInput& /*input*/) {
 Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text) {
   std::vector<roles::EmergencyCase> all = open_cases(session);
   std::vector<TransactionHash> known;
+  known.reserve(all.size());
   for (const roles::EmergencyCase& one : all) known.push_back(one.htxu());
   const auto id = choose_id(text, known);
   if (!id) return session.refused(session.say(Phrase::the_case, {one_line(text)}), Reject::request_unknown);

@@ -38,6 +38,7 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
   if (received.answer) {
     roles::count_use(change, fetch);
     std::vector<roles::FetchedFile> files;
+    files.reserve(received.records.size());
     for (const FetchedRecord& one : received.records) files.push_back(one.file);
     roles::keep_files(change, policy.id, std::move(files));
     if (!received.is_cut) roles::finish_fetch(change, fetch, *received.answer);

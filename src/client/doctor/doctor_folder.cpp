@@ -22,7 +22,7 @@ Result<SignedLicence> take_licence(const StartInvitation& invitation, const std:
   TRY(const auto hospital, chains.sup().account(invitation.hospital));
   if (!hospital.value) return speaker.fail(Phrase::no_account_on_sup, {to_string(invitation.hospital)});
   const VerificationKey& key = hospital.value->key;
-  const SignedLicence licence = invitation.licence_by(key.public_point);
+  SignedLicence licence = invitation.licence_by(key.public_point);
   const auto is_good = verify_licence(chains.genesis().authority.parameters.signing, key, licence, wall_clock());
   if (!is_good) return speaker.refuse(Phrase::the_licence, is_good.error());
   TRY_VOID(write_durably(path, encode(licence), IfExists::fail));

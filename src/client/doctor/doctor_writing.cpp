@@ -86,7 +86,7 @@ json shown(const std::optional<RecordPlace>& place, const TransactionHash& htxm,
 std::optional<roles::Written> written_before(const std::vector<roles::Written>& all, const Bytes32& digest) {
   const auto found = std::ranges::find_if(all, [&](const roles::Written& one) {
     const roles::Written* const later = roles::successor_of(all, one.htxm);
-    return one.record.digest == digest && !(later != nullptr && later->record.withdraws);
+    return one.record.digest == digest && (later == nullptr || !later->record.withdraws);
   });
   return found == all.end() ? std::nullopt : std::optional(*found);
 }
@@ -229,7 +229,7 @@ void add_written(const DoctorSession& session, const Chart& chart, json records,
     if (place.empty()) report.missing = session.say(Phrase::still_waits);
     const std::string shown = place.empty() ? session.say(Phrase::place_waits) : place,
                       title = one_line(record["title"].get<std::string>());
-    report.say(is_before ? session.say(Phrase::written_before, {shown, title}) : shown + "  " + title);
+    report.say(is_before ? session.say(Phrase::written_before, {shown, title}) : (shown + "  ").append(title));
   }
   report.add({"batch", "", std::move(batch)});
   report.add({"patient", "", to_string(chart.patient)});

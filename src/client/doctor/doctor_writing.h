@@ -97,7 +97,7 @@ struct Chart {
 enum class Repeats : std::uint8_t { left_out, written };
 // What becomes of a record.
 struct PlannedRecord {
-  const RecordSource* source;
+  const RecordSource* source = nullptr;
   roles::RecordDraft draft;
   Bytes32 digest{};  // by which the agent knows these bytes again
   std::optional<roles::Written> before;  // the record that has them already: this one is left out

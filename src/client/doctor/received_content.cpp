@@ -115,7 +115,7 @@ bool is_below(const std::filesystem::path& folder, const std::filesystem::path& 
 }  // namespace
 
 std::string ending_of(ByteView beginning, std::string_view title) {
-  const std::string own = own_ending(title);
+  std::string own = own_ending(title);
   const std::string type = fhir::media_type_of(beginning, "record" + own);
   if (std::ranges::find(by_type, Ending(type, own)) != by_type.end()) return own;
   const auto usual = std::ranges::find(by_type, type, &Ending::first);

@@ -79,7 +79,7 @@ std::string what_is_missing(const DoctorSession& session, const std::vector<Miss
     found->second += "\n    " + one.hospital.name.value + ":" + to_text(one.place) + "  " + one_line(one.title);
   }
   std::string all;
-  for (const auto& [why, records] : by_reason) all += "\n  " + why + records;
+  for (const auto& [why, records] : by_reason) all.append("\n  ").append(why).append(records);
   return session.say(Phrase::not_received, {std::to_string(missing.size()), all});
 }
 
@@ -118,6 +118,7 @@ void add_summary(const DoctorSession& session, const EmergencySummary& summary, 
   const auto add = [&](Phrase title, const std::vector<fhir::SummaryLine>& lines) {
     report.say(session.say(title));
     std::vector<std::vector<std::string>> rows;
+    rows.reserve(lines.size());
     for (const fhir::SummaryLine& line : lines) {
       rows.push_back({"", one_line(line.date.substr(0, 10)), source_name(summary.records[line.source]), one_line(line.text)});
     }

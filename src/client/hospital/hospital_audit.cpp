@@ -125,6 +125,7 @@ std::vector<std::string> places_of(const roles::LogEntry& entry) {
   const auto* const consented = std::get_if<GrantRequest>(&entry.request);
   const auto& places = consented != nullptr ? consented->records.items : std::get<EmergencyRequest>(entry.request).scope.records.items;
   std::vector<std::string> records;
+  records.reserve(places.size());
   for (const RecordPlace& place : places) records.push_back(place_name(place));
   return records;
 }

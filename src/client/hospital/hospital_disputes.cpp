@@ -86,6 +86,7 @@ Result<Report> answer(Desk& desk, const AnswerInput& input) {
   TRY(Words words, (words_in<1, 4096>(desk, "--words", input.words)));
   TRY(const auto list, desk.ask<roles::DisputeList>(roles::AskDisputes{}));
   std::vector<TransactionHash> known;
+  known.reserve(list.disputes.items.size());
   for (const roles::OpenDispute& one : list.disputes.items) known.push_back(one.dispute);
   const auto dispute = choose_id(input.dispute, known);
   if (!dispute) return desk.fail(Phrase::desk_no_dispute, {trimmed_id(input.dispute)});

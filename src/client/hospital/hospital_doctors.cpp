@@ -147,6 +147,7 @@ Result<Report> doctors(Desk& desk, const SupInput& input) {
   constexpr std::size_t at_once = 64;
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   std::vector<Identity> names;
+  names.reserve(kept.doctors.size());
   for (const auto& [doctor, licences] : kept.doctors) names.push_back(doctor);
   nlohmann::json all = nlohmann::json::array();
   std::vector<std::vector<std::string>> rows;

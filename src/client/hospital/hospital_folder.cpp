@@ -44,7 +44,10 @@ Result<HospitalConfig> HospitalFolder::config(Language language) const {
   const auto is_good = [&] {
     if (!json.is_object() || !json.contains("mine") || !json["mine"].is_boolean()) return false;
     config.mines = json["mine"].get<bool>();
-    if (json.contains("blobs") && !(config.blobs = blob_service_of(json["blobs"]))) return false;
+    if (json.contains("blobs")) {
+      config.blobs = blob_service_of(json["blobs"]);
+      if (!config.blobs) return false;
+    }
     if (json.contains("confirm_emergencies")) {
       if (!json["confirm_emergencies"].is_boolean()) return false;
       config.confirms_emergencies = json["confirm_emergencies"].get<bool>();

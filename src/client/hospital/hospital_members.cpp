@@ -71,6 +71,7 @@ std::vector<std::string> names_of(std::span<const Identity> hospitals) {
 
 Result<std::vector<sup::Motion>> open_motions(Desk& desk, const Roster& roster) {
   std::vector<sup::AskProof> questions;
+  questions.reserve(roster.seats.size());
   for (const Seat& seat : roster.seats) questions.push_back({sup::SnapshotTrie::state, {sup::StateKey::approvals(seat.hospital)}});
   TRY(const std::vector<Proven> answers, desk.sup().client().prove(questions, Height(0)));
   std::vector<sup::Motion> motions;
@@ -124,6 +125,7 @@ Result<Report> members(Desk& desk, const NoInput& /*input*/) {
   const Roster& roster = committees.newest();
   TRY(const std::vector<sup::Motion> motions, open_motions(desk, roster));
   std::vector<std::string> names;
+  names.reserve(roster.seats.size());
   for (const Seat& seat : roster.seats) names.push_back(seat.hospital.name.value);
   const std::size_t needed = roster.committee->quorum();
   Report report{{"epoch", desk.say(Phrase::seat_epoch), roster.epoch()},

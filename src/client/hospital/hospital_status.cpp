@@ -47,7 +47,7 @@ constexpr std::uint64_t little_space = 10 * gibibyte;  // with less than one, a 
 constexpr std::uint64_t longest_silence = 2 * minute;  // of SUP: after that no hospital gives out records
 constexpr std::uint64_t most_ahead = minute / 2;       // of SUP's time before ours
 constexpr std::uint64_t oldest_backup = 25 * hour;     // one is made every hour, unless the machine is off
-constexpr std::uint64_t ends_soon = 30 * 24 * hour;
+constexpr std::uint64_t ends_soon = 30 * (24 * hour);
 
 // Returns what a hospital that was restored waits for. Until then all is as it should be, but not as usual.
 std::optional<std::string> waiting(const roles::RecordStatus& node, Language language) {

@@ -90,8 +90,8 @@ Result<Report> hire(Desk& desk, const HireInput& input) {
 
 Result<std::filesystem::path> keep_licence(const std::filesystem::path& folder, const SignedLicence& given) {
   const Licence& licence = given.licence;
-  const std::filesystem::path copy = folder / (licence.doctor.name.value + "-" + std::to_string(licence.doctor.version) + "-" +
-                                               std::to_string(licence.device) + "-" + std::to_string(licence.issued.value()));
+  std::filesystem::path copy = folder / (licence.doctor.name.value + "-" + std::to_string(licence.doctor.version) + "-" +
+                                         std::to_string(licence.device) + "-" + std::to_string(licence.issued.value()));
   TRY_VOID(make_folder(folder));
   TRY_VOID(write_durably(copy, encode(given), IfExists::fail));
   return copy;

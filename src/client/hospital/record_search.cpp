@@ -20,9 +20,8 @@ namespace {
 template <class Number>
 std::optional<Number> number_in(std::string_view text) {
   Number number{};
-  const char* const end = text.data() + text.size();
-  const auto [read, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || read != end) return std::nullopt;
+  const auto [read, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc{} || read != text.data() + text.size()) return std::nullopt;
   return number;
 }
 
@@ -226,6 +225,7 @@ std::vector<KnownPatient> patients_in(std::span<const ListedRecord> records, con
     patient.last = std::max(patient.last, std::optional(one.written));
   }
   std::vector<KnownPatient> all;
+  all.reserve(known.size());
   for (const auto& [identity, patient] : known) all.push_back(patient);
   std::ranges::stable_sort(all, std::greater(), &KnownPatient::last);
   return all;

@@ -133,9 +133,9 @@ Result<void> MedReader::ask_around(const Step& step) {
     if (goes_on || node.is_silent) continue;
     node.has_lied = !goes_on.error().reason.empty();
     const std::vector<Failure::Value> what{node.where.identity.name.value, goes_on.error()};
-    trouble = node.has_lied
-                  ? lies_.emplace_back(Failure("{0} showed a false chain of records, and is not asked about it any more: {1}", what))
-                  : Failure("{0}: {1}", what);
+    const Failure why(node.has_lied ? "{0} showed a false chain of records, and is not asked about it any more: {1}" : "{0}: {1}", what);
+    if (node.has_lied) lies_.push_back(why);
+    trouble = why;
   }
   if (answers > 0) return {};
   leave();

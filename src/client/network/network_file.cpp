@@ -88,14 +88,16 @@ Network Network::of(const CommitteeChain& committees, const Identity& self) cons
 
 std::vector<std::string> Network::sup_nodes() const {
   std::vector<std::string> nodes;
+  nodes.reserve(hospitals.size());
   for (const auto& [name, ports] : hospitals) nodes.push_back(name + "=" + ports.sup);
   return nodes;
 }
 
 std::vector<std::string> Network::med_nodes() const {
   std::vector<std::string> nodes;
+  nodes.reserve(hospitals.size() + miners.size());
   for (const auto& [name, ports] : hospitals) nodes.push_back(name + "=" + ports.med);
-  for (const auto& [name, address] : miners) nodes.push_back("miner:" + name + "=" + address);
+  for (const auto& [name, address] : miners) nodes.push_back(("miner:" + name + "=").append(address));
   return nodes;
 }
 

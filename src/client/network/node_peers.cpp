@@ -12,7 +12,7 @@ namespace {
 Result<Identity> identity_named(const sup::Genesis& genesis, const std::string& name) {
   constexpr std::string_view miner = "miner:", hospital = "hospital:";
   if (name.starts_with(miner)) {
-    const Identity identity{Role::miner, {name.substr(miner.size())}, 1};
+    Identity identity{Role::miner, {name.substr(miner.size())}, 1};
     if (const auto good = decode<Identity>(encode(identity)); !good) return refused("\"" + name + "\"", good.error());
     return identity;
   }
@@ -77,6 +77,7 @@ Result<std::vector<PeerAddress>> med_peers(const sup::Genesis& genesis, const Id
 
 std::vector<Identity> identities_of(const std::vector<PeerAddress>& peers) {
   std::vector<Identity> identities;
+  identities.reserve(peers.size());
   for (const PeerAddress& peer : peers) identities.push_back(peer.identity);
   return identities;
 }

@@ -90,10 +90,9 @@ Json hex_list(const std::vector<T>& all) {
 
 // All that a file says is checked: it has no other members than these.
 bool has_only(const Json& object, std::initializer_list<std::string_view> keys) {
-  for (const auto& [key, value] : object.items()) {
-    if (std::ranges::find(keys, std::string_view(key)) == keys.end()) return false;
-  }
-  return true;
+  const auto members = object.items();
+  return std::all_of(members.begin(), members.end(),
+                     [&](const auto& member) { return std::ranges::find(keys, std::string_view(member.key())) != keys.end(); });
 }
 
 // Returns a member, or null, which is of no kind that anything wants.

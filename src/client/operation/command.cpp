@@ -33,7 +33,7 @@ class Value {
   Value(const OptionDescription& option, const json& value, Language language, const InputFiles& files)
       : option_(option), value_(value), language_(language), files_(files) {}
 
-  Result<void> fill() const {
+  [[nodiscard]] Result<void> fill() const {
     return std::visit([&](auto* to) { return fill(*to); }, option_.value);
   }
 
@@ -124,7 +124,7 @@ struct Input {
   explicit Input(const std::string& body) : object(json::parse(body, nullptr, false)) {}
   Input(const Input&) = delete;
   Input& operator=(const Input&) = delete;
-  ~Input() {
+  ~Input() {  // NOLINT(bugprone-exception-escape): only iterators that are past their end throw
     for (json& value : object) {
       if (auto* const text = value.get_ptr<std::string*>()) wipe(text->data(), text->size());
     }

@@ -24,7 +24,7 @@ struct OptionDescription {
   using Value = std::variant<bool*, std::string*, std::filesystem::path*, std::vector<std::string>*, std::vector<std::filesystem::path>*,
                              std::vector<std::uint64_t>*, int*, std::uint16_t*, std::uint32_t*, std::uint64_t*,
                              std::optional<std::uint32_t>*, std::optional<std::uint64_t>*>;
-  enum class Numbers { any, positive, not_negative };
+  enum class Numbers : std::uint8_t { any, positive, not_negative };
 
   std::string names;  // "--records"; "--question,question" may also be given without its name
   Value value;
@@ -96,7 +96,7 @@ class Command {
   void runs(std::function<Result<void>()> work) const;
 
  private:
-  Option add(const std::string& names, OptionDescription::Value value, const std::string& description) const;
+  [[nodiscard]] Option add(const std::string& names, OptionDescription::Value value, const std::string& description) const;
 
   std::shared_ptr<CommandDescription> description_;
 };

@@ -126,6 +126,7 @@ std::string access_kind(const pat::Access& access) {
 
 json to_json(const WriteSet& step, const pat::Access& access, const Asker& asker, const std::string& sentence) {
   std::vector<std::string> records;
+  records.reserve(access.records.size());
   for (const pat::RecordName& name : access.records) records.push_back(to_string(name));
   json shown{{"time", access.time.value()},         {"sentence", sentence},
              {"doctor", short_name(access.doctor)}, {"doctor_of", short_name(asker.employer)},

@@ -224,7 +224,7 @@ Result<void> make_round(Wallet& wallet) {
   if (pat::is_slot_due(wallet.step())) TRY_VOID(hand_out_slot(wallet));
   TRY_VOID(delete_old_entries(wallet, next));
   TRY_VOID(pass_over_entries(wallet));
-  const auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
+  auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
   TRY_VOID(write_entries(wallet, next));
   TRY_VOID(retire_tokens(wallet));
   return kept;

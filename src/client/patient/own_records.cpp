@@ -96,6 +96,7 @@ Result<Report> records(Wallet& wallet, const RecordsInput& input) {
     std::ranges::reverse(shown);
   }
   std::vector<std::vector<std::string>> rows;
+  rows.reserve(shown.size());
   for (const pat::HeldRecord& record : shown) rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
   Report report{{"records", "", std::move(all)}};
   report.say_in_columns(rows);
@@ -117,9 +118,11 @@ std::string title_after_day(const roles::RecordNotice& notice) {
 
 void put_newest_first(std::vector<pat::HeldRecord>& records) {
   std::vector<std::tuple<std::string, Time, std::size_t>> order;
+  order.reserve(records.size());
   for (const pat::HeldRecord& record : records) order.emplace_back(day_of(record.notice), record.notice.terms.written, order.size());
   sort_by(order, {}, std::greater());
   std::vector<pat::HeldRecord> sorted;
+  sorted.reserve(order.size());
   for (const auto& [day, written, i] : order) sorted.push_back(std::move(records[i]));
   records = std::move(sorted);
 }

@@ -43,7 +43,7 @@ struct GrantInput {
     command.add_option("--purpose", purpose, "without a request: what for").excludes(asked);
     command.add_option("--records", records, "which of your records, 1.1,1.2").required();
     const auto in_hours =
-        command.add_option("--hours", hours, "for how long; without it, as long as the doctor asked for").range(1, 24 * 366);
+        command.add_option("--hours", hours, "for how long; without it, as long as the doctor asked for").range(1, std::uint64_t{24} * 366);
     command.add_option("--seconds", seconds, "the same").excludes(in_hours).positive();
     command.add_option("--uses", uses, "how often; without it, as often as the doctor asked for, or once").range(1, Policy::most_uses);
     command.add_flag("--yes", is_sure, "also to a doctor whose hospital has dismissed him");
@@ -144,6 +144,7 @@ Result<Report> grant(Wallet& wallet, const GrantInput& input) {
 
   const Policy& policy = held->policy;
   std::vector<std::string> places;
+  places.reserve(policy.records.items.size());
   for (const RecordPlace& place : policy.records.items) places.push_back(to_string(place));
   const std::string sentence = grant_in_words(wallet.language(), wallet.step(), policy);
   Report report{{"grant", "", to_hex(policy.id)},
@@ -176,6 +177,7 @@ struct RevokeInput {
 json to_json(const pat::HeldGrant& held, std::size_t number, std::size_t used, Time now, const std::string& sentence) {
   const Policy& policy = held.policy;
   std::vector<std::string> places;
+  places.reserve(policy.records.items.size());
   for (const RecordPlace& place : policy.records.items) places.push_back(to_string(place));
   return {{"number", number},
           {"grant", to_hex(policy.id)},
@@ -196,6 +198,7 @@ Result<Report> grants(Wallet& wallet, const ListInput& input) {
   roles::WriteSet step = wallet.step();
   const std::vector<pat::HeldGrant> held = pat::grants_of(step);
   std::vector<pat::PolicyId> ids;
+  ids.reserve(held.size());
   for (const pat::HeldGrant& one : held) ids.push_back(one.policy.id);
   const auto numbers = pat::give_numbers(step, pat::NumberedList::given, ids);
   TRY_VOID(wallet.commit(step));

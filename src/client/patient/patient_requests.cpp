@@ -88,6 +88,7 @@ Result<Report> requests(Wallet& wallet, const ListInput& input) {
   roles::WriteSet step = wallet.step();
   const std::vector<pat::HeldQuestion> open = questions_in_order(step);
   std::vector<pat::QuestionId> ids;
+  ids.reserve(open.size());
   for (const pat::HeldQuestion& held : open) ids.push_back(held.question.id);
   const auto numbers = pat::give_numbers(step, pat::NumberedList::asked, ids);
   TRY_VOID(wallet.commit(step));

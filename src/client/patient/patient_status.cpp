@@ -15,8 +15,8 @@ namespace pat = roles::patient;
 
 std::string age_in_words(Language language, Time then, Time now) {
   const std::uint64_t minutes = (now.value() - std::min(now.value(), then.value())) / 60'000;
-  if (minutes < 2 * 60) return say(language, Phrase::minutes_ago, {std::to_string(minutes)});
-  if (minutes < 2 * 24 * 60) return say(language, Phrase::hours_ago, {std::to_string(minutes / 60)});
+  if (minutes / 60 < 2) return say(language, Phrase::minutes_ago, {std::to_string(minutes)});
+  if (minutes / 60 / 24 < 2) return say(language, Phrase::hours_ago, {std::to_string(minutes / 60)});
   return say(language, Phrase::days_ago, {std::to_string(minutes / 60 / 24)});
 }
 

@@ -41,6 +41,7 @@ json to_json(const std::vector<SummaryEntry>& entries) {
 void say_list(const Wallet& wallet, Phrase title, const std::vector<SummaryEntry>& entries, Report& report) {
   report.say(wallet.say(title));
   std::vector<std::vector<std::string>> rows;
+  rows.reserve(entries.size());
   for (const SummaryEntry& one : entries) rows.push_back({"", one_line(one.date.substr(0, 10)), one.record, one_line(one.text)});
   if (rows.empty()) rows.push_back({"", wallet.say(Phrase::none_found)});
   report.say_in_columns(rows);

@@ -35,6 +35,7 @@ fhir::Ips document_of(Wallet& wallet, const roles::WriteSet& step, const Patient
     return {to_string(one.name()), short_name(terms.doctor), short_name(terms.hospital), instant_of(terms.written)};
   };
   std::vector<std::string> others;
+  others.reserve(summary.left_out.size());
   for (const SummaryEntry& one : summary.left_out) others.push_back(one.date + " " + one.text + " (" + one.record + ")");
   return fhir::ips_of({summary.lines, bundle, record, std::move(others), words_of(wallet), instant_of(wall_clock())}, wallet.rng());
 }

@@ -35,6 +35,20 @@ Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, const Envelope& 
   return outcome;
 }
 
+void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outcome, Synced& synced) {
+  ++synced.letters;
+  if (!outcome) {
+    ++synced.refused;
+    synced.troubles.push_back(wallet.say(Phrase::letter_dropped, {in_words(wallet.language(), outcome.error())}));
+    return;
+  }
+  if (*outcome == pat::LetterOutcome::record) ++synced.records;
+  if (*outcome == pat::LetterOutcome::agreement) ++synced.agreements;
+  if (*outcome == pat::LetterOutcome::access) ++synced.accesses;
+  if (*outcome == pat::LetterOutcome::same_opening) ++synced.same_openings;
+  if (*outcome == pat::LetterOutcome::dispute_reply) ++synced.replies;
+}
+
 Result<void> read_mail(Wallet& wallet, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
@@ -43,17 +57,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
     for (const NumberedEnvelope& one : mail.envelopes.items) {
       TRY(const auto outcome, read_letter(wallet, one.envelope));
       after = one.number;
-      ++synced.letters;
-      if (outcome) {
-        if (*outcome == pat::LetterOutcome::record) ++synced.records;
-        if (*outcome == pat::LetterOutcome::agreement) ++synced.agreements;
-        if (*outcome == pat::LetterOutcome::access) ++synced.accesses;
-        if (*outcome == pat::LetterOutcome::same_opening) ++synced.same_openings;
-        if (*outcome == pat::LetterOutcome::dispute_reply) ++synced.replies;
-        continue;
-      }
-      ++synced.refused;
-      synced.troubles.push_back(wallet.say(Phrase::letter_dropped, {in_words(wallet.language(), outcome.error())}));
+      count_letter(wallet, outcome, synced);
     }
     if (after > 0) TRY_VOID(wallet.hospitals().ask<Done>(card.relay, Discard{after}));
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));

@@ -31,6 +31,7 @@ class Search {
 
   void ask_all(const std::vector<std::string>& addresses) {
     add(addresses);
+    // NOLINTNEXTLINE(modernize-loop-convert): answers add to the list
     for (std::size_t i = 0; i < addresses_.size(); ++i) ask(std::string(addresses_[i]));
   }
 
@@ -58,6 +59,7 @@ class Search {
       return silent_.push_back(answer ? say(who_.language, Phrase::recovery_odd_answer, {address})
                                       : in_words(who_.language, answer.error()));
     std::vector<std::string> others;
+    others.reserve(said->elsewhere.items.size());
     for (const auto& one : said->elsewhere.items) others.push_back(one.value);
     add(others);
     if (!said->backup) return;
@@ -134,6 +136,7 @@ Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesy
   TRY(const SecretBytes passphrase, who.choose_passphrase());
   const SecretBytes inner(ByteView(keys.passphrase.expose()));
   const auto adapt = [&](const std::filesystem::path& restored, roles::WriteSet& step) { return go_on(*code, search, restored, step); };
+  // NOLINTNEXTLINE(readability-suspicious-call-argument): `inner` opens the backup, and her passphrase the new folder
   TRY(const BackedUp done, unpack_backup(wallet_contents, search.content().expose(), inner, passphrase, folder, language, adapt));
 
   Report report{{"recovered", say(language, Phrase::restored), folder.string()}, {"entries", say(language, Phrase::entries), done.entries}};

@@ -13,7 +13,7 @@
 
 namespace caduceus {
 
-enum class Language { english, chinese };
+enum class Language : std::uint8_t { english, chinese };
 // Takes "en" or "zh"; of nothing, what the environment says (LC_ALL, LC_MESSAGES, LANG).
 [[nodiscard]] Language language_of(const std::string& option);
 
@@ -66,7 +66,7 @@ enum class Language { english, chinese };
   CADUCEUS_VAULT_PHRASES(X)      \
   CADUCEUS_WRITING_PHRASES(X)
 
-enum class Phrase {
+enum class Phrase : std::uint16_t {
 #define CADUCEUS_PHRASE(phrase, english, chinese) phrase,
   CADUCEUS_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE

@@ -59,6 +59,7 @@ struct MblockHeader {
 
 // MedRules says how a network's difficulty follows its miners. A network never changes its rules, and they are the
 // version of all its headers.
+// NOLINTNEXTLINE(performance-enum-size): four bytes of the header
 enum class MedRules : std::uint32_t {
   // Goes by the schedule since genesis, and makes up for blocks that were missed while the easiest target was too hard.
   absolute_asert = 1,

@@ -6,6 +6,16 @@
 #include "core/base/check.h"
 
 namespace caduceus::med {
+namespace {
+
+// Returns the block, or its newest ancestor that is on the way to the best header.
+const HeldHeader& last_on_the_way(const HeldHeader& block) {
+  const HeldHeader* at = &block;
+  while (!at->is_on_the_way()) at = at->parent;
+  return *at;
+}
+
+}  // namespace
 
 Chain::Chain(const MedParameters& parameters, const MblockHeader& genesis, std::span<const MblockHeader> recent, State after_root)
     : tree_(parameters, genesis, recent), epoch_length_(parameters.epoch_length) {
@@ -65,9 +75,8 @@ std::vector<const HeldHeader*> Chain::missing(std::size_t most) const {
   const HeldHeader& end = anchor == nullptr ? tree_.best_header() : *anchor;
   if (end.is_on_the_way()) {
     // Goes upwards from the best block, because the end is far away after the node was away for long.
-    const HeldHeader* at = &best();
-    while (!at->is_on_the_way()) at = at->parent;
-    for (at = at->next; at != nullptr && at->height() <= end.height() && lacking < most; at = at->next) {
+    for (const HeldHeader* at = last_on_the_way(best()).next; at != nullptr && at->height() <= end.height() && lacking < most;
+         at = at->next) {
       if (at->body != BodyState::unknown) continue;
       seen.insert(at);
       look_at(at);

@@ -172,10 +172,11 @@ void Node::on(Peer peer, const HeaderList& message) {
     leads_on = leads_on || header.height > least;  // known headers lead on, too, but not for ever
     sync_.heard_of(peer, header.height);
   }
-  if (was_asked) {
-    const bool has_more = tree.find(message.tip) == nullptr;
-    if (last || !has_more) state.last = has_more ? last : std::nullopt;
-    if (has_more && leads_on) ask_headers(peer);
+  if (was_asked && tree.find(message.tip) != nullptr) {
+    state.last.reset();
+  } else if (was_asked) {  // the peer has more
+    if (last) state.last = last;
+    if (leads_on) ask_headers(peer);
   }
   advance({});
 }

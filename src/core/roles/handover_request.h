@@ -33,7 +33,7 @@ struct AskToHandOver {
   static auto fields(auto& self, auto visit) { return visit(self.htxm, self.offset); }
 };
 struct HandedPart {
-  static constexpr std::size_t most_bytes = 768 * 1024;
+  static constexpr std::size_t most_bytes = 768U << 10U;
 
   HandedRecord record;
   Bytes32 salt{};

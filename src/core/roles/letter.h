@@ -66,7 +66,7 @@ struct GrantContent {
 };
 // AEAD under the key agreed with the doctor (to_initiator), bound to both identities: a later leak of the doctor's sealing key opens none.
 struct SealedGrant {
-  Blob<28, 256 * 1024> sealed;
+  Blob<28, 256U << 10U> sealed;
   static auto fields(auto& self, auto visit) { return visit(self.sealed); }
 };
 [[nodiscard]] SealedGrant seal_grant(const Identity& patient, const Identity& doctor, const AgreedKeys& keys, const GrantContent& content,
@@ -83,7 +83,7 @@ struct GrantDenied {
 
 // A record of the patient's, as its hospital took it from the doctor. Of a long one the bytes are left out: AskOwn (record_request.h) has them.
 struct RecordNotice {
-  static constexpr std::size_t most_inline = 768 * 1024;
+  static constexpr std::size_t most_inline = 768U << 10U;
 
   RecordPlace place;
   std::uint32_t batch_size = 1;  // n

@@ -42,7 +42,7 @@ struct ConfirmMeeting {
 // A doctor's of this hospital, or that of a hospital which it takes over: a record's bytes, in their order, before it is delivered. Whole once offset + bytes = size; a part that came
 // already is answered again. Kept for an hour.
 struct Upload {
-  static constexpr std::size_t most_bytes = 768 * 1024;
+  static constexpr std::size_t most_bytes = 768U << 10U;
 
   ByteArray<16> id{};  // the doctor's choice, fresh for each record
   Bytes32 salt{};

@@ -244,6 +244,7 @@ StandingDeals standing_deals(const TrieDraft& state, const CustodyRound& round) 
 
 std::vector<threshold::DealRound> deal_rounds(const NetworkId& net, const CustodyRound& round, const StandingDeals& deals) {
   std::vector<threshold::DealRound> rounds;
+  rounds.reserve(secret_count);
   for (Byte secret = 0; secret < secret_count; ++secret) rounds.emplace_back(round.terms(net, threshold::SecretName{secret}));
   for (const auto& [from, sent] : deals) {
     const auto secrets = round.dealt_by(from);

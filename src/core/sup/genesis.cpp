@@ -70,10 +70,12 @@ TransactionKeys Genesis::transaction_keys() const { return {network(), authority
 std::unique_ptr<const Committee> Genesis::committee() const {
   if (format.value == with_lists) {
     std::vector<Bytes32> keys;
+    keys.reserve(hospitals.items.size());
     for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.for_lists.value_or(ListKey()).key);
     return std::make_unique<ListCommittee>(std::move(keys));
   }
   std::vector<G2> keys;
+  keys.reserve(hospitals.items.size());
   for (const Hospital& hospital : hospitals.items) keys.push_back(hospital.consensus.key);
   return std::make_unique<BlsCommittee>(keys);
 }

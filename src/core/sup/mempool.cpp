@@ -100,7 +100,9 @@ void Mempool::remove(const TransactionHash& htx) {
   const VerifiedTransaction& transaction = entry.mapped().transaction;
   const std::size_t slots = slots_of(entry.mapped().size);
   for (const Identity* one : people_of(transaction.value())) {
-    if (const auto used = lane.signers.find(*one); (used->second -= slots) == 0) lane.signers.erase(used);
+    const auto used = lane.signers.find(*one);
+    used->second -= slots;
+    if (used->second == 0) lane.signers.erase(used);
   }
   bytes_ -= entry.mapped().size;
   strings_.erase(transaction.w());
@@ -119,6 +121,7 @@ void Mempool::for_each(const std::function<bool(const VerifiedTransaction& trans
   };
   for (const Lane& lane : lanes_) {
     std::vector<Turn> turns;
+    turns.reserve(lane.hospitals.size());
     for (const auto& [name, queue] : lane.hospitals) turns.push_back({queue.entries.begin(), queue.entries.end()});
     std::ranges::sort(turns, {}, [](const Turn& turn) { return turn.next->first; });
     while (!turns.empty()) {

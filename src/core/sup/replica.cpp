@@ -26,7 +26,7 @@ HeldBlock recovered_root(const Membership& me, Ledger& ledger, const std::option
 }
 
 // Nothing that was said in an earlier epoch binds in this one.
-SafetyState safety_in(const Membership& me, SafetyState found) {
+SafetyState safety_in(const Membership& me, const SafetyState& found) {
   const EpochNumber epoch = me.committee.epoch();
   CHECK(epoch_of(found.high_qc.view) <= epoch);
   return epoch_of(found.high_qc.view) == epoch ? found : initial_safety(genesis_certificate(me.net, me.committee.size(), epoch));
@@ -44,9 +44,10 @@ std::vector<Send> take_urgent(Output& output, View fence) {
   return taken;
 }
 
-Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, Tick now, Time wall)
+Replica::Replica(const Membership& membership, Ledger& ledger, const Archive& archive, const Recovered& recovered, Tick now, Time wall)
     : Replica(membership, ledger, archive, recovered, BlockTree(recovered_root(membership, ledger, recovered.committed)), now, wall) {}
 
+// NOLINTNEXTLINE(cppcoreguidelines-rvalue-reference-param-not-moved): its tree is
 Replica::Replica(Membership membership, Replica&& before)
     : Replica(std::move(membership), before.ledger_, before.archive_, {before.safety_, before.proof_, {}, before.abstention_},
               std::move(before.tree_), before.now_, before.wall_) {}

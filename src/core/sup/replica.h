@@ -88,7 +88,7 @@ class Archive {
 class Replica {
  public:
   // A safety state of an earlier epoch is replaced by a fresh one. REQUIRES: it is of no later epoch (CHECK).
-  Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, Tick now, Time wall);
+  Replica(const Membership& membership, Ledger& ledger, const Archive& archive, const Recovered& recovered, Tick now, Time wall);
   // Goes on in a later epoch, with the blocks of the replica before. REQUIRES: that one's output was taken.
   Replica(Membership membership, Replica&& before);
 

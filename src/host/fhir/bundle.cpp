@@ -182,6 +182,7 @@ class Import {
       }
     }
     std::vector<std::string> reasons;
+    reasons.reserve(part.accepted.size());
     for (std::size_t i = 0; i < part.accepted.size(); ++i) reasons.push_back(patients.why_not_hers(i));
     std::vector<Accepted> hers;
     References references;

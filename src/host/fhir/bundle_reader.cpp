@@ -76,7 +76,9 @@ std::optional<std::string> string_of(std::string_view object, std::string_view n
 }
 
 // R4's uri; an empty one stands for none.
-bool is_uri(std::string_view text) { return text.size() <= most_string_size && text.find_first_of(" \t\n\v\f\r") == text.npos; }
+bool is_uri(std::string_view text) {
+  return text.size() <= most_string_size && text.find_first_of(" \t\n\v\f\r") == std::string_view::npos;
+}
 
 // What a document's bundle says of itself, each member with a comma behind it; nothing when that is no R4.
 std::string members_of_document(std::string_view bundle) {

@@ -294,7 +294,8 @@ ResourceCopies::Copy ResourceCopies::copy_of_patient() {
 
 std::vector<ResourceCopies::Copy> ResourceCopies::finish() && {
   std::vector<Copy> copies{copy_of_patient()};
-  for (std::size_t i = 0; i < taken_.size(); ++i) {  // it grows: what a copy refers to is taken, too
+  // NOLINTNEXTLINE(modernize-loop-convert): it grows, since what a copy refers to is taken, too
+  for (std::size_t i = 0; i < taken_.size(); ++i) {
     const Taken next = taken_[i];
     copies.push_back(copy(next));
   }

@@ -154,6 +154,13 @@ struct Open {
   std::size_t found;  // how many resources there were before it
   char closing;
   bool is_resource = false;
+
+  // It ends where `text` ends. A resource takes the place of those within it, which are its own.
+  void close(std::string_view text, std::vector<std::string_view>& resources) const {
+    if (!is_resource) return;
+    resources.resize(found);
+    resources.push_back(text.substr(begin));
+  }
 };
 
 // Whether the string that ends at `end` is followed by a colon and a text.
@@ -162,6 +169,13 @@ bool names_a_text(std::string_view text, std::size_t end) {
   if (colon == std::string_view::npos || text[colon] != ':') return false;
   const std::size_t value = text.find_first_not_of(white, colon + 1);
   return value != std::string_view::npos && text[value] == '"';
+}
+
+char closing_of(char opening) { return opening == '{' ? '}' : ']'; }
+
+// Whether the scalar from `at` to `end` is the name that makes an object a resource.
+bool is_resource_type(std::string_view text, std::size_t at, std::size_t end) {
+  return text.substr(at, end - at) == R"("resourceType")" && names_a_text(text, end);
 }
 
 }  // namespace
@@ -269,22 +283,18 @@ Checked<std::vector<std::string_view>> resources_in(std::string_view text, std::
     const char c = text[at];
     if (c == '{' || c == '[') {
       if (open.size() == most_json_depth) return reject(Reject::json_depth);
-      open.push_back({at++, found.size(), c == '{' ? '}' : ']'});
+      open.push_back({at++, found.size(), closing_of(c)});
     } else if (c == '}' || c == ']') {
       if (open.empty() || open.back().closing != c) return reject(Reject::json_structure);
       ++at;
-      if (open.back().is_resource) {
-        found.resize(open.back().found);  // those within it are its own
-        found.push_back(text.substr(open.back().begin, at - open.back().begin));
-      }
+      open.back().close(text.substr(0, at), found);
       open.pop_back();
     } else if (white.find(c) != std::string_view::npos || c == ',' || c == ':') {
       ++at;
     } else {
       const std::size_t end = end_of_scalar(text, at);
       if (end == std::string_view::npos) return reject(Reject::json_structure);
-      const bool is_type = text.substr(at, end - at) == R"("resourceType")" && names_a_text(text, end);
-      if (is_type && !open.empty() && open.back().closing == '}') open.back().is_resource = true;
+      if (is_resource_type(text, at, end) && !open.empty()) open.back().is_resource = open.back().closing == '}';
       at = end;
     }
   }

@@ -51,7 +51,7 @@ class Patients {
   [[nodiscard]] std::string why_not_hers(std::size_t index) const;
 
  private:
-  enum class Whose { hers, anothers, unclear, nobodys };
+  enum class Whose : std::uint8_t { hers, anothers, unclear, nobodys };
   [[nodiscard]] std::optional<std::size_t> found(const PatientLink& link, const Accepted& from) const;
   [[nodiscard]] bool is_she(std::size_t index) const;
   [[nodiscard]] Whose whose(const PatientLink& link, const Accepted& from) const;

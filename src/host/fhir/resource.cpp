@@ -147,12 +147,12 @@ std::optional<std::int64_t> seconds_of(std::string_view date) {
   const year_month_day day{year{digits(date, 0, 4)}, month{static_cast<unsigned>(part(5, 1))},
                            std::chrono::day{static_cast<unsigned>(part(8, 1))}};
   if (!day.ok() || digits(date, 0, 4) < 0) return {};
-  const int hours = part(11, 0), minutes = part(14, 0), seconds = part(17, 0);
+  const std::int64_t hours = part(11, 0), minutes = part(14, 0), seconds = part(17, 0);
   if (hours < 0 || minutes < 0 || seconds < 0) return {};
   std::int64_t zone = 0;
   const std::size_t sign = date.find_first_of("+-", std::min<std::size_t>(date.size(), 11));
   if (sign != std::string_view::npos) {
-    const int zone_hours = digits(date, sign + 1, 2), zone_minutes = digits(date, sign + 4, 2);
+    const std::int64_t zone_hours = digits(date, sign + 1, 2), zone_minutes = digits(date, sign + 4, 2);
     if (zone_hours < 0 || zone_minutes < 0) return {};
     zone = (zone_hours * 60 + zone_minutes) * 60 * (date[sign] == '-' ? -1 : 1);
   }

@@ -46,8 +46,9 @@ class Lexical final : public valijson::constraints::PolyConstraint {
   }
 
  private:
+  // NOLINTNEXTLINE(cppcoreguidelines-owning-memory): valijson owns the place
   Constraint* cloneInto(void* place) const override { return new (place) Lexical(*this); }
-  std::size_t sizeOf() const override { return sizeof *this; }
+  [[nodiscard]] std::size_t sizeOf() const override { return sizeof *this; }
 
   std::string type_;
   std::shared_ptr<const std::regex> form_;
@@ -276,7 +277,7 @@ Examined examine(std::string_view text) {
     return {std::move(resource), std::move(validation.issues())};
   } catch (const std::exception& error) {  // of nlohmann's parser: no JSON, not UTF-8, a number that no double holds
     const std::string_view said = error.what();
-    return unreadable("structure", shown_text(said.substr(said.find("] ") == said.npos ? 0 : said.find("] ") + 2), 200));
+    return unreadable("structure", shown_text(said.substr(said.find("] ") == std::string_view::npos ? 0 : said.find("] ") + 2), 200));
   }
 }
 

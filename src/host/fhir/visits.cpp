@@ -90,7 +90,7 @@ class Grouping {
       const std::string* missing = nullptr;
       for (const std::string& reference : all_[i].resource.encounters) {
         const auto found = references.find(reference, all_[i].full_url);
-        if (found && all_[*found].resource.type == "Encounter") visits_of_[i].insert(visit_of(by_encounter, *found, *found));
+        if (found && all_[*found].resource.type == "Encounter") visits_of_[i].insert(visit_of(by_encounter, *found, found));
         const bool is_encounter =
             !reference.empty() && !reference.starts_with('#') && reference.find("EpisodeOfCare/") == std::string::npos;
         if (!found && is_encounter && missing == nullptr) missing = &reference;
@@ -102,6 +102,8 @@ class Grouping {
     }
   }
 
+  using Taken = std::map<std::size_t, std::set<std::size_t>>;  // visits, by the entry that takes them
+
   // What names no visit takes those of its neighbours: step by step, so that the nearest decide.
   Checked<void> spread() {
     std::vector<std::size_t> last;
@@ -109,30 +111,9 @@ class Grouping {
       if (names_one_[i] && !is_shared(all_[i].resource)) last.push_back(i);
     }
     while (!last.empty()) {
-      std::map<std::size_t, std::set<std::size_t>> next;
-      std::set<std::size_t> near;
-      for (const std::size_t i : last) {
-        for (const std::size_t to : links_[i]) {
-          if (!is_free(to)) continue;
-          next[to].insert(visits_of_[i].begin(), visits_of_[i].end());
-          copies_ += visits_of_[i].size();
-          if (copies_ > most_copies) return reject(Reject::fhir_records);
-        }
-        for (const std::size_t from : referrers_[i]) {
-          if (is_free(from) && !is_torn_.contains(from)) near.insert(from);
-        }
-      }
-      for (const std::size_t i : near) {
-        std::set<std::size_t> there;
-        for (const std::size_t to : links_[i]) {
-          if (!is_shared(all_[to].resource)) there.insert(visits_of_[to].begin(), visits_of_[to].end());
-        }
-        if (there.size() == 1) {
-          next[i].merge(there);
-        } else {
-          is_torn_.insert(i);
-        }
-      }
+      Taken next;
+      TRY_VOID(pass_on(last, next));
+      take_over(last, next);
       last.clear();
       for (auto& [i, visits] : next) {
         visits_of_[i] = std::move(visits);
@@ -140,6 +121,38 @@ class Grouping {
       }
     }
     return {};
+  }
+  // What these entries refer to takes all their visits.
+  Checked<void> pass_on(const std::vector<std::size_t>& entries, Taken& next) {
+    for (const std::size_t i : entries) {
+      for (const std::size_t to : links_[i]) {
+        if (!is_free(to)) continue;
+        next[to].insert(visits_of_[i].begin(), visits_of_[i].end());
+        copies_ += visits_of_[i].size();
+        if (copies_ > most_copies) return reject(Reject::fhir_records);
+      }
+    }
+    return {};
+  }
+  // What refers to these entries takes a visit, if all that it refers to is of that one.
+  void take_over(const std::vector<std::size_t>& entries, Taken& next) {
+    std::set<std::size_t> near;
+    for (const std::size_t i : entries) {
+      for (const std::size_t from : referrers_[i]) {
+        if (is_free(from) && !is_torn_.contains(from)) near.insert(from);
+      }
+    }
+    for (const std::size_t i : near) {
+      std::set<std::size_t> there;
+      for (const std::size_t to : links_[i]) {
+        if (!is_shared(all_[to].resource)) there.insert(visits_of_[to].begin(), visits_of_[to].end());
+      }
+      if (there.size() == 1) {
+        next[i].merge(there);
+      } else {
+        is_torn_.insert(i);
+      }
+    }
   }
   [[nodiscard]] bool is_free(std::size_t i) const { return visits_of_[i].empty() && !is_shared(all_[i].resource); }
 

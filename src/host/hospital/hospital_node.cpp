@@ -39,6 +39,7 @@ void HospitalNode::start(Transport& sup, Transport& med) {
 
 void HospitalNode::executed(const std::vector<med::Chain::Executed>& blocks) {
   std::vector<MblockHeader> headers;
+  headers.reserve(blocks.size());
   for (const auto& one : blocks) headers.push_back(one.block.header);
   sup_->seen(headers);
 }

@@ -44,6 +44,7 @@ Checked<void> RecordSearch::answered(PeerId node, std::uint64_t number, const me
 
 void RecordSearch::left(PeerId node) {
   std::vector<std::uint64_t> numbers;
+  numbers.reserve(searches_.size());
   for (const auto& [number, search] : searches_) numbers.push_back(number);
   for (const std::uint64_t number : numbers) leave(number, node);
 }

@@ -69,6 +69,7 @@ std::size_t place_for(const std::string& newcomer, const std::vector<Place>& pla
 template <class Holders, class PlaceOf>
 auto place_for(const std::string& newcomer, Holders& holders, PlaceOf place_of) {
   std::vector<Place> places;
+  places.reserve(holders.size());
   for (const auto& holder : holders) places.push_back(place_of(holder));
   return std::next(holders.begin(), static_cast<std::ptrdiff_t>(place_for(newcomer, places)));
 }

@@ -111,7 +111,7 @@ struct Client::State {
   }
 
   Result<void> connect(bool is_door, std::chrono::milliseconds timeout);
-  Result<void> connect(const addrinfo* list, Purpose purpose, Clock::time_point deadline);
+  Result<void> connect(const addrinfo* found, Purpose purpose, Clock::time_point deadline);
   Result<void> check_server(const ExpectedServer& expected);
 };
 
@@ -126,7 +126,7 @@ Result<void> Client::State::connect(bool is_door, std::chrono::milliseconds time
   const AddressList list(found);
   const auto deadline = Clock::now() + timeout;
   if (is_door) return connect(found, Purpose::door, deadline);
-  const auto newest = connect(found, Purpose::client, deadline);
+  auto newest = connect(found, Purpose::client, deadline);
   if (newest || !session || !session->is_purpose_refused()) return newest;
   // The program there is of release 0.1.0. It may close the next connections unread, if they are less than 50 ms apart
   // (callers.h).

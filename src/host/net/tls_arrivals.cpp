@@ -114,7 +114,7 @@ Result<void> check_peers(const std::vector<PeerAddress>& peers, const Subject& s
   std::set<Identity> known;
   for (const auto& [identity, address] : peers) {
     const std::string name = to_string(identity);
-    if (!parse_address(address)) return failure("\"" + address + "\" is no address of " + name + ": write host:port");
+    if (!parse_address(address)) return failure("\"{0}\" is no address of {1}: write host:port", {address, name});
     if (Subject(identity) == self) return failure(name + " is this node itself: leave it out of its peers");
     if (!known.insert(identity).second) return failure(name + " stands among the peers twice");
   }

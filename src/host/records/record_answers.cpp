@@ -25,13 +25,13 @@ void RecordAnswers::on(RecordCall call, roles::AccessRequest request) {
   // Whose licence it is, the certificate on this connection says as well: nobody uses another's request.
   if (roles::doctor_of(request) != call.caller) return context_.refuse(call, Reject::caller_other);
   if (auto* consented = std::get_if<GrantRequest>(&request)) {
-    Bytes about = about_policy(consented->policy.patient, policy_hash(consented->policy));
-    context_.run_exclusive(std::move(call), std::move(about),
+    const Bytes about = about_policy(consented->policy.patient, policy_hash(consented->policy));
+    context_.run_exclusive(std::move(call), about,
                            [this, one = std::move(*consented)](RecordCall mine) mutable { consent(mine, std::move(one)); });
   } else {
     auto& one = std::get<EmergencyRequest>(request);
-    Bytes about = about_emergency(one.htxu);
-    context_.run_exclusive(std::move(call), std::move(about),
+    const Bytes about = about_emergency(one.htxu);
+    context_.run_exclusive(std::move(call), about,
                            [this, one = std::move(one)](RecordCall mine) mutable { emergency(mine, std::move(one)); });
   }
 }
@@ -88,7 +88,7 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
   const Identity patient = request.scope.patient;
   const bool has_tokens = request.kind == EmergencyKind::read;
   const auto read = std::make_shared<roles::EmergencyRead>(*std::move(prepared));
-  const auto go_on = [=, this, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
+  const auto go_on = [this, call, read, still, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
     read->forms.keyslots = std::move(keyslots);
     const auto asked = std::make_shared<Asked>(Asked{std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), still});
     context_.work([this, asked](RecordContext::Worker& own) { return check(*asked, own.random); },
@@ -119,7 +119,10 @@ void RecordAnswers::decide(const RecordCall& call, const std::shared_ptr<Asked>&
   if (!allowed) return context_.refuse(call, allowed.error());
   // Reading may have taken a while.
   if (const auto still = asked->still(); !still) return context_.refuse(call, still.error());
-  if (!is_short(*asked) && !(asked->place = streams_.reserve(call.caller))) return context_.refuse(call, Reject::hospital_busy);
+  if (!is_short(*asked)) {
+    asked->place = streams_.reserve(call.caller);
+    if (!asked->place) return context_.refuse(call, Reject::hospital_busy);
+  }
   roles::WriteSet step = context_.step();
   auto recorded = asked->access->record(step, context_.now());
   if (!recorded) return context_.refuse(call, recorded.error());

@@ -195,7 +195,7 @@ class RecordContext {
   }
   // What is about one thing comes one after the other; the turn ends with the answer.
   template <class Task>
-  void run_exclusive(RecordCall call, Bytes about, Task task) {
+  void run_exclusive(RecordCall call, const Bytes& about, Task task) {
     call.turn = about;
     turns_.begin(about, [call = std::move(call), task = Shared(std::move(task))]() mutable { (*task)(std::move(call)); });
   }

@@ -34,8 +34,8 @@ void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
   const Identity& origin = handed.record.terms.hospital;
   if (origin != call.caller && !context_.chains().sup().departure(origin)) return context_.refuse(call, Reject::delivery_records);
   handed.record.patient = roles::present_name(context_.step(), handed.record.patient);
-  Bytes about = about_patient(handed.record.patient);
-  context_.run_exclusive(std::move(call), std::move(about), [this, handed = std::move(handed)](RecordCall mine) {
+  const Bytes about = about_patient(handed.record.patient);
+  context_.run_exclusive(std::move(call), about, [this, handed = std::move(handed)](RecordCall mine) {
     roles::WriteSet step = context_.step();
     if (!roles::has_inherited(step, handed.record)) {
       const auto found = arriving_.find({mine.caller, handed.upload});

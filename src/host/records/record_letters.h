@@ -13,6 +13,7 @@ class RecordLetters {
   RecordLetters(RecordContext& context, const std::vector<Identity>& hospitals);
   RecordLetters(const RecordLetters&) = delete;
   RecordLetters& operator=(const RecordLetters&) = delete;
+  ~RecordLetters() = default;
   // Writes what waits, now and from time to time.
   void start();
 

@@ -181,9 +181,9 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::TellAgain& one) { letters_.on(std::move(call), one); },
 
                  [&](roles::Meet& one) { visits_.on(std::move(call), std::move(one)); },
-                 [&](roles::ConfirmMeeting& one) { visits_.on(std::move(call), std::move(one)); },
-                 [&](roles::StoreKeyslot& one) { visits_.on(std::move(call), std::move(one)); },
-                 [&](roles::RevokeGrant& one) { visits_.on(std::move(call), std::move(one)); },
+                 [&](const roles::ConfirmMeeting& one) { visits_.on(std::move(call), one); },
+                 [&](const roles::StoreKeyslot& one) { visits_.on(std::move(call), one); },
+                 [&](const roles::RevokeGrant& one) { visits_.on(std::move(call), one); },
 
                  [&](roles::Upload& one) { deliveries_.on(std::move(call), std::move(one)); },
                  [&](roles::Deliver& one) { deliveries_.on(std::move(call), std::move(one)); },

@@ -42,7 +42,7 @@ void RecordVisits::on(RecordCall call, roles::Meet meet) {
   });
 }
 
-void RecordVisits::met(const RecordCall& call, roles::Meet meet, const std::optional<Identity>& account) {
+void RecordVisits::met(const RecordCall& call, const roles::Meet& meet, const std::optional<Identity>& account) {
   const auto take = [this, call, meet, account](std::optional<Responder> fresh) {
     roles::WriteSet step = context_.step();
     if (account) step.put(roles::med_accounts, call.caller, *account);
@@ -74,9 +74,9 @@ void RecordVisits::bring_records(const RecordCall& call, const Reply& reply) {
   keep(call, *std::move(visit), reply);
 }
 
-void RecordVisits::on(RecordCall call, roles::ConfirmMeeting confirm) {
+void RecordVisits::on(RecordCall call, const roles::ConfirmMeeting& confirm) {
   const Identity patient = call.caller;
-  context_.run_exclusive(std::move(call), about_patient(patient), [this, confirm = std::move(confirm.confirm)](RecordCall mine) {
+  context_.run_exclusive(std::move(call), about_patient(patient), [this, confirm = confirm.confirm](RecordCall mine) {
     auto begun = roles::visits_to_confirm(context_.step(), mine.caller);
     if (!begun) return context_.refuse(mine, begun.error());
     using Confirmed = std::pair<roles::Visit, Ack>;
@@ -127,8 +127,8 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
     return context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
   }
   if (is_own && call.caller != order.before) return context_.refuse(call, Reject::caller_other);
-  Bytes about = about_patient(order.before);
-  context_.run_exclusive(std::move(call), std::move(about), [this, is_own, order = std::move(order)](RecordCall mine) {
+  const Bytes about = about_patient(order.before);
+  context_.run_exclusive(std::move(call), about, [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();
     if (is_own && !roles::active_visit_of(step, order.before)) return context_.refuse(mine, Reject::visit_unknown);
     auto checked = roles::check_readmission(step, order);
@@ -170,7 +170,7 @@ void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& or
       });
 }
 
-void RecordVisits::on(RecordCall call, roles::StoreKeyslot store) {
+void RecordVisits::on(RecordCall call, const roles::StoreKeyslot& store) {
   const auto visit = context_.visit_of(call.caller);
   if (!visit) return context_.refuse(call, visit.error());
   context_.work(
@@ -183,12 +183,12 @@ void RecordVisits::on(RecordCall call, roles::StoreKeyslot store) {
       });
 }
 
-void RecordVisits::on(RecordCall call, roles::RevokeGrant revocation) {
+void RecordVisits::on(RecordCall call, const roles::RevokeGrant& revocation) {
   if (revocation.patient != call.caller || revocation.hospital != context_.self()) return context_.refuse(call, Reject::caller_other);
   const auto visit = context_.visit_of(call.caller);
   if (!visit) return context_.refuse(call, visit.error());
-  Bytes about = about_policy(revocation.patient, revocation.policy);
-  context_.run_exclusive(std::move(call), std::move(about), [this, visit = *visit, revocation](RecordCall mine) {
+  const Bytes about = about_policy(revocation.patient, revocation.policy);
+  context_.run_exclusive(std::move(call), about, [this, visit = *visit, revocation](RecordCall mine) {
     context_.work([this, visit,
                    revocation](RecordContext::Worker& /*own*/) { return roles::verify(context_.ppub(), visit->card.patient, revocation); },
                   [this, mine, revocation](const Checked<void>& verified) {

@@ -11,16 +11,16 @@ class RecordVisits {
   explicit RecordVisits(RecordContext& context) : context_(context) {}
 
   void on(RecordCall call, roles::Meet meet);
-  void on(RecordCall call, roles::ConfirmMeeting confirm);
-  void on(RecordCall call, roles::StoreKeyslot store);
-  void on(RecordCall call, roles::RevokeGrant revocation);
+  void on(RecordCall call, const roles::ConfirmMeeting& confirm);
+  void on(RecordCall call, const roles::StoreKeyslot& store);
+  void on(RecordCall call, const roles::RevokeGrant& revocation);
   void on(RecordCall call, roles::Readmit order);
 
  private:
   // Refuses a visit. A patient whom R7 locks out is told where to go.
   void refuse_visit(const RecordCall& call, Reject reason);
   // Answers a Hello whose card verified. `account` is hers on MED, where a new agreement has to be made.
-  void met(const RecordCall& call, roles::Meet meet, const std::optional<Identity>& account);
+  void met(const RecordCall& call, const roles::Meet& meet, const std::optional<Identity>& account);
   // Gives a patient who has visited the records of whom she was before, if the desk said so, and answers.
   void bring_records(const RecordCall& call, const Reply& reply);
   // Keeps a confirmed visit with the records that come with it, in one step, and answers.

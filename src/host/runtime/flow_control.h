@@ -92,6 +92,7 @@ class KeyedQueue {
   explicit KeyedQueue(Runtime& runtime) : runtime_(runtime) {}
   KeyedQueue(const KeyedQueue&) = delete;
   KeyedQueue& operator=(const KeyedQueue&) = delete;
+  ~KeyedQueue() = default;
 
   // Runs the task at once, or in a later turn of the loop after the tasks that came before with this key. The task's
   // turn lasts until end().

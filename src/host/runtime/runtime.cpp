@@ -109,7 +109,7 @@ void AsioRuntime::after(std::chrono::milliseconds pause, Then then) {
   auto call = [then = std::move(then), lives = lives_] {
     if (*lives) then();
   };
-  if (pause == pause.zero()) return boost::asio::post(loop_, std::move(call));
+  if (pause.count() == 0) return boost::asio::post(loop_, std::move(call));
   const auto timer = std::make_shared<boost::asio::steady_timer>(loop_, pause);
   timer->async_wait([timer, call = std::move(call)](const boost::system::error_code& error) {
     if (!error) call();

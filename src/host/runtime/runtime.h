@@ -114,6 +114,8 @@ class AsioRuntime final : public Runtime {
  public:
   // REQUIRES: at least one thread; the loop and the store outlive the runtime, and all batches are written here.
   AsioRuntime(boost::asio::io_context& loop, store::Store& store, std::size_t threads);
+  AsioRuntime(const AsioRuntime&) = delete;
+  AsioRuntime& operator=(const AsioRuntime&) = delete;
   ~AsioRuntime() override { AsioRuntime::stop(); }
 
   [[nodiscard]] std::size_t workers() const override { return threads_; }

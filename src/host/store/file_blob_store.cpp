@@ -46,6 +46,8 @@ class FileBlobWriter final : public BlobWriter {
  public:
   FileBlobWriter(FileDescriptor file, std::string unfinished, std::filesystem::path place)
       : file_(std::move(file)), unfinished_(std::move(unfinished)), place_(std::move(place)) {}
+  FileBlobWriter(const FileBlobWriter&) = delete;
+  FileBlobWriter& operator=(const FileBlobWriter&) = delete;
   ~FileBlobWriter() override { give_up(); }
 
   [[nodiscard]] Result<void> append(ByteView piece) override {

@@ -87,7 +87,7 @@ Result<void> PartFile::add(ByteView bytes) {
 }
 
 Result<std::filesystem::path> PartFile::become(const std::string& ending) {
-  TRY(const std::filesystem::path whole, become_unsynced(ending));
+  TRY(std::filesystem::path whole, become_unsynced(ending));
   TRY_VOID(sync_folder(whole.has_parent_path() ? whole.parent_path() : "."));
   return whole;
 }

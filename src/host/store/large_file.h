@@ -29,7 +29,7 @@ class PartFile {
  public:
   // Begins PLACE.part, which nobody else may read. Replaces one that a crash left.
   explicit PartFile(std::filesystem::path place);
-  PartFile(PartFile&&) = default;
+  PartFile(PartFile&&) noexcept = default;
   PartFile(const PartFile&) = delete;
   PartFile& operator=(const PartFile&) = delete;
   PartFile& operator=(PartFile&&) = delete;

@@ -99,6 +99,8 @@ class S3BlobWriter final : public BlobWriter {
  public:
   S3BlobWriter(const S3Client& client, GivenUp& given_up, const BlobId& id)
       : client_(client), given_up_(given_up), upload_{to_hex(id), {}} {}
+  S3BlobWriter(const S3BlobWriter&) = delete;
+  S3BlobWriter& operator=(const S3BlobWriter&) = delete;
   ~S3BlobWriter() override {
     if (!upload_.id.empty()) given_up_.add(std::move(upload_));
   }

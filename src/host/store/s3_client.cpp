@@ -44,8 +44,7 @@ class Headers {
     curl_slist* const more = curl_slist_append(list_.get(), line.c_str());
     wipe(line.data(), line.size());
     CHECK(more != nullptr);  // no memory
-    static_cast<void>(list_.release());
-    list_.reset(more);
+    if (!list_) list_.reset(more);  // a list that is there keeps its head
   }
   [[nodiscard]] curl_slist* get() const { return list_.get(); }
 
@@ -123,6 +122,31 @@ std::string explain_failed(const S3Service& service, CURLcode code, const char* 
     case CURLE_SSL_CACERT_BADFILE: return service.ca.string() + " is no file of CA certificates (PEM): " + why;
     case CURLE_WRITE_ERROR: return service.endpoint + " answers with more than was asked for: is it an S3 service?";
     default: return "cannot reach " + service.endpoint + ": " + why;
+  }
+}
+
+// Sets a request's method, body and range, and how long it may take.
+void set_request(CURL* curl, const S3Request& request, Milliseconds left) {
+  // A byte now and then is all that comes. TCP sees whether the other side is there.
+  if (request.is_long) {
+    set(curl, CURLOPT_TCP_KEEPALIVE, 1L);
+    set(curl, CURLOPT_TCP_KEEPIDLE, stalled_s);
+    set(curl, CURLOPT_TCP_KEEPINTVL, stalled_s / 3);
+  } else {
+    set(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
+    set(curl, CURLOPT_LOW_SPEED_TIME, stalled_s);
+  }
+  set(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(std::max(left, Milliseconds(1)).count()));
+  if (request.method == S3Method::head) {
+    set(curl, CURLOPT_NOBODY, 1L);
+  } else if (request.method == S3Method::put || request.method == S3Method::post) {
+    set(curl, CURLOPT_POSTFIELDS, request.body.empty() ? "" : as_text(request.body).data());  // not copied
+    set(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body.size()));
+  }
+  if (request.method != S3Method::head) set(curl, CURLOPT_CUSTOMREQUEST, verb(request.method));
+  if (request.range) {
+    const auto [begin, size] = *request.range;
+    set(curl, CURLOPT_RANGE, (std::to_string(begin) + "-" + std::to_string(begin + size - 1)).c_str());
   }
 }
 
@@ -231,35 +255,17 @@ S3Client::Tried S3Client::try_it(const S3Request& request, Milliseconds left) co
   set(curl, CURLOPT_SSLVERSION, CURL_SSLVERSION_TLSv1_2);
   if (!service_.ca.empty()) set(curl, CURLOPT_CAINFO, service_.ca.c_str());
   set(curl, CURLOPT_AWS_SIGV4, signing.c_str());
+  // NOLINTBEGIN(bugprone-suspicious-stringview-data-usage): both end with a zero
   set(curl, CURLOPT_USERNAME, as_text(credentials->access_key.expose()).data());
   set(curl, CURLOPT_PASSWORD, as_text(credentials->secret_key.expose()).data());
+  // NOLINTEND(bugprone-suspicious-stringview-data-usage)
   set(curl, CURLOPT_HTTPHEADER, headers.get());
   set(curl, CURLOPT_NOSIGNAL, 1L);
   set(curl, CURLOPT_ERRORBUFFER, details.data());
   set(curl, CURLOPT_WRITEFUNCTION, &take);
   set(curl, CURLOPT_WRITEDATA, &incoming);
   set(curl, CURLOPT_CONNECTTIMEOUT_MS, connect_ms);
-  // A byte now and then is all that comes. TCP sees whether the other side is there.
-  if (request.is_long) {
-    set(curl, CURLOPT_TCP_KEEPALIVE, 1L);
-    set(curl, CURLOPT_TCP_KEEPIDLE, stalled_s);
-    set(curl, CURLOPT_TCP_KEEPINTVL, stalled_s / 3);
-  } else {
-    set(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
-    set(curl, CURLOPT_LOW_SPEED_TIME, stalled_s);
-  }
-  set(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(std::max(left, Milliseconds(1)).count()));
-  if (request.method == S3Method::head) {
-    set(curl, CURLOPT_NOBODY, 1L);
-  } else if (request.method == S3Method::put || request.method == S3Method::post) {
-    set(curl, CURLOPT_POSTFIELDS, request.body.empty() ? "" : as_text(request.body).data());  // not copied
-    set(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body.size()));
-  }
-  if (request.method != S3Method::head) set(curl, CURLOPT_CUSTOMREQUEST, verb(request.method));
-  if (request.range) {
-    const auto [begin, size] = *request.range;
-    set(curl, CURLOPT_RANGE, (std::to_string(begin) + "-" + std::to_string(begin + size - 1)).c_str());
-  }
+  set_request(curl, request, left);
 
   const CURLcode code = curl_easy_perform(curl);
   S3Answer answer;

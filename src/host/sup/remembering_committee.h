@@ -22,7 +22,7 @@ class RememberingCommittee final : public Committee, public CommitteeKey {
   [[nodiscard]] SignaturePart sign(ByteView statement) const override;
 
   // Signatures that it remembers: the votes, Orders and TIMEOUTs of four views in the largest committee.
-  static constexpr std::size_t most = 4 * 3 * SignaturePart::most_listed;
+  static constexpr std::size_t most = 4 * (3 * SignaturePart::most_listed);
 
  private:
   struct Signed {

@@ -46,9 +46,8 @@ SupNode::SupNode(NodeParts parts, Service& service)
       unverified_(most_unverified),
       questions_(parts_.loop) {
   const Roster& first = committees().at(0);
-  auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(first.name, first.committee->size())));
-  replica_ =
-      std::make_unique<sup::Replica>(membership(), parts_.ledger, parts_.sup_store, std::move(recovered), clock_.now(), NodeClock::wall());
+  const auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(first.name, first.committee->size())));
+  replica_ = std::make_unique<sup::Replica>(membership(), parts_.ledger, parts_.sup_store, recovered, clock_.now(), NodeClock::wall());
 }
 
 SupNode::~SupNode() { *lives_ = false; }
@@ -204,19 +203,20 @@ void SupNode::verify() {
         unverified_.done(from, size, *transport_);
         if (verified->epoch) heard_in(from, *verified->epoch);
         if (verified->message && sitting == sitting_) step(sender, *verified->message);
-        if (said <= replica_->view()) {
-          queue_.done(from);
-        } else {
-          after_a_rest(parts_.loop, [this, from, lives] {
-            if (!*lives) return;
-            queue_.done(from);
-            verify();
-          });
-        }
+        end_turn(from, said);
         verify();
       };
     });
   }
+}
+
+void SupNode::end_turn(PeerId from, View said) {
+  if (said <= replica_->view()) return queue_.done(from);
+  after_a_rest(parts_.loop, [this, from, lives = lives_] {
+    if (!*lives) return;
+    queue_.done(from);
+    verify();
+  });
 }
 
 void SupNode::count(Ballot& ballot, const sup::Vote& vote) {

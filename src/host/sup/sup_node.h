@@ -162,6 +162,8 @@ class SupNode final : public TransportEvents {
   void receive(PeerId from, Bytes frame);
   // Has the pool verify what waits, but never more messages than it has threads, so that none waits there.
   void verify();
+  // Lets a peer's next message be verified; only after a rest, if this one was of a view that has not begun here.
+  void end_turn(PeerId from, View said);
   // Verified is a worker's word on a frame: the epoch that it shows, and the message unless it is of no use in this one.
   struct Verified {
     std::optional<EpochNumber> epoch;

@@ -259,13 +259,15 @@ void SupService::pool(std::vector<Checked<VerifiedTransaction>> verified, const 
     relay.items.push_back(std::move(transaction));
     open_.emplace(htx, asker);
   }
-  if (!relay.items.empty()) {
-    const Frame frame = frame_of(Channel::relay, relay);
-    for (const PeerId peer : node_->followers()) {
-      if (std::ranges::find(told, peer) == told.end()) node_->send(peer, frame);
-    }
-  }
+  if (!relay.items.empty()) pass_on(relay, told);
   node_->pool_changed();
+}
+
+void SupService::pass_on(const Relay& relay, const std::vector<PeerId>& told) {
+  const Frame frame = frame_of(Channel::relay, relay);
+  for (const PeerId peer : node_->followers()) {
+    if (std::ranges::find(told, peer) == told.end()) node_->send(peer, frame);
+  }
 }
 
 void SupService::on_down(PeerId peer) {

@@ -90,6 +90,8 @@ class SupService final : public Service {
   // Verifies as one batch all that came while the last ones were verified.
   void verify();
   void pool(std::vector<Checked<VerifiedTransaction>> verified, const std::vector<Asker>& askers);
+  // Sends transactions to the followers that were not told of them early.
+  void pass_on(const Relay& relay, const std::vector<PeerId>& told);
   // Returns true if the state's word against a transaction counts. A node that has just started, or is behind, may not
   // know better.
   [[nodiscard]] bool is_current() const { return node_->replica().committed().height() > found_ && !node_->replica().is_behind(); }

@@ -221,6 +221,7 @@ std::vector<const IndexEntry*> most_urgent_first(const EmergencyCase& opened) {
   }
   std::ranges::stable_sort(ranked, std::greater(), [](const Ranked& one) { return std::tuple(one.is_allergy, one.date, one.place); });
   std::vector<const IndexEntry*> entries;
+  entries.reserve(ranked.size());
   for (const Ranked& one : ranked) entries.push_back(one.entry);
   return entries;
 }

@@ -60,7 +60,7 @@ inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{44};  // by w
 void forget_delivery(WriteSet& step, const DoctorSelf& self, const PendingDelivery& delivery);
 
 // What a hospital's refusal means for a delivery.
-enum class RefusedDelivery {
+enum class RefusedDelivery : std::uint8_t {
   waits,  // The same delivery can be taken later.
   wants_bytes,  // The hospital does not have the records' bytes, or not any more.
   wants_signature,  // Slot or licence are too old by now: sign_again().

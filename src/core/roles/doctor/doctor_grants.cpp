@@ -15,7 +15,7 @@ struct Reading {
 
   [[nodiscard]] const Identity& patient() const { return card.patient.identity; }
 
-  Checked<Initiator> agreement() const {
+  [[nodiscard]] Checked<Initiator> agreement() const {
     auto known = step.get(doctor_agreements, patient());
     if (!known) return reject(Reject::agreement_unknown);
     return *std::move(known);
@@ -44,7 +44,7 @@ struct Reading {
     if (content.titles.items.size() != policy.records.items.size()) return reject(Reject::grant_factors);
     const auto known = step.get(doctor_grants, policy.id);
     if (known && known->content.grant.policy.patient != patient()) return reject(Reject::request_unknown);
-    answer(content.question, AnswerState::granted, {});
+    static_cast<void>(answer(content.question, AnswerState::granted, {}));  // she may give unasked
     step.put(doctor_grants, policy.id, ReceivedGrant{std::move(content), now});
     return known ? Received::repeat : Received::grant;
   }
@@ -58,7 +58,7 @@ struct Reading {
   }
 
   // Keeps her answer to a question of this doctor's. False: he asked her no such question.
-  bool answer(const QuestionId& id, AnswerState state, Text<0, 1024> words) const {
+  [[nodiscard]] bool answer(const QuestionId& id, AnswerState state, Text<0, 1024> words) const {
     auto asked = step.get(doctor_questions, id);
     if (!asked || asked->patient != patient()) return false;
     asked->state = state;

@@ -40,7 +40,7 @@ bool is_left_out(char32_t c) {
   const bool is_accent_alone = c >= 0x300 && c < 0x370;
   return (c >= '0' && c <= '9') || c == '\'' || c == 0x2019 || is_accent_alone;
 }
-bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 0x180 && !(c >= 0x2000 && c < 0x2070) && c != 0x3000 && c != 0x30fb); }
+bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 0x180 && (c < 0x2000 || c >= 0x2070) && c != 0x3000 && c != 0x30fb); }
 // Names in these characters are written without a space between their parts.
 bool is_east_asian(char32_t c) { return c >= 0x2e80; }
 

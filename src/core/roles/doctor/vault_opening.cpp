@@ -105,6 +105,7 @@ std::vector<VaultOpening::Question> VaultOpening::second_round() {
     piece.blindings.items.clear();
   }
   std::vector<Question> all;
+  all.reserve(asked_.size());
   for (const std::size_t place : asked_) all.push_back({holders_[place].identity, requests});
   return all;
 }
@@ -134,6 +135,7 @@ void VaultOpening::hear_blindings(std::span<const Heard> answers, const threshol
 
 void VaultOpening::hear_parts(std::span<const Heard> answers, const threshold::Spread& spread) {
   std::vector<Row> blindings;
+  blindings.reserve(asked_.size());
   for (const std::size_t place : asked_) blindings.push_back(std::exchange(holders_[place].blinded, std::nullopt)->second);
   std::vector<std::optional<Row>> verified(answers.size());
   spread(answers.size(), [&](std::size_t i) {

@@ -17,7 +17,7 @@ namespace caduceus::roles {
 
 // HolderTrouble says why a holder was left out.
 struct HolderTrouble {
-  enum class Kind { silent, refused, lied };
+  enum class Kind : std::uint8_t { silent, refused, lied };
 
   Identity holder;
   Kind kind = Kind::silent;

@@ -75,7 +75,7 @@ inline constexpr Table<Identity, AwaitedSlot> awaited_slots{107};
 // Lists the hashes of the patient's slots.
 [[nodiscard]] std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient);
 
-enum class SlotSource { patient, doctor };
+enum class SlotSource : std::uint8_t { patient, doctor };
 // Keeps a slot. `named` are the slots that MED names under her account. What a doctor brings does not displace what she
 // has left. REQUIRES: the slot was verified. Errors: Reject::keyslot_other if a doctor brings one that MED does not name.
 [[nodiscard]] Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity& account, const EncodedSlot& slot,

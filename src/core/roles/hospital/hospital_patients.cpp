@@ -89,7 +89,7 @@ PatientNames list_patient_names(const WriteSet& step, const AskPatientNames& ask
   return found;
 }
 
-void notify(WriteSet& step, Notice notice) {
+void notify(WriteSet& step, const Notice& notice) {
   const std::uint64_t number = count(step, [](HospitalCounts& counts) { return counts.next_notice++; });
   step.put(notices, number, notice);
 }
@@ -107,7 +107,7 @@ void tell_again(WriteSet& step, const Identity& patient, std::span<const std::ui
   for (const TransactionHash& htxm : records) {
     Notice notice{patient, NewRecord{htxm}};
     if (auto receipt = step.get(erasure_receipts, htxm)) notice.what = *std::move(receipt);
-    if (!under_way.contains(encode(notice))) notify(step, std::move(notice));
+    if (!under_way.contains(encode(notice))) notify(step, notice);
     const auto record = step.get(held_records, htxm);
     const Notice note{patient, NewNote{htxm}};
     if (record && record->note.value && !under_way.contains(encode(note))) notify(step, note);

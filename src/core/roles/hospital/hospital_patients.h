@@ -73,7 +73,7 @@ struct Notice {
 // Table 21: by number, in the order in which they are to arrive.
 inline constexpr Table<std::uint64_t, Notice> notices{21};
 
-void notify(WriteSet& step, Notice notice);
+void notify(WriteSet& step, const Notice& notice);
 // Anew: of each of her records here that it came, or that it was erased. Not what she will be told anyhow: `waiting` are the numbers of her notices.
 void tell_again(WriteSet& step, const Identity& patient, std::span<const std::uint64_t> waiting);
 

@@ -15,7 +15,7 @@
 
 namespace caduceus::roles {
 
-constexpr std::uint64_t readmission_life = 7 * 86'400'000;  // ms, in which she has to visit
+constexpr std::uint64_t readmission_life = 7 * std::uint64_t{86'400'000};  // ms, in which she has to visit
 
 // The clerk's order.
 struct Readmission {

@@ -62,7 +62,7 @@ class Tending {
       return round < round_.number || (round == round_.number && round_.phase == RoundPhase::over);
     };
     const auto is_useless = [&](const RoundShares& one) {
-      return is_past(one.round) && !(view_.custody && view_.custody->round == one.round);
+      return is_past(one.round) && (!view_.custody || view_.custody->round != one.round);
     };
     if (std::erase_if(own_.held.items, is_useless) > 0) is_changed_ = true;
     if (own_.round_key && is_past(own_.round_key->round)) {

@@ -73,7 +73,7 @@ struct LoggedAccess {  // SignedLogEntry
 // Lists the entries of every log, as entries_of() does.
 [[nodiscard]] std::vector<LoggedAccess> logged_accesses(const WriteSet& step);
 
-enum class AccessConcern {
+enum class AccessConcern : std::uint8_t {
   none,
   not_answered,      // SUP has the request; no hospital says that it answered it (yet)
   not_on_sup,        // a hospital answered an emergency request that SUP does not have

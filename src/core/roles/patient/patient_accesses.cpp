@@ -155,7 +155,7 @@ Checked<HeldDispute> begin_dispute(WriteSet& step, const NetworkId& net, const A
   if (words.empty()) return reject(Reject::too_short);
   if (words.size() > 4096) return reject(Reject::too_long);
   const DisputeTerms terms{account.identity, htxu, dispute_text_hash(words), now};
-  const HeldDispute dispute{sign_terms(net, terms, account, rng), {words}, found->record.terms.hospital, {}, false, {}, false};
+  HeldDispute dispute{sign_terms(net, terms, account, rng), {words}, found->record.terms.hospital, {}, false, {}, false};
   step.put(disputes, htxu, dispute);
   step.put(disputes_by_hash, dispute.hash(), htxu);
   return dispute;

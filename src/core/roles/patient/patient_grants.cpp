@@ -61,6 +61,7 @@ Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consen
   TRY(const Initiator visit, visit_at(step, given.hospital));
   TRY(const auto factors, factors_of(step, given.hospital, policy.records.items));
   std::vector<const Secret<Scalar>*> pointers;
+  pointers.reserve(factors.size());
   for (const auto& factor : factors) pointers.push_back(&factor);
   TRY(Grant grant, make_grant(policy, visit, pointers));
 

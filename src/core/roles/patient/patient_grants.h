@@ -33,7 +33,7 @@ struct Consent {
 // record_erased, request_unknown (no open question of this doctor's about this hospital), policy_….
 [[nodiscard]] Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng);
 // Says no to an open question. Errors: request_unknown.
-[[nodiscard]] Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& question, const std::string& words, Time now,
+[[nodiscard]] Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now,
                                  Rng& rng);
 // Returns what she asks the hospital: the same bytes each time, until the grant is revoked. Errors: grant_unknown.
 [[nodiscard]] Checked<RevokeGrant> begin_revocation(WriteSet& step, const PatientSelf& self, const PolicyId& id, Time now, Rng& rng);

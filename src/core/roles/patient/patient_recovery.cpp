@@ -30,7 +30,7 @@ void Recovery::taken(const Identity& hospital, Time now) {
 
 bool Recovery::is_due(const Bytes32& essentials_now, std::size_t wanted, Time now) const {
   if (essentials != essentials_now) return true;
-  const std::uint64_t pause = places() == 0 ? hour / 6 : places() < wanted ? hour : 7 * 24 * hour;
+  const std::uint64_t pause = places() == 0 ? hour / 6 : places() < wanted ? hour : 7 * (24 * hour);
   return distance(made, now) >= pause;
 }
 

@@ -40,7 +40,7 @@ std::vector<Identity> places_for_slot(const Vault& vault, const SlotSetting& set
 
 Checked<void> slot_is_kept(WriteSet& step, const SlotSetting& setting, std::vector<Identity> keepers, bool did_all_answer, Time now) {
   constexpr std::uint64_t an_hour = 3'600'000;  // ms
-  step.put(slot_upkeeps, only, SlotUpkeep{hash_of_setting(setting), now + (did_all_answer ? 7 * 24 * an_hour : an_hour)});
+  step.put(slot_upkeeps, only, SlotUpkeep{hash_of_setting(setting), now + (did_all_answer ? 7 * (24 * an_hour) : an_hour)});
   if (keepers.size() < setting.least_keepers()) return reject(Reject::holders_too_few);
   auto vault = vault_of(step);
   CHECK(vault.has_value());
