@@ -147,13 +147,16 @@ async function details(agent, { id, token, count }) {
   expect(grants.every(({ uses_left }) => uses_left === 0), JSON.stringify(grants.map(({ state }) => state)));
 }
 
-// Its first line comes before FHIR is served, and a signal that follows at once ends it in order.
+// Its first line comes before FHIR is served, and a signal that follows at once ends it in order. A program that catches the signal only
+// later is lucky about every second time.
 async function stoppedAtOnce() {
-  const places = ['--port', String(net.port + 47), '--fhir', `127.0.0.1:${net.port + 46}`];
-  const agent = spawn(net.program, ['doctor', 'serve', '--dir', net.path('dr-chen'), ...places, '--json', ...net.words], { timeout: 60_000, killSignal: 'SIGKILL' });
-  agent.stdout.once('data', () => agent.kill('SIGTERM'));
-  const [status, signal] = await once(agent, 'exit');
-  expect(status === 0, `it ended with ${status ?? signal}`);
+  const command = ['doctor', 'serve', '--dir', net.path('dr-chen'), '--port', String(net.port + 47), '--fhir', `127.0.0.1:${net.port + 46}`];
+  for (let i = 0; i < 12; i++) {
+    const agent = spawn(net.program, [...command, '--json', ...net.words], { timeout: 60_000, killSignal: 'SIGKILL' });
+    agent.stdout.once('data', () => agent.kill('SIGTERM'));
+    const [status, signal] = await once(agent, 'exit');
+    expect(status === 0, `it ended with ${status ?? signal}`);
+  }
 }
 
 async function elsewhere() {

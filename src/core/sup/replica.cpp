@@ -47,7 +47,7 @@ std::vector<Send> take_urgent(Output& output, View fence) {
 Replica::Replica(const Membership& membership, Ledger& ledger, const Archive& archive, const Recovered& recovered, Tick now, Time wall)
     : Replica(membership, ledger, archive, recovered, BlockTree(recovered_root(membership, ledger, recovered.committed)), now, wall) {}
 
-// NOLINTNEXTLINE(cppcoreguidelines-rvalue-reference-param-not-moved): its tree is
+// NOLINTNEXTLINE(cppcoreguidelines-rvalue-reference-param-not-moved): its tree is moved, the rest is copied
 Replica::Replica(Membership membership, Replica&& before)
     : Replica(std::move(membership), before.ledger_, before.archive_, {before.safety_, before.proof_, {}, before.abstention_},
               std::move(before.tree_), before.now_, before.wall_) {}
