@@ -61,6 +61,7 @@ class BareTcp {
  public:
   BareTcp() : from_(::socket(AF_INET, SOCK_STREAM, 0)) {
     const int listener = ::socket(AF_INET, SOCK_STREAM, 0);
+    CHECK(from_ >= 0 && listener >= 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);

@@ -40,6 +40,7 @@ std::vector<std::string> free_addresses(std::size_t count) {
   auto port = static_cast<std::uint16_t>(20'000 + ::getpid() % 1000 * 10);
   for (; addresses.size() < count && port < 32'000; ++port) {
     const int one = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    CHECK(one >= 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);

@@ -130,6 +130,7 @@ Result<void> measure_door(const SupBenchOptions& options, Consortium& consortium
 // Returns the median of what the disk itself takes to sync a write of a few kilobytes.
 double disk_sync_ms(const std::filesystem::path& folder) {
   const FileDescriptor file(::open((folder / "sync").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
+  CHECK(file.get() >= 0);
   const Bytes piece(4096, 7);
   Latencies each;
   for (int i = 0; i < 200; ++i) {

@@ -96,7 +96,7 @@ class LastPosition {
   // elsewhere.
   [[nodiscard]] bool pass(Nibbles path) {
     for (std::size_t i = 0; i < path.size(); ++i) {
-      if (inside_ == path_of(*node_).size() || path_of(*node_)[inside_] != path[i]) return false;
+      if (inside_ >= path_of(*node_).size() || path_of(*node_)[inside_] != path[i]) return false;
       ++inside_;
       enter_child();
     }
