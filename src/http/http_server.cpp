@@ -15,6 +15,7 @@
 #include <boost/beast/http/read.hpp>
 #include <list>
 #include <thread>
+#include <tuple>
 
 #include "core/base/secret.h"
 #include "http/http_stream.h"
@@ -45,7 +46,7 @@ struct Connection {
     from = this->socket().remote_endpoint(error).address();
     // Who listens on "::" hears IPv4, too, in this form.
     if (from.is_v6() && from.to_v6().is_v4_mapped()) from = asio::ip::make_address_v4(asio::ip::v4_mapped, from.to_v6());
-    this->socket().set_option(tcp::no_delay(true), error);
+    std::ignore = this->socket().set_option(tcp::no_delay(true), error);
   }
   [[nodiscard]] tcp::socket& socket() { return stream.tcp().socket(); }
   void close() {
@@ -124,7 +125,7 @@ class HttpServer::Sockets {
     asio::post(loop_, [this] {
       is_stopped_ = true;
       Error error;
-      acceptor_.close(error);
+      std::ignore = acceptor_.close(error);
       for (const auto& one : connections_) one->close();
     });
     thread_.join();
@@ -203,7 +204,7 @@ class HttpServer::Sockets {
     Error error;
     one->stream.tcp().expires_after(std::chrono::seconds(2));
     if (one->stream.tls()) co_await one->stream.tls()->async_shutdown(quietly);
-    one->socket().shutdown(tcp::socket::shutdown_send, error);
+    std::ignore = one->socket().shutdown(tcp::socket::shutdown_send, error);
     std::vector<char> rest(piece_bytes);
     while (!error) {
       const auto [end, size] = co_await one->stream.tcp().async_read_some(asio::buffer(rest), quietly);

@@ -1,5 +1,7 @@
 #include "http/http_tls.h"
 
+#include <tuple>
+
 namespace caduceus {
 namespace {
 
@@ -12,7 +14,7 @@ Result<std::unique_ptr<ssl::context>> read_certificate(const HttpCertificate& fi
   SSL_CTX_set_options(context->native_handle(), SSL_OP_NO_RENEGOTIATION | SSL_OP_CIPHER_SERVER_PREFERENCE | SSL_OP_CLEANSE_PLAINTEXT);
   boost::system::error_code error;
   // OpenSSL would ask at a terminal. A service's key has no passphrase: its file's mode guards it.
-  context->set_password_callback([](std::size_t, ssl::context::password_purpose) { return std::string(); }, error);
+  std::ignore = context->set_password_callback([](std::size_t, ssl::context::password_purpose) { return std::string(); }, error);
   if (context->use_certificate_chain_file(files.chain.string(), error)) return failure(files.chain.string() + ": " + error.message());
   if (context->use_private_key_file(files.key.string(), ssl::context::pem, error))
     return failure(files.key.string() + ": " + error.message());
