@@ -7,6 +7,7 @@ cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_EXECUTABLE_SUFFIX .wasm)
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 find_program(CMAKE_CXX_COMPILER_LAUNCHER ccache)
 find_program(CMAKE_C_COMPILER_LAUNCHER ccache)
 find_program(WASM_OPT wasm-opt REQUIRED)
@@ -14,13 +15,19 @@ find_program(WASM_DIS wasm-dis REQUIRED)
 find_program(WASM_AS wasm-as REQUIRED)
 find_program(NODE node REQUIRED)
 include_directories(${root}/src ${root})
-add_compile_options(-Oz -flto -mbulk-memory -Wall -Wextra -Werror -Wno-missing-field-initializers -Wno-builtin-macro-redefined
-  "$<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions;-fno-rtti;-fno-c++-static-destructors;-fwhole-program-vtables;-fvirtual-function-elimination>")
+# Preset dev turns this off: each source is then compiled alone, and the module is neither optimised as a whole nor shrunk.
+option(CADUCEUS_TOGETHER "compile and optimise the module as a whole" ON)
+if(CADUCEUS_TOGETHER)
+  set(lto -flto)
+  set(whole_program -fwhole-program-vtables -fvirtual-function-elimination)
+endif()
+add_compile_options(-Oz ${lto} -mbulk-memory -Wall -Wextra -Werror -Wno-missing-field-initializers -Wno-builtin-macro-redefined
+  "$<$<COMPILE_LANGUAGE:CXX>:-fno-exceptions;-fno-rtti;-fno-c++-static-destructors;${whole_program}>")
 # A function with one caller is not inlined for that alone: short functions are much alike, and compress better.
 set(few_inlined -mllvm=-inline-threshold=-14980)
 add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:-fvisibility=hidden;${few_inlined}>")
 add_compile_definitions(NDEBUG __FILE__=__FILE_NAME__ JSON_NO_IO _LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST)
-add_link_options(-flto LINKER:--stack-first,-z,stack-size=1048576,--max-memory=1073741824)
+add_link_options(${lto} LINKER:--stack-first,-z,stack-size=1048576,--max-memory=1073741824)
 add_subdirectory(port)
 
 # wallet_unit(TARGET UNIT FOLDER/ NAME… FOLDER/ NAME…) compiles these sources of folders of src as one.
@@ -29,8 +36,10 @@ function(wallet_unit target unit)
   foreach(word IN LISTS ARGN)
     if(word MATCHES "/$")
       set(folder ${word})
-    else()
+    elseif(CADUCEUS_TOGETHER)
       string(APPEND text "#include \"src/${folder}${word}.cpp\"\n")
+    else()
+      target_sources(${target} PRIVATE ${root}/src/${folder}${word}.cpp)
     endif()
   endforeach()
   file(CONFIGURE OUTPUT ${unit}_unit.cpp CONTENT "${text}")
@@ -57,8 +66,7 @@ wallet_unit(core chains
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
-target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions,--wrap=strtod,--wrap=snprintf
-  LINKER:--wrap=strtoull,--wrap=strtoll,--wrap=strtoul)
+target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
 wallet_unit(linked member
   host/fhir/ names resource summary visits
   host/net/ address certificate_name
@@ -71,15 +79,19 @@ wallet_unit(linked member
 wallet_unit(linked patient
   client/patient/ access_report emergency_index own_records patient_dispute patient_grants patient_receipt patient_requests patient_status
     patient_summary patient_sync patient_visit record_content recovered_wallet recovery wallet wallet_backup
-  browser/ connection folder module numbers system words)
+  browser/ connection folder module system words)
 
-add_custom_command(OUTPUT wallet.wasm
-  COMMAND ${WASM_OPT} -Oz -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
-          -o small.wasm
-  COMMAND ${WASM_DIS} small.wasm -o small.wat
-  COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs small.wat ordered.wat
-  COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ordered.wat -o wallet.wasm
-  DEPENDS linked order_functions.mjs VERBATIM)
+if(CADUCEUS_TOGETHER)
+  add_custom_command(OUTPUT wallet.wasm
+    COMMAND ${WASM_OPT} -Oz -Oz -ocimfs 20 --low-memory-unused --zero-filled-memory --strip-debug --strip-producers $<TARGET_FILE:linked>
+            -o small.wasm
+    COMMAND ${WASM_DIS} small.wasm -o small.wat
+    COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/order_functions.mjs small.wat ordered.wat
+    COMMAND ${WASM_AS} --enable-bulk-memory --enable-mutable-globals --enable-sign-ext --enable-simd ordered.wat -o wallet.wasm
+    DEPENDS linked order_functions.mjs VERBATIM)
+else()
+  add_custom_command(OUTPUT wallet.wasm COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:linked> wallet.wasm DEPENDS linked VERBATIM)
+endif()
 add_custom_target(wallet DEPENDS wallet.wasm)
 
 add_subdirectory(${root}/test/browser test)

@@ -14,8 +14,6 @@ void CADUCEUS_IMPORT(take)(Byte* into);
 std::size_t CADUCEUS_IMPORT(read_log)();
 // Posts a frame to the door. Returns the size of the answer; or a status of HTTP as a negative number; or 0 without any.
 int CADUCEUS_IMPORT(post)(const char* to, std::size_t to_size, const Byte* frame, std::size_t size, int milliseconds);
-// Returns the value of a number of JSON.
-double CADUCEUS_IMPORT(number_of)(const char* text, std::size_t size);
 
 enum class Gift : int {
   log_entry,  // is appended to the log, and flushed

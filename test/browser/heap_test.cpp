@@ -1,4 +1,4 @@
-// Tests the module's allocator (src/browser/port/heap.c), on which all other tests here run, too.
+// Tests what the module relies on of wasi-libc's allocator, within the module's limit of memory.
 #include <gtest/gtest.h>
 
 #include <algorithm>

@@ -23,7 +23,7 @@ set(of_sodium core/ed25519/ref10/ed25519_ref10 generichash/blake2b/ref/blake2b-c
 list(TRANSFORM of_bearssl REPLACE ".+" ${bearssl}/src/\\0.c)
 list(TRANSFORM of_sodium REPLACE ".+" ${sodium}/crypto_\\0.c)
 
-add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/utils.c ${blst}/src/server.c bulk_memory.c heap.c keccak.cpp sodium.c)
+add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/utils.c ${blst}/src/server.c bulk_memory.c keccak.cpp sodium.c)
 target_include_directories(port SYSTEM PUBLIC . ${headers} ${bearssl}/inc ${blst}/bindings ${sodium}/include ${sodium}/include/sodium
                                        PRIVATE ${bearssl}/src ${sodium})
 # Their constant time is the compiler's within one source: nothing is optimised across them.
@@ -35,7 +35,6 @@ set_source_files_properties(${of_bearssl} keccak.cpp PROPERTIES COMPILE_OPTIONS 
 file(CONFIGURE OUTPUT ${headers}/emmintrin.h CONTENT "")
 set_source_files_properties(${sodium}/crypto_pwhash/argon2/argon2-fill-block-ssse3.c PROPERTIES COMPILE_OPTIONS "-O2;-msimd128"
   COMPILE_DEFINITIONS "HAVE_EMMINTRIN_H;HAVE_TMMINTRIN_H;sse2_64_32_H;fill_segment_ssse3=fill_segment_ref")
-set_source_files_properties(heap.c PROPERTIES COMPILE_OPTIONS -fno-builtin)  # or calloc() would be made to call itself
 set_source_files_properties(${blst}/src/server.c PROPERTIES COMPILE_OPTIONS "-Os;-fno-builtin")
 # sodium.c has functions in place of these.
 set_source_files_properties(${sodium}/crypto_core/ed25519/ref10/ed25519_ref10.c ${sodium}/crypto_pwhash/argon2/argon2.c ${sodium}/sodium/utils.c
