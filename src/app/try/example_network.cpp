@@ -34,7 +34,6 @@ FileDescriptor new_file(const std::filesystem::path& path) {
 
 using nlohmann::json;
 
-constexpr std::chrono::seconds ready_within{60};  // for a server to be ready
 // Ports, from the first one on.
 constexpr std::size_t first_hospital = 1, ports_a_hospital = 3, first_page = 20, door_offset = 21;
 
@@ -45,6 +44,18 @@ Result<json> parse_last_line(const std::string& name, std::string said) {
   auto parsed = json::parse(said.substr(said.rfind('\n') + 1), nullptr, false);
   if (!parsed.is_object()) return failure(name + " answered no JSON");
   return parsed;
+}
+
+// Tells a failure that a busy computer causes from one that would come again. Either the command has waited until its
+// own time-out, of which none is shorter than five seconds, or a hospital has, and refuses for that reason.
+bool is_for_lack_of_time(const Failure& why, std::chrono::steady_clock::duration took) {
+  const auto names = [&](Reject reason) { return why.message.find(name(reason)) != std::string::npos; };
+  return took >= std::chrono::seconds(5) || names(Reject::holders_too_few) || names(Reject::hospital_busy);
+}
+
+std::string link_in(const std::filesystem::path& file) {
+  const std::string text = text_in_file(file);
+  return text.substr(0, text.find('\n'));
 }
 
 }  // namespace
@@ -91,16 +102,20 @@ tl::unexpected<Failure> ChildProcess::last_words() const {
   return failure(path_.filename().string() + ": " + (words.empty() ? "it ended without a word" : words.substr(words.rfind('\n') + 1)));
 }
 
-Result<std::string> ChildProcess::first_line(std::chrono::seconds patience) {
-  const auto end = std::chrono::steady_clock::now() + patience;
-  while (std::chrono::steady_clock::now() < end && !is_interrupted()) {
+Result<std::string> ChildProcess::first_line() {
+  while (!is_interrupted()) {
     const bool is_over = has_ended();
     const std::string text = said();
     if (const std::size_t line = text.find('\n'); line != std::string::npos) return text.substr(0, line);
     if (is_over) return last_words();
     std::this_thread::sleep_for(turn);
   }
-  return failure(path_.filename().string() + ": it is not ready after " + std::to_string(patience.count()) + " s");
+  return failure("interrupted");
+}
+
+Result<void> ChildProcess::check() {
+  if (has_ended() && status_ != 0) return last_words();
+  return {};
 }
 
 Result<std::string> ChildProcess::finish() {
@@ -108,7 +123,7 @@ Result<std::string> ChildProcess::finish() {
     if (is_interrupted()) return failure("interrupted");
     std::this_thread::sleep_for(turn);
   }
-  if (status_ != 0) return last_words();
+  TRY_VOID(check());
   return said();
 }
 
@@ -123,8 +138,8 @@ void ChildProcess::stop() {
   }
 }
 
-Result<ExampleNetwork> ExampleNetwork::make(const std::filesystem::path& folder, std::uint16_t port) {
-  ExampleNetwork network(std::filesystem::absolute(folder), port);
+Result<ExampleNetwork> ExampleNetwork::make(const std::filesystem::path& folder, std::uint16_t port, OnBusy on_busy) {
+  ExampleNetwork network(std::filesystem::absolute(folder), port, std::move(on_busy));
   TRY_VOID(make_folder(network.path("done")));
   if (!std::filesystem::exists(network.path("passphrase"))) {
     SystemRandom random;
@@ -143,15 +158,35 @@ Result<void> ExampleNetwork::write_network() const {
   return write_durably(path("network.json"), as_bytes(all.dump(2) + "\n"), IfExists::replace);
 }
 
-// NOLINTNEXTLINE(readability-make-member-function-const): a command changes the network
+Result<json> ExampleNetwork::patiently(const std::function<Result<json>()>& work) {
+  static std::mutex mutex;  // several commands run at a time
+  while (true) {
+    const auto began = std::chrono::steady_clock::now();
+    Result<json> done = work();
+    if (done || ChildProcess::is_interrupted() || !is_for_lack_of_time(done.error(), std::chrono::steady_clock::now() - began)) return done;
+    {
+      const std::scoped_lock lock(mutex);
+      for (auto& [name, server] : servers_) TRY_VOID(server.check());
+      on_busy_(done.error());
+    }
+    std::this_thread::sleep_for(std::chrono::seconds(2));
+  }
+}
+
 Result<json> ExampleNetwork::call(std::vector<std::string> command) {
   static std::atomic<unsigned> number = 0;  // several run at a time
   command.emplace_back("--json");
   const std::string log = path("command-" + std::to_string(++number)).string();
-  TRY(ChildProcess process, ChildProcess::start(command, log));
-  TRY(std::string said, process.finish());
-  for (const char* const ending : {".log", ".err"}) std::filesystem::remove(log + ending);  // of one that failed they stay
-  return parse_last_line(command.front(), std::move(said));
+  return patiently([&]() -> Result<json> {
+    TRY(ChildProcess process, ChildProcess::start(command, log));
+    TRY(std::string said, process.finish());
+    for (const char* const ending : {".log", ".err"}) std::filesystem::remove(log + ending);  // of one that failed they stay
+    return parse_last_line(command.front(), std::move(said));
+  });
+}
+
+Result<json> ExampleNetwork::operate(const std::string& name, const std::string& operation, const json& input) {
+  return patiently([&] { return pages_.at(name).call(operation, input); });
 }
 
 Result<json> ExampleNetwork::run(const std::string& name, std::vector<std::string> command) {
@@ -165,7 +200,7 @@ Result<std::string> ExampleNetwork::serve(const std::string& name, std::vector<s
   append(command, words());
   TRY(ChildProcess process, ChildProcess::start(command, path(name)));
   servers_.emplace_back(name, std::move(process));
-  return servers_.back().second.first_line(ready_within);
+  return servers_.back().second.first_line();
 }
 
 Result<void> ExampleNetwork::once(const std::string& step, const std::function<Result<void>()>& work) {
@@ -282,18 +317,13 @@ Result<void> ExampleNetwork::invite(const std::string& name, const std::string& 
 }
 
 Result<std::string> ExampleNetwork::open_pages(const std::string& name, const std::string& party) {
-  if (party == "hospital") {
-    const auto there = std::ranges::find(servers_, name, &std::pair<std::string, ChildProcess>::first);
-    if (there == servers_.end()) return failure(name + " does not run");
-    TRY(const std::string line, there->second.first_line(ready_within));
-    std::ifstream file(json::parse(line, nullptr, false).value("page_link", ""));
-    std::string link;
-    std::getline(file, link);
-    return link;
+  if (party != "hospital") {
+    const std::size_t pages = port_ + first_page + servers_.size();
+    TRY(const std::string line, serve(name, {party, "serve", "--every", "2", "--port", std::to_string(pages)}));
+    TRY(PageClient client, PageClient::sign_in(json::parse(line, nullptr, false).value("page", ""), ChildProcess::is_interrupted));
+    pages_.emplace(name, std::move(client));
   }
-  const std::size_t pages = port_ + first_page + servers_.size();
-  TRY(const std::string line, serve(name, {party, "serve", "--every", "2", "--port", std::to_string(pages)}));
-  return json::parse(line, nullptr, false).value("page", "");
+  return link_in(path(name) / "page-link");  // each link works once, and this file has the next
 }
 
 std::string ExampleNetwork::chains() const { return "http://" + address(door_offset) + "/chain"; }

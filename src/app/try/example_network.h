@@ -20,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "app/try/page_client.h"
 #include "core/base/result.h"
 
 namespace caduceus {
@@ -33,14 +34,16 @@ class ChildProcess {
   [[nodiscard]] static Result<ChildProcess> start(const std::vector<std::string>& arguments, const std::filesystem::path& path);
 
   // Returns the first line that it says, for a server that says when it is ready. Errors: it ended before, and the
-  // message has its last words; it said nothing in time; interrupt().
-  [[nodiscard]] Result<std::string> first_line(std::chrono::seconds patience);
+  // message has its last words; interrupt().
+  [[nodiscard]] Result<std::string> first_line();
   // Waits for its end, and returns all that it said. Errors: its exit status is not 0, and the message is its own;
   // interrupt().
   [[nodiscard]] Result<std::string> finish();
   // Whoever waits for a process fails from now on. A signal handler may call it.
   static void interrupt() { is_interrupted_ = true; }
   [[nodiscard]] static bool is_interrupted() { return is_interrupted_; }
+  // Errors: it has ended with a status other than 0, and the message has its last words.
+  [[nodiscard]] Result<void> check();
   // Asks it to end, and waits; after a while it has to.
   void stop();
 
@@ -67,8 +70,11 @@ class ExampleNetwork {
  public:
   static constexpr std::array<std::string_view, 4> hospitals{"h1", "h2", "h3", "h4"};
 
+  // Hears of a command or an operation that failed because the computer is busy, and is tried again.
+  using OnBusy = std::function<void(const Failure& why)>;
+
   // Everybody listens on loopback, from `port` on. Errors: the folder cannot be made.
-  [[nodiscard]] static Result<ExampleNetwork> make(const std::filesystem::path& folder, std::uint16_t port);
+  [[nodiscard]] static Result<ExampleNetwork> make(const std::filesystem::path& folder, std::uint16_t port, OnBusy on_busy);
 
   [[nodiscard]] std::filesystem::path path(const std::string& name) const { return folder_ / name; }
 
@@ -87,6 +93,13 @@ class ExampleNetwork {
 
   // Runs a command in a member's folder, and returns its JSON. Errors: the command failed.
   [[nodiscard]] Result<nlohmann::json> run(const std::string& name, std::vector<std::string> command);
+  // Runs an operation, as "patient/sync", in the server of a member's web app, and returns its report. A command would
+  // lock the folder against that app. REQUIRES: open_pages(name). Errors: the operation failed.
+  [[nodiscard]] Result<nlohmann::json> operate(const std::string& name, const std::string& operation, const nlohmann::json& input);
+  // Uploads a file to that server, and returns its id.
+  [[nodiscard]] Result<std::string> upload(const std::string& name, const std::filesystem::path& file) {
+    return pages_.at(name).upload(file);
+  }
   // Does a step unless it was done, by this or an earlier run.
   [[nodiscard]] Result<void> once(const std::string& step, const std::function<Result<void>()>& work);
 
@@ -95,7 +108,10 @@ class ExampleNetwork {
                                              const std::function<Result<void>(const std::string&)>& work);
 
  private:
-  ExampleNetwork(std::filesystem::path folder, std::uint16_t port) : folder_(std::move(folder)), port_(port) {}
+  ExampleNetwork(std::filesystem::path folder, std::uint16_t port, OnBusy on_busy)
+      : folder_(std::move(folder)), port_(port), on_busy_(std::move(on_busy)) {}
+  // Repeats work for as long as it fails for lack of time, and no server has failed.
+  [[nodiscard]] Result<nlohmann::json> patiently(const std::function<Result<nlohmann::json>()>& work);
   [[nodiscard]] Result<nlohmann::json> call(std::vector<std::string> command);
   [[nodiscard]] Result<std::string> serve(const std::string& name, std::vector<std::string> command);
   [[nodiscard]] Result<void> write_network() const;
@@ -113,6 +129,8 @@ class ExampleNetwork {
 
   std::filesystem::path folder_;
   std::uint16_t port_;
+  OnBusy on_busy_;
+  std::map<std::string, PageClient> pages_;  // by member
   std::vector<std::pair<std::string, ChildProcess>> servers_;  // in the order of their start
 };
 

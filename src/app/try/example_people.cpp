@@ -99,30 +99,40 @@ Result<void> ExamplePeople::settle() {
   });
 }
 
-Result<void> ExamplePeople::exchange_letters(const std::string& patient, const std::string& doctor) {
-  TRY_VOID(network_.run(patient, {"patient", "sync"}));
-  TRY_VOID(network_.run(doctor, {"doctor", "sync"}));
-  TRY_VOID(network_.run(patient, {"patient", "sync"}));
+Result<json> ExamplePeople::as_patient(const std::string& operation, const json& input) {
+  return network_.operate(heroine, "patient/" + operation, input);
+}
+
+Result<json> ExamplePeople::as_doctor(const std::string& operation, const json& input) {
+  return network_.operate(emergency_doctor, "doctor/" + operation, input);
+}
+
+Result<void> ExamplePeople::exchange_letters(const std::function<Result<json>()>& sync_doctor) {
+  TRY_VOID(as_patient("sync", json::object()));
+  TRY_VOID(sync_doctor());
+  TRY_VOID(as_patient("sync", json::object()));
   return {};
 }
 
 // A doctor of another hospital asks, she says yes, and he reads.
 Result<void> ExamplePeople::consent() {
   const json& asked = all_->at("consented");
-  TRY(const json question, network_.run(emergency_doctor, {"doctor", "ask", "--patient", card(heroine), "--hospital", "h1", "--purpose",
-                                                           asked.at("purpose").get<std::string>(), "--words",
-                                                           asked.at("words").get<std::string>(), "--hours", "72", "--uses", "3"}));
-  TRY_VOID(exchange_letters(heroine, emergency_doctor));
-  TRY(const json records, network_.run(heroine, {"patient", "records"}));
+  TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
+  TRY(const json question, as_doctor("ask", {{"patient", patient},
+                                             {"hospital", "h1"},
+                                             {"purpose", asked.at("purpose")},
+                                             {"words", asked.at("words")},
+                                             {"hours", 72},
+                                             {"uses", 3}}));
+  TRY_VOID(exchange_letters([&] { return as_doctor("sync", json::object()); }));
+  TRY(const json records, as_patient("records", json::object()));
   std::string places;
   for (const json& record : records.at("records")) {
     if (record.at("hospital") == "h1") places += (places.empty() ? "" : ",") + record.at("place").get<std::string>();
   }
-  TRY(const json granted,
-      network_.run(heroine, {"patient", "grant", "--question", question.at("question").get<std::string>(), "--records", places}));
-  TRY_VOID(network_.run(emergency_doctor, {"doctor", "sync"}));
-  TRY_VOID(network_.run(emergency_doctor, {"doctor", "fetch", "--grant", granted.at("grant").get<std::string>(), "--out",
-                                           (network_.path(emergency_doctor) / "received" / "consented").string()}));
+  TRY(const json granted, as_patient("grant", {{"question", question.at("question")}, {"records", places}}));
+  TRY_VOID(as_doctor("sync", json::object()));
+  TRY_VOID(as_doctor("fetch", {{"grant", granted.at("grant")}, {"out", "consented"}}));
   return {};
 }
 
@@ -132,28 +142,29 @@ Result<void> ExamplePeople::ask_again() {
   TRY_VOID(network_.run(
       family_doctor, {"doctor", "ask", "--patient", card(heroine), "--hospital", "h2", "--purpose", asked.at("purpose").get<std::string>(),
                       "--words", asked.at("words").get<std::string>(), "--hours", "48"}));
-  return exchange_letters(heroine, family_doctor);
+  return exchange_letters([&] { return network_.run(family_doctor, {"doctor", "sync"}); });
 }
 
 // What was handed in is found once MED has it in a final block.
 Result<void> ExamplePeople::wait_for_index() {
   for (;;) {
-    TRY(const json synced, network_.run(heroine, {"patient", "sync"}));
+    TRY(const json synced, as_patient("sync", json::object()));
     if (synced.at("not_in_index") == 0) return {};
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
 }
 
 Result<void> ExamplePeople::have_emergency() {
-  const std::string scan = network_.path("eye.scan").string();
+  const std::filesystem::path scan = network_.path("eye.scan");
   TRY_VOID(draw_scan(scan));
-  TRY_VOID(network_.run(heroine, {"patient", "biometrics", "enrol", "--scan", scan, "--holder", "h1", "--holder", "h3"}));
-  TRY_VOID(network_.run(heroine, {"patient", "publish"}));
+  TRY(const std::string enrolled, network_.upload(heroine, scan));
+  TRY_VOID(as_patient("biometrics-enrol", {{"scan", json::array({enrolled})}, {"holder", json::array({"h1", "h3"})}}));
+  TRY_VOID(as_patient("publish", json::object()));
   TRY_VOID(wait_for_index());
-  TRY(const json opened,
-      network_.run(emergency_doctor, {"doctor", "emergency", "open", "--patient", card(heroine), "--scan", scan, "--reason", "1"}));
-  TRY_VOID(network_.run(emergency_doctor, {"doctor", "emergency", "read", "--case", opened.at("case").get<std::string>(), "--all", "--out",
-                                           (network_.path(emergency_doctor) / "received" / "emergency").string()}));
+  TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
+  TRY(const std::string scanned, network_.upload(emergency_doctor, scan));
+  TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", json::array({scanned})}, {"reason", "1"}}));
+  TRY_VOID(as_doctor("emergency-read", {{"case", opened.at("case")}, {"all", true}, {"out", "emergency"}}));
   return {};
 }
 

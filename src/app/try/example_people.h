@@ -18,6 +18,7 @@ class ExamplePeople {
   // Invites everybody, and has the doctors write their records.
   [[nodiscard]] Result<void> settle();
   // Does what takes a while, since records have to be on both chains: consent, and an emergency.
+  // REQUIRES: the pages of with_pages() are open.
   [[nodiscard]] Result<void> live();
 
   // Somebody whose pages are worth looking at.
@@ -35,8 +36,11 @@ class ExamplePeople {
   [[nodiscard]] Result<void> ask_again();
   [[nodiscard]] Result<void> wait_for_index();
   [[nodiscard]] Result<void> have_emergency();
-  // Lets a patient and a doctor hear of each other: a first letter takes both some turns.
-  [[nodiscard]] Result<void> exchange_letters(const std::string& patient, const std::string& doctor);
+  // Lets the patient and a doctor hear of each other: a first letter takes both some turns.
+  [[nodiscard]] Result<void> exchange_letters(const std::function<Result<nlohmann::json>()>& sync_doctor);
+  // Run an operation of the patient, and of the doctor, whose web apps are open.
+  [[nodiscard]] Result<nlohmann::json> as_patient(const std::string& operation, const nlohmann::json& input);
+  [[nodiscard]] Result<nlohmann::json> as_doctor(const std::string& operation, const nlohmann::json& input);
   [[nodiscard]] std::string card(const std::string& patient) const { return (network_.path(patient) / "card").string(); }
 
   ExampleNetwork& network_;

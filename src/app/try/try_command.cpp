@@ -95,7 +95,8 @@ Result<void> run_try(const TryOptions& options) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int /*number*/) { ChildProcess::interrupt(); });
   const Folder folder(options.directory);
   if (!options.json) std::cout << options.say(Phrase::try_begins) << '\n' << std::flush;
-  TRY(ExampleNetwork network, ExampleNetwork::make(folder.path(), options.port));
+  const auto say_busy = [&](const Failure& why) { std::cerr << "caduceus: " << options.say(Phrase::try_busy, {options.say(why)}) << '\n'; };
+  TRY(ExampleNetwork network, ExampleNetwork::make(folder.path(), options.port, say_busy));
   ExamplePeople people(network, language_of(options.language));
   TRY_VOID(step(options, Phrase::try_hospitals, [&] { return network.start(); }));
   TRY_VOID(step(options, Phrase::try_people, [&] { return people.settle(); }));

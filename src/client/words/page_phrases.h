@@ -185,4 +185,5 @@
     "以上均已发生。可用于自行模拟急诊的扫描文件：{0}")                                                                        \
   X(try_keeps, "{0} keeps everything: the same command goes on with it.", "全部内容保存在 {0}：再次运行同一命令即可继续。")   \
   X(try_ends, "Ctrl-C ends it.", "按 Ctrl-C 结束。")                                                                          \
+  X(try_busy, "the computer is busy, so this is tried again: {0}", "本机繁忙，正在重试：{0}")                                 \
   X(try_story_failed, "the story stopped: {0}", "情节中断：{0}")
