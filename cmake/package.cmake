@@ -38,6 +38,7 @@ if(NOT newest MATCHES "^caduceus \\(${PROJECT_VERSION}\\) ")
 endif()
 
 set(CPACK_GENERATOR DEB)
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_BINARY_DIR}/package_version.cmake)  # cmake/version.cmake writes it at every build
 set(CPACK_PACKAGE_NAME caduceus)
 set(CPACK_PACKAGE_CONTACT "Caduceus maintainers <maintainers@caduceus.invalid>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "medical records that patients share, with two blockchains")

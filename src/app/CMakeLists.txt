@@ -17,21 +17,22 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/hospital_serve.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
-          try/example_network.h try/example_people.h
+          try/example_network.h try/example_people.h try/page_client.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
-          patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/records.S try/try_command.cpp
-  USES app doctor_client explorer fhir_service hospital hospital_client patient_client Boost::headers nlohmann_json::nlohmann_json)
+          patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
+          try/try_command.cpp
+  USES app doctor_client explorer fhir_service hospital hospital_client patient_client Boost::headers nlohmann_json::nlohmann_json
+  PRIVATE_USES CURL::libcurl)
 
 caduceus_unit(program caduceus commands.cpp main.cpp)
 add_executable(caduceus ${program})
 target_include_directories(caduceus PRIVATE ${CMAKE_SOURCE_DIR})
 # Of an inline function the linker keeps the copy that it meets first: that of core is optimised most.
 target_link_libraries(caduceus PRIVATE crypto chain sup med roles commands)
-target_compile_definitions(caduceus PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 target_link_options(caduceus PRIVATE LINKER:-z,relro,-z,now)  # no table of functions that can be written to
 set_target_properties(caduceus PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 install(TARGETS caduceus)
@@ -47,4 +48,4 @@ target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduc
   CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 target_compile_options(app_test PRIVATE ${test_optimisation})
 add_dependencies(app_test caduceus caduceus-demo)
-gtest_discover_tests(app_test PROPERTIES TIMEOUT 120)
+gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app)

@@ -6,6 +6,7 @@
 #include "app/command_line.h"
 #include "app/commands.h"
 #include "app/terminal.h"
+#include "core/base/version.h"
 #include "core/crypto/openssl_check.h"
 #include "http/page_responses.h"
 
@@ -20,8 +21,11 @@ int main(int argc, char** argv) {
     return 1;
   }
   if (std::set<std::string_view>(argv + 1, argv + argc) == std::set<std::string_view>{"--version", "--json"}) {
-    caduceus::show(true, {{"version", "", CADUCEUS_VERSION}, {"wallet_sha256", "", caduceus::wallet_module_hash()}});
+    caduceus::show(true, {{"version", "", caduceus::release_version()},
+                          {"commit", "", caduceus::source_commit()},
+                          {"wallet_sha256", "", caduceus::wallet_module_hash()}});
     return 0;
   }
-  return caduceus::run_command_line(caduceus::all_commands(), "caduceus " CADUCEUS_VERSION, argc, argv);
+  const std::string version = std::string("caduceus ") + caduceus::release_version() + " (commit " + caduceus::source_commit() + ")";
+  return caduceus::run_command_line(caduceus::all_commands(), version, argc, argv);
 }

@@ -5,7 +5,6 @@ caduceus_library(fhir_service
   SOURCES consents.cpp fhir_answer.cpp fhir_chart.cpp fhir_reader.cpp fhir_request.cpp fhir_search.cpp fhir_server.cpp fhir_writer.cpp
           posted_records.cpp readable_records.cpp record_documents.cpp record_resources.cpp
   USES http doctor_client nlohmann_json::nlohmann_json)
-target_compile_definitions(fhir_service PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 
 caduceus_test(fhir_service
   SOURCES agent_resources_test.cpp fhir_request_test.cpp fhir_search_test.cpp record_resources_test.cpp

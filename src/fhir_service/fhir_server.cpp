@@ -3,6 +3,7 @@
 #include <array>
 
 #include "client/words/phrases.h"
+#include "core/base/version.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_request.h"
 #include "fhir_service/fhir_search.h"
@@ -126,7 +127,7 @@ FhirJson capability_statement(const std::string& base, Language language) {
           {"status", "active"},
           {"date", changed},
           {"kind", "instance"},
-          {"software", {{"name", "Caduceus"}, {"version", CADUCEUS_VERSION}}},
+          {"software", {{"name", "Caduceus"}, {"version", release_version()}}},
           {"implementation", {{"description", say(language, Phrase::fhir_what_it_is)}, {"url", base}}},
           {"fhirVersion", "4.0.1"},
           {"format", std::move(formats)},

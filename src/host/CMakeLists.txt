@@ -7,7 +7,6 @@ set(tables ${CMAKE_CURRENT_BINARY_DIR}/tables.json)
 if(NOT EXISTS ${r4}/fhir.schema.json)
   message(FATAL_ERROR "FHIR's schema is not there yet: run ./dev setup")
 endif()
-find_program(NODE node REQUIRED)
 add_custom_command(OUTPUT ${schema} ${tables}
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs ${r4} ${CMAKE_CURRENT_SOURCE_DIR}/fhir/versions.json ${schema} ${tables}
   DEPENDS ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs fhir/versions.json ${r4}/fhir.schema.json ${r4}/profiles-resources.json
@@ -30,7 +29,6 @@ caduceus_test(fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 
 find_library(ROCKSDB rocksdb REQUIRED)
-find_package(CURL 7.85 REQUIRED)
 find_package(pugixml REQUIRED)
 
 caduceus_library(store
@@ -53,7 +51,7 @@ caduceus_library(net
   HEADERS net/callers.h net/certificate.h net/client.h net/loopback.h net/tls_switchboard.h net/tls_transport.h net/transport.h
   SOURCES net/address.cpp net/callers.cpp net/certificate.cpp net/certificate_name.cpp net/client.cpp net/frame.cpp net/loopback.cpp
           net/tls_arrivals.cpp net/tls_connection.cpp net/tls_session.cpp net/tls_transport.cpp
-  USES door
+  USES door version
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_test(net

@@ -6,7 +6,6 @@ set(web ${CMAKE_SOURCE_DIR}/web)
 set(pages ${CMAKE_CURRENT_BINARY_DIR}/pages.packed)
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/style/*)
 file(GLOB page_settings CONFIGURE_DEPENDS ${web}/*.mjs ${web}/*.json ${web}/*.css ${web}/*.svg)
-find_program(NODE node REQUIRED)
 add_custom_command(OUTPUT ${pages}
   COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/pack_pages.mjs ${web} ${WALLET_MODULE} ${CMAKE_CURRENT_BINARY_DIR}/pages ${pages}
   DEPENDS pack_pages.mjs ${page_sources} ${page_settings} ${WALLET_MODULE} ${WALLET_WORDS} wallet_words
@@ -21,7 +20,6 @@ caduceus_library(http
           page_responses.cpp page_server.cpp page_service.cpp security_keys.cpp session_work.cpp
   USES operation runtime
   PRIVATE_USES Boost::headers OpenSSL::SSL OpenSSL::Crypto nlohmann_json::nlohmann_json)
-target_compile_definitions(http PRIVATE CADUCEUS_VERSION="${PROJECT_VERSION}")
 
 caduceus_test(http
   SOURCES api_test.cpp house_people_test.cpp house_server_test.cpp http_server_test.cpp page_server_test.cpp security_keys_test.cpp

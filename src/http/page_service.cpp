@@ -5,6 +5,7 @@
 
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
+#include "core/base/version.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "http/page_responses.h"
@@ -210,11 +211,11 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
   }
   if (request.path == "/api/v1/me") {
     const Identity& who = settings_.who;
-    json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", CADUCEUS_VERSION}};
+    json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
     if (settings_.is_in_house) me["house"] = true;
     return json_response(me);
   }
-  if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.party, CADUCEUS_VERSION));
+  if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.party, release_version()));
   if (request.path == "/api/v1/events") {
     HttpResponse response = HttpResponse::of(200, "text/event-stream", events_.greeting(request.header("last-event-id")));
     response.is_event_stream = request.method == "GET";

@@ -17,6 +17,7 @@
 #include "bench/share/share.h"
 #include "bench/sup/sup.h"
 #include "client/hospital/hospital_blobs.h"
+#include "core/base/version.h"
 
 namespace {
 
@@ -156,7 +157,7 @@ void add_bench_selfish(CLI::App& parent) {
 int run_lab(int argc, char** argv) {
   CLI::App app("The laboratory of Caduceus: benchmarks and the simulator. Not for users.", "caduceus-lab");
   app.footer("Example: caduceus-lab bench crypto --json --filter ibas.verify --seconds 5");
-  app.set_version_flag("--version", "caduceus-lab " CADUCEUS_VERSION);
+  app.set_version_flag("--version", std::string("caduceus-lab ") + caduceus::full_version());
   app.require_subcommand(0, 1);
 
   int status = 0;

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/network/consensus_keys.h"
@@ -120,6 +121,18 @@ void add_own_seat(const Desk& desk, const CommitteeChain& committees, Report& re
   if (warning) report.say("! " + *warning);
 }
 
+void add_versions(const Desk& desk, const CommitteeChain& committees, Report& report) {
+  const auto found = peer_versions(desk, committees);
+  nlohmann::json versions = nlohmann::json::object();
+  for (std::size_t place = 0; place < found.size(); ++place) {
+    const std::string& hospital = committees.newest().seats[place].hospital.name.value;
+    const std::optional<std::string>& version = found[place];
+    versions[hospital] = version ? nlohmann::json(*version) : nlohmann::json();
+    report.add({"", desk.say(Phrase::seat_version, {hospital}), version.value_or(desk.say(Phrase::seat_version_unknown))});
+  }
+  report.add({"versions", "", std::move(versions)});
+}
+
 Result<Report> members(Desk& desk, const NoInput& /*input*/) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   const Roster& roster = committees.newest();
@@ -132,6 +145,7 @@ Result<Report> members(Desk& desk, const NoInput& /*input*/) {
                 {"members", desk.say(Phrase::seat_members), names},
                 {"quorum", desk.say(Phrase::seat_quorum), needed},
                 {"faults", desk.say(Phrase::hospitals_that_may_lie), roster.committee->faults()}};
+  add_versions(desk, committees, report);
   add_own_seat(desk, committees, report);
   add_changes(desk, committees, report);
   nlohmann::json list = nlohmann::json::array();

@@ -194,6 +194,8 @@
   /* Who belongs to the consortium. */                                                                                                                                            \
   X(seat_epoch, "epoch of the committee", "委员会任期")                                                                                                                           \
   X(seat_members, "members", "成员")                                                                                                                                              \
+  X(seat_version, "version of {0}", "{0} 的版本")                                                                                                                                 \
+  X(seat_version_unknown, "unknown: its node does not answer", "未知：其节点无响应")                                                                                              \
   X(seat_quorum, "members that decide", "作出决定所需的成员数")                                                                                                                   \
   X(seat_rotates, "its key rotates on", "密钥轮换时间")                                                                                                                           \
   X(seat_approvals, "the members' approvals", "各成员的同意记录")                                                                                                                 \

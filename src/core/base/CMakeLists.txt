@@ -7,3 +7,11 @@ caduceus_library(base
   USES tl::expected)
 
 caduceus_test(base SOURCES codec_test.cpp identity_test.cpp rng_test.cpp USES base)
+
+# A target by itself, so that a new commit compiles one small file, and links only the programs that name their version.
+add_custom_target(look_up_version
+  COMMAND ${CMAKE_COMMAND} -D SOURCE=${CMAKE_SOURCE_DIR} -D RELEASE=${PROJECT_VERSION} -D OUT=${CMAKE_BINARY_DIR}
+          -P ${CMAKE_SOURCE_DIR}/cmake/version.cmake
+  BYPRODUCTS ${CMAKE_BINARY_DIR}/version.cpp ${CMAKE_BINARY_DIR}/package_version.cmake COMMENT "Looking up the commit" VERBATIM)
+caduceus_library(version HEADERS version.h SEPARATE ${CMAKE_BINARY_DIR}/version.cpp)
+add_dependencies(version look_up_version)

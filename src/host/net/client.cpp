@@ -226,6 +226,12 @@ Result<Bytes> Client::call(ByteView request, std::chrono::milliseconds timeout) 
 
 unsigned Client::protocol() const { return state_->session->purpose() == Purpose::client ? 2 : 1; }
 
+std::string Client::server_version() const {
+  const std::string& named = state_->session->server_version();
+  if (!named.empty()) return named;
+  return protocol() == 1 ? "0.1.0+799fa5b" : "0.1.0+4e68490";
+}
+
 Client::Traffic Client::traffic() const { return {state_->session->bytes_sent(), state_->session->bytes_received()}; }
 
 ByteView Client::server_certificate() const { return state_->server; }

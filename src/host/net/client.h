@@ -41,6 +41,9 @@ class Client {
 
   // Returns 1 if the server is of release 0.1.0, and knows no newer messages, and else 2.
   [[nodiscard]] unsigned protocol() const;
+  // Returns the version that the server says it runs, as full_version() writes it. The two releases that name none are
+  // told apart by their protocol.
+  [[nodiscard]] std::string server_version() const;
 
   // Traffic is what went over the network so far, with TLS and its handshake.
   struct Traffic {

@@ -5,6 +5,7 @@
 
 #include <future>
 
+#include "core/base/version.h"
 #include "test/net_world.h"
 
 namespace caduceus {
@@ -49,6 +50,13 @@ class client : public testing::Test {
   Bytes certificate;
   std::unique_ptr<TlsTransport> node;
 };
+
+TEST_F(client, learns_the_version_of_the_server) {
+  const auto with = options(enrol(world.authority, doctor(1)), server);
+  const auto connected = run([&] { return Client::connect(with, 30s); });
+  ASSERT_TRUE(connected) << connected.error().message;
+  EXPECT_EQ(connected->server_version(), full_version());
+}
 
 TEST_F(client, asks_and_is_answered) {
   Bytes request(3'000'000);

@@ -9,6 +9,8 @@
 #include <system_error>
 
 #include "core/base/check.h"
+#include "core/base/shown_text.h"
+#include "core/base/version.h"
 #include "core/door/x509.h"
 
 namespace caduceus {
@@ -22,6 +24,9 @@ constexpr std::array<std::string_view, 5> alpn_names{
     "\x11" "caduceus-client/1",
     "\x0f" "caduceus-door/1"};
 constexpr std::size_t read_at_once = 64 << 10;
+// A TLS extension from the range for private use. It is empty in the ClientHello, and the answer holds the server's version.
+constexpr unsigned version_extension = 0xffca;
+constexpr std::size_t longest_version = 64;
 
 TlsSession* session_of(BIO* bio) { return static_cast<TlsSession*>(BIO_get_data(bio)); }
 
@@ -67,6 +72,21 @@ int select_protocol(SSL* /*session*/, const unsigned char** out, unsigned char* 
   return SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
+int add_version(SSL* /*session*/, unsigned /*type*/, unsigned message, const unsigned char** out, std::size_t* out_size,
+                X509* /*certificate*/, std::size_t /*chain_index*/, int* /*alert*/, void* /*unused*/) {
+  const ByteView version = as_bytes(message == SSL_EXT_CLIENT_HELLO ? "" : full_version());
+  *out = version.data();
+  *out_size = version.size();
+  return 1;
+}
+
+int take_version(SSL* session, unsigned /*type*/, unsigned /*message*/, const unsigned char* in, std::size_t in_size, X509* /*certificate*/,
+                 std::size_t /*chain_index*/, int* /*alert*/, void* /*unused*/) {
+  if (SSL_is_server(session) == 0)
+    session_of(SSL_get_rbio(session))->set_server_version(shown_text(as_text({in, in_size}), longest_version));
+  return 1;
+}
+
 int on_certificate(X509_STORE_CTX* shown, void* /*unused*/) {
   const auto* const session = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(shown, SSL_get_ex_data_X509_STORE_CTX_idx()));
   return session_of(SSL_get_rbio(session))->judge(shown) ? 1 : 0;
@@ -104,6 +124,8 @@ Result<TlsContext> TlsContext::make(const TlsCredentials* credentials) {
   SSL_CTX_set_read_ahead(c, 1);
   SSL_CTX_set_default_read_buffer_len(c, read_at_once);
   SSL_CTX_set_alpn_select_cb(c, select_protocol, nullptr);
+  CHECK(SSL_CTX_add_custom_ext(c, version_extension, SSL_EXT_CLIENT_HELLO | SSL_EXT_TLS1_3_ENCRYPTED_EXTENSIONS, add_version, nullptr,
+                               nullptr, take_version, nullptr) == 1);
   if (credentials == nullptr) return TlsContext(std::move(context), {});
 
   const openssl::Key key = openssl::parse_key(credentials->key.expose());

@@ -69,6 +69,8 @@ class TlsSession {
   // These calls are for after the handshake.
   [[nodiscard]] Bytes certificate() const;  // the other side's; empty if it has none
   [[nodiscard]] std::optional<Purpose> purpose() const;
+  // Returns the version that the accepting side named: untrusted text, and empty from a release before 0.2.0.
+  [[nodiscard]] const std::string& server_version() const { return server_version_; }
 
   // Return how many bytes of TLS went over the network, with the handshake.
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
@@ -83,9 +85,11 @@ class TlsSession {
   [[nodiscard]] bool is_purpose_refused() const { return purpose_refused_; }
   [[nodiscard]] bool is_established() const { return SSL_is_init_finished(session_.get()) == 1; }
 
-  // OpenSSL calls these: for the socket, for each message of the handshake that came, and for the other side's certificate.
+  // OpenSSL calls these: for the socket, for each message of the handshake that came, and for the other side's certificate
+  // and version.
   int receive(char* into, std::size_t size);
   void count_message() { ++messages_; }
+  void set_server_version(std::string version) { server_version_ = std::move(version); }
   [[nodiscard]] bool judge(X509_STORE_CTX* shown);
   void append(ByteView bytes) { out_.insert(out_.end(), bytes.begin(), bytes.end()); }
 
@@ -107,6 +111,7 @@ class TlsSession {
   unsigned messages_ = 0;
   int socket_error_ = 0;
   std::string why_;
+  std::string server_version_;
   bool their_fault_ = false;
   bool purpose_refused_ = false;
 };

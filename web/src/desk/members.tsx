@@ -104,6 +104,11 @@ function since(hospital: string, { changes }: Membership): string {
   return say("with_new_key", { member, date: formatDate(last.time), epoch: last.epoch });
 }
 
+function describe(hospital: string, of: Membership): string {
+  const [member, version] = [since(hospital, of), of.versions[hospital]];
+  return version ? say("runs", { member, version }) : say("no_answer", { member });
+}
+
 function Seats({ of, ask }: Part) {
   const actions = (
     <>
@@ -116,7 +121,7 @@ function Seats({ of, ask }: Part) {
   );
   return (
     <Card title={say("hospitals")} actions={of.votes && actions}>
-      <Facts of={of.members.map((one) => [one === of.self ? say("this_one", { hospital: one }) : one, since(one, of)])} />
+      <Facts of={of.members.map((one) => [one === of.self ? say("this_one", { hospital: one }) : one, describe(one, of)])} />
     </Card>
   );
 }

@@ -67,6 +67,7 @@ export type SeatChange = { epoch: number; action: "join" | "rotate" | "leave" | 
 export type Membership = {
   epoch: number;
   members: string[];
+  versions: Record<string, string | null>; // by member; null: its node does not answer
   quorum: number;
   self: string;
   votes: boolean; // this hospital has a seat, and the key of it

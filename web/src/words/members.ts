@@ -14,6 +14,8 @@ export const { say, tell, table } = wordsOf({
   founder: ["A member from the beginning", "创始成员"],
   admitted: ["Admitted on {date} (epoch {epoch})", "{date} 获准加入（第 {epoch} 任期）"],
   with_new_key: ["{member}; a new key since {date} (epoch {epoch})", "{member}；{date} 起使用新密钥（第 {epoch} 任期）"],
+  runs: ["{member}. Version {version}", "{member}。版本 {version}"],
+  no_answer: ["{member}. Its node does not answer", "{member}。其节点无响应"],
   changes: ["What has changed ({n})", "历次变更（{n}）"],
   which: ["Which hospital?", "哪家医院？"],
   choose: ["Choose…", "请选择…"],

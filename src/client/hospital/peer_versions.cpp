@@ -1,0 +1,26 @@
+#include "client/hospital/peer_versions.h"
+
+#include <future>
+
+#include "host/net/client.h"
+
+namespace caduceus {
+
+std::vector<std::optional<std::string>> peer_versions(const Desk& desk, const CommitteeChain& committees) {
+  const Network network = desk.network().of(committees, desk.self());
+  const auto ask = [&](const Identity& hospital) -> std::optional<std::string> {
+    const auto address = network.records_of(hospital);
+    if (!address) return std::nullopt;
+    const auto client = Client::connect({*address, desk.member().credentials(), Subject(hospital)}, std::chrono::seconds(3));
+    return client ? std::optional(client->server_version()) : std::nullopt;
+  };
+  std::vector<std::future<std::optional<std::string>>> asked;
+  asked.reserve(committees.newest().seats.size());
+  for (const Seat& seat : committees.newest().seats) asked.push_back(std::async(std::launch::async, ask, seat.hospital));
+  std::vector<std::optional<std::string>> versions;
+  versions.reserve(asked.size());
+  for (auto& one : asked) versions.push_back(one.get());
+  return versions;
+}
+
+}  // namespace caduceus
