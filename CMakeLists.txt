@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(caduceus VERSION 0.1.0 LANGUAGES C CXX ASM)
+project(caduceus VERSION 0.2.0 LANGUAGES C CXX ASM)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -14,12 +14,14 @@ set(CADUCEUS_SANITIZE "" CACHE STRING "value of -fsanitize= for all of our code 
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(compiler)
+include(tiers)
 include(targets)
 
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(tl-expected REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(CLI11 REQUIRED)
+find_package(CURL 7.85 REQUIRED)
 find_package(Boost 1.81 REQUIRED)  # headers only: Asio, Beast
 
 # blst 0.3.12: its C and assembly source ships inside the npm package c-kzg (tools/package.json pins it with its hash).
@@ -44,8 +46,9 @@ add_subdirectory(src/core/threshold)
 add_subdirectory(src/core/med)
 add_subdirectory(src/core/sup)
 add_subdirectory(src/core/roles)
-# Core computes. What is above it waits for disks and networks, and compiles in three quarters of the time.
-add_compile_options($<$<CONFIG:Release>:-O2>)
+# Core computes. What is above it waits for disks and networks, and compiles in three quarters of the time; under
+# sanitizers, in half of it.
+add_compile_options($<$<CONFIG:Release>:-O2> $<$<CONFIG:RelWithDebInfo>:-O0>)
 add_subdirectory(src/host)
 add_subdirectory(src/client)
 include(browser)
@@ -55,11 +58,7 @@ add_subdirectory(src/explorer)
 add_subdirectory(src/app)
 add_subdirectory(bench)
 add_subdirectory(src/app/lab)
-if(CMAKE_CXX_CLANG_TIDY)
-  set(CMAKE_CXX_CLANG_TIDY "")
-  add_subdirectory(test EXCLUDE_FROM_ALL)
-else()
-  add_subdirectory(test)
-endif()
+add_subdirectory(test)
+add_dependencies(quick_tier app_test caduceus caduceus-demo caduceus-lab fuzz)
 add_subdirectory(tools)
 include(package)

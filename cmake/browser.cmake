@@ -5,6 +5,7 @@ set(WALLET_MODULE ${browser}/wallet.wasm)
 ExternalProject_Add(wallet_module
   SOURCE_DIR ${CMAKE_SOURCE_DIR}/src/browser BINARY_DIR ${browser}
   CMAKE_ARGS --toolchain ${CMAKE_SOURCE_DIR}/src/browser/toolchain.cmake --no-warn-unused-cli -DCMAKE_C_FLAGS= -DCMAKE_CXX_FLAGS= -DCMAKE_EXE_LINKER_FLAGS=
+             -DCADUCEUS_TOGETHER=${CADUCEUS_TOGETHER}
   BUILD_COMMAND ${CMAKE_COMMAND} --build . --target wallet
   BUILD_ALWAYS ON BUILD_BYPRODUCTS ${WALLET_MODULE} USES_TERMINAL_BUILD ON INSTALL_COMMAND "")
 
@@ -22,9 +23,8 @@ endforeach()
 add_custom_target(wallet_words DEPENDS ${WALLET_WORDS})
 
 # Core's vectors and unit tests, compiled as the module is.
-if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT CMAKE_CXX_CLANG_TIDY)
+if(CMAKE_BUILD_TYPE STREQUAL Release)
   add_custom_target(wallet_tests ALL COMMAND ${CMAKE_COMMAND} --build ${browser} --target tests DEPENDS wallet_module USES_TERMINAL)
-  add_test(NAME browser.core COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/run.mjs ${browser}/test/tests.wasm
-    --gtest_filter=-vault.biometrics_*)
-  set_tests_properties(browser.core PROPERTIES TIMEOUT 900)
+  caduceus_check(browser.core SLICE webassembly
+    COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/test/browser/run.mjs ${browser}/test/tests.wasm --gtest_filter=-vault.biometrics_*)
 endif()

@@ -1,7 +1,7 @@
 # One target a folder. Its CMakeLists.txt, or that of the folder above, says what it holds and what it may use:
 #
 #   caduceus_library(crypto HEADERS … SOURCES … [SEPARATE …] USES base PRIVATE_USES blst)
-#   caduceus_test(crypto SOURCES … USES … [DEFINES …] [RUN_SERIAL])
+#   caduceus_test(crypto SOURCES … USES … [DEFINES …])
 
 include(GoogleTest)
 find_package(GTest REQUIRED)
@@ -33,12 +33,9 @@ endfunction()
 
 # Most of the time to compile a source goes into headers and templates that it shares with its neighbours, so the sources
 # of a target are compiled as one. In a target one name means one thing, unnamed namespaces included; a source that has to
-# be an object by itself is SEPARATE. With -DCADUCEUS_TOGETHER=OFF each is compiled alone, which is quicker after a change
-# of one; clang-tidy wants it so, too.
+# be an object by itself is SEPARATE. In preset dev each is compiled alone, which is quicker after a change of one;
+# clang-tidy wants it so, too.
 option(CADUCEUS_TOGETHER "compile the sources of a target as one" ON)
-if(CMAKE_CXX_CLANG_TIDY)
-  set(CADUCEUS_TOGETHER OFF)
-endif()
 
 function(caduceus_library name)
   cmake_parse_arguments(ARG "" "" "HEADERS;SOURCES;SEPARATE;USES;PRIVATE_USES" ${ARGN})
@@ -59,18 +56,9 @@ function(caduceus_library name)
   target_link_libraries(${name} ${kind} ${ARG_USES} caduceus_flags)
 endfunction()
 
-# A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME. RUN_SERIAL: one that nothing else
-# runs beside.
+# A GoogleTest executable NAME_test; every test in it is a ctest of its own, with the label NAME, in the quick tier.
 function(caduceus_test name)
-  # clang-tidy looks at what is shipped and at the benchmarks; tests have the compilers' warnings and the sanitizers.
-  if(CMAKE_CXX_CLANG_TIDY)
-    return()
-  endif()
-  cmake_parse_arguments(ARG "RUN_SERIAL" "" "SOURCES;USES;DEFINES" ${ARGN})
-  set(alone)
-  if(ARG_RUN_SERIAL)
-    set(alone RUN_SERIAL TRUE)
-  endif()
+  cmake_parse_arguments(ARG "" "" "SOURCES;USES;DEFINES" ${ARGN})
   set(sources)
   caduceus_unit(sources ${name}_test ${ARG_SOURCES})
   add_executable(${name}_test ${sources})
@@ -78,5 +66,6 @@ function(caduceus_test name)
   target_include_directories(${name}_test PRIVATE ${CMAKE_SOURCE_DIR})
   target_compile_definitions(${name}_test PRIVATE ${ARG_DEFINES})
   target_compile_options(${name}_test PRIVATE ${test_optimisation})
-  gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS ${name} ${alone})
+  gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS ${name})
+  add_dependencies(quick_tier ${name}_test)
 endfunction()

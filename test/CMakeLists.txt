@@ -64,17 +64,15 @@ add_library(consortium STATIC node/consortium.cpp)
 target_link_libraries(consortium PUBLIC sup net sup_world caduceus_flags)
 
 add_subdirectory(e2e)
+add_subdirectory(compat)
 add_subdirectory(sim)
 
 # On a real Ceph cluster, which tools/ceph/cluster.sh starts for it. Skipped where Debian's packages of it are not installed: ./dev test --ceph does.
-if(NOT CMAKE_CXX_CLANG_TIDY)
-  caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cpp node/record_store_cases.cpp
-    store/blob_store_cases.cpp)
-  add_executable(ceph_test ${of_ceph})
-  target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk caduceus_flags GTest::gtest_main)
-  target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
-  target_compile_definitions(ceph_test PRIVATE CADUCEUS_CEPH_SCRIPT="${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh")
-  target_compile_options(ceph_test PRIVATE ${test_optimisation})
-  add_test(NAME ceph.cluster COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- $<TARGET_FILE:ceph_test>)
-  set_tests_properties(ceph.cluster PROPERTIES TIMEOUT 1200 LABELS "long;ceph" RUN_SERIAL TRUE SKIP_RETURN_CODE 77)
-endif()
+caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cpp node/record_store_cases.cpp
+  store/blob_store_cases.cpp)
+add_executable(ceph_test ${of_ceph})
+target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk caduceus_flags GTest::gtest_main)
+target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
+target_compile_definitions(ceph_test PRIVATE CADUCEUS_CEPH_SCRIPT="${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh")
+target_compile_options(ceph_test PRIVATE ${test_optimisation})
+caduceus_check(ceph.cluster SLICE ceph ALONE COMMAND ${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh run -- $<TARGET_FILE:ceph_test>)

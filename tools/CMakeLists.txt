@@ -1,5 +1,4 @@
 # The rules of the house (tools/house_check.mjs) are a test like any other, and so is that the check can fail.
-find_program(NODE node REQUIRED)
 add_test(NAME house.rules COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/house_check.mjs --build ${CMAKE_BINARY_DIR})
 add_test(NAME house.check_can_fail COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/house_check.mjs --self-test)
 # What code and docs cite of the specification stands there.

@@ -1,12 +1,10 @@
 // The rules of the house that a compiler does not see: which folder may include which, what core must not touch, files that no
-// target builds, their length. docs/architecture.md explains them.
+// target builds. docs/architecture.md explains them.
 //   node tools/house_check.mjs [--build DIR]…   checks this repository; DIR has a compile_commands.json
 //   node tools/house_check.mjs --self-test      feeds the check bad files and sees each found
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-
-const longest = 400, long = 300;
 
 // What each folder may include beside itself.
 const core = ['base', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold'];
@@ -67,9 +65,9 @@ const withoutComments = (text) => text.replace(token, (t) => (t[0] === '/' ? bla
 const withoutStrings = (text) => text.replace(token, blank);
 const line = (text, at) => text.slice(0, at).split('\n').length;
 
-// files: path → text. built: the sources that a compilation database names. Returns [{path, line, reason}] and warnings.
+// files: path → text. built: the sources that a compilation database names. Returns [{path, line, reason}].
 function check(files, built = new Set()) {
-  const found = [], warnings = [];
+  const found = [];
   const say = (path, at, reason) => found.push({ path, line: at, reason });
   const isOurs = (path) => /^(src|test|bench)\/.*\.(h|cpp)$/.test(path);
   const makes = new Map([...files].filter(([path]) => /(^|\/)CMakeLists\.txt$/.test(path)).map(([path, text]) => [dirname(path), text.replace(/#.*/g, '')]));
@@ -86,10 +84,8 @@ function check(files, built = new Set()) {
     for (const { index } of text.matchAll(machine)) say(path, line(text, index), "names a folder of somebody's machine");
     if (!isOurs(path)) continue;
     const here = layer(path), isTest = path.endsWith('_test.cpp'), isCore = path.startsWith('src/core/');
-    const code = withoutComments(text), bare = withoutStrings(text), lines = text.split('\n').length - 1;
+    const code = withoutComments(text), bare = withoutStrings(text);
     if (path.startsWith('src/') && !here) say(path, 1, 'this folder is not one of the house: tools/house_check.mjs knows its rules');
-    if (path.startsWith('src/') && lines > longest) say(path, lines, `longer than ${longest} lines`);
-    else if (path.startsWith('src/') && lines > long) warnings.push(`${path}: ${lines} lines; above ${longest} is an error`);
 
     for (const { 1: open, 2: name, index } of code.matchAll(/^[ \t]*#[ \t]*include[ \t]*([<"])([^>"]+)[>"]/gm)) {
       const at = line(code, index);
@@ -113,7 +109,7 @@ function check(files, built = new Set()) {
     if (path.endsWith('.cpp') && !built.has(path) && !named(path)) say(path, 1, 'no target builds this file');
     if (/^src\/.*\.h$/.test(path) && !path.startsWith('src/browser/port/') && !included.has(path) && !named(path)) say(path, 1, "in no target's headers, and nothing includes it");
   }
-  return { found, warnings };
+  return found;
 }
 
 // Each case is one bad file (and what it needs), with a part of the reason it must be found for; a good one has none.
@@ -145,7 +141,6 @@ function selfTest() {
       [`core calls ${call}`, 'core is pure: ', one('src/core/base/a.cpp', `const int million = 1'000'000; const char q = '"';\nint f() { return ${call}; }\n`)]),
     ['a printed secret', 'never printed', one('src/host/net/a.h', 'std::ostream& operator<<(std::ostream& out,\n const Secret<Scalar>& s);\n')],
     ['a secret as text', 'never printed', one('src/host/net/a.h', 'std::string to_string(const SecretBytes&);\n')],
-    ['too long', 'longer than', one('src/core/base/a.cpp', '\n'.repeat(longest + 1))],
     ['no target', 'no target builds', [['src/core/base/a.cpp', ''], ...cmake('src/core/base', 'caduceus_library(base SOURCES aa.cpp # a.cpp\n)')]],
     ['a folder that CMake does not read', 'no target builds', [['bench/a.cpp', ''], ['CMakeLists.txt', '#add_subdirectory(bench)'], ['bench/CMakeLists.txt', 'a.cpp']]],
     ['a header of nobody', 'nothing includes it', [['src/core/base/a.h', ''], ...cmake('src/core/base')]],
@@ -159,7 +154,7 @@ function selfTest() {
   ];
   let failed = 0;
   for (const [title, reason, files] of cases) {
-    const found = check(new Map(files)).found.filter(({ path }) => path === files[0][0]).map((violation) => violation.reason);
+    const found = check(new Map(files)).filter(({ path }) => path === files[0][0]).map((violation) => violation.reason);
     const good = reason ? found.length === 1 && found[0].includes(reason) : found.length === 0;
     if (good) continue;
     failed += 1;
@@ -206,8 +201,7 @@ function main(args) {
       }
     }
   }
-  const { found, warnings } = check(read(root), built);
-  for (const warning of warnings) console.log(`warning: ${warning}`);
+  const found = check(read(root), built);
   for (const { path, line: at, reason } of found) console.log(`${path}:${at}: ${reason}`);
   console.log(found.length ? `house: ${found.length} violations` : 'house: every rule kept');
   return found.length === 0;

@@ -36,13 +36,15 @@ add_custom_command(OUTPUT ${corpus}.made
   DEPENDS corpus.tar.xz make_corpus VERBATIM)
 add_custom_target(fuzz_corpus DEPENDS ${corpus}.made)
 
-# The ctest fuzz.NAME of each target NAME: its seeds and mutants of them, RUNS in all.
+# Each target NAME has two tests. fuzz.NAME, in the quick tier, runs its seeds; fuzz.NAME.mutants goes on until there were RUNS.
 function(caduceus_fuzz_targets runs)
+  if(CADUCEUS_FUZZ)
+    return()
+  endif()
   foreach(name ${ARGN})
-    if(NOT CADUCEUS_FUZZ)
-      add_test(NAME fuzz.${name} COMMAND fuzz -runs=${runs} ${corpus}/${name})
-      set_tests_properties(fuzz.${name} PROPERTIES ENVIRONMENT FUZZ=${name} TIMEOUT 900 LABELS fuzz)
-    endif()
+    caduceus_check(fuzz.${name} COMMAND fuzz -runs=0 -seed=1 ${corpus}/${name})
+    caduceus_check(fuzz.${name}.mutants SLICE mutants SEEDED COMMAND $<TARGET_FILE:fuzz> -runs=${runs} -seed=@SEED@ ${corpus}/${name})
+    set_tests_properties(fuzz.${name} fuzz.${name}.mutants PROPERTIES ENVIRONMENT FUZZ=${name})
   endforeach()
 endfunction()
 

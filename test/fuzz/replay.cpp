@@ -1,5 +1,5 @@
-// The main() of `fuzz` where libFuzzer is not linked: FUZZ=NAME fuzz -runs=N FOLDER. It hands the target the seeds in FOLDER, then mutants of
-// them until there were N runs, the same ones each time. So every compiler builds and runs the targets, and what was once found stays found.
+// The main() of `fuzz` where libFuzzer is not linked: FUZZ=NAME fuzz -runs=N -seed=S FOLDER. It hands the target the seeds in FOLDER, then
+// mutants of them until there were N runs, the same ones for the same S. So every compiler builds and runs the targets, and what was once found stays found.
 #include <algorithm>
 #include <charconv>
 #include <cstdio>
@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iterator>
 #include <memory>
+#include <optional>
 
 #include "core/base/check.h"
 #include "core/base/rng.h"
@@ -38,6 +39,15 @@ Bytes mutant_of(const Bytes& seed) {
   return mutant;
 }
 
+// Reads the number of an argument like "-runs=300".
+std::optional<std::uint64_t> number_after(std::string_view option, std::string_view argument) {
+  if (!argument.starts_with(option)) return std::nullopt;
+  argument.remove_prefix(option.size());
+  std::uint64_t number = 0;
+  if (std::from_chars(argument.data(), argument.data() + argument.size(), number).ec != std::errc()) return std::nullopt;
+  return number;
+}
+
 void run(const Bytes& input) {
   fuzz::accepted = false;
   // A copy of exactly the input's size, so that ASan sees each byte read beyond it.
@@ -61,15 +71,14 @@ extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, st
 
 int main(int count, char** arguments) {
   LLVMFuzzerInitialize(&count, &arguments);
-  constexpr std::string_view option = "-runs=";
-  const std::string_view runs = count == 3 ? arguments[1] : "";
-  std::size_t wanted = 0;
-  if (!runs.starts_with(option) || std::from_chars(runs.data() + option.size(), runs.data() + runs.size(), wanted).ec != std::errc()) {
-    std::fprintf(stderr, "use: FUZZ=NAME fuzz -runs=N FOLDER (this build has no libFuzzer, whose options preset asan takes)\n");
+  const auto wanted = number_after("-runs=", count == 4 ? arguments[1] : ""), seed = number_after("-seed=", count == 4 ? arguments[2] : "");
+  if (!wanted || !seed) {
+    std::fprintf(stderr, "use: FUZZ=NAME fuzz -runs=N -seed=S FOLDER (this build has no libFuzzer, whose options preset asan takes)\n");
     return 2;
   }
+  rng() = SeededRng(*seed);
   std::vector<std::filesystem::path> paths;
-  for (const auto& entry : std::filesystem::directory_iterator(arguments[2])) paths.push_back(entry.path());
+  for (const auto& entry : std::filesystem::directory_iterator(arguments[3])) paths.push_back(entry.path());
   std::ranges::sort(paths);
 
   std::vector<Bytes> seeds;
@@ -83,7 +92,7 @@ int main(int count, char** arguments) {
   }
   CHECK(!seeds.empty());
   std::size_t accepted = 0, mutants = 0;
-  for (; seeds.size() + mutants < wanted; ++mutants) {
+  for (; seeds.size() + mutants < *wanted; ++mutants) {
     run(mutant_of(seeds[mutants % seeds.size()]));
     accepted += fuzz::accepted ? 1U : 0U;
   }

@@ -10,10 +10,8 @@ target_link_libraries(secret_flow PRIVATE crypto hospital_roles threshold_world 
 target_include_directories(secret_flow PRIVATE ${CMAKE_SOURCE_DIR})
 
 set(watch ${VALGRIND} -q --error-exitcode=9 --suppressions=${CMAKE_CURRENT_SOURCE_DIR}/libraries.supp $<TARGET_FILE:secret_flow>)
-add_test(NAME secrets.no_branch_or_index COMMAND ${watch})
+caduceus_check(secrets.no_branch_or_index SLICE secrets TIMEOUT 3600 COMMAND ${watch})
 # A checker that cannot fail is none: each has to end with valgrind's exit code.
 foreach(plant branch index public_product)
-  add_test(NAME secrets.finds_planted_${plant} COMMAND sh -c "\"$@\"; test $? -eq 9" sh ${watch} --plant ${plant})
-  set_tests_properties(secrets.finds_planted_${plant} PROPERTIES LABELS secrets TIMEOUT 900)
+  caduceus_check(secrets.finds_planted_${plant} SLICE secrets COMMAND sh -c "\"$@\"\ntest $? -eq 9" sh ${watch} --plant ${plant})
 endforeach()
-set_tests_properties(secrets.no_branch_or_index PROPERTIES LABELS secrets TIMEOUT 1800)

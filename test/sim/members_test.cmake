@@ -1,5 +1,5 @@
 # With the fault `members` all seeds end well, and committees really change: in every way, and several times in a run.
-execute_process(COMMAND ${LAB} sim sup --seeds 200 --members on --ledger counting --json OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+execute_process(COMMAND ${LAB} sim sup --seed ${SEED} --seeds 200 --members on --ledger counting --json OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
 if(NOT code EQUAL 0)
   message(FATAL_ERROR "exit code ${code}\n${out}${error}")
 endif()

@@ -1,27 +1,23 @@
-# A planted bug is found within 1,000 seeds, or as many as SEEDS says: as a broken rule, or as something that stops. Without it the same seed ends
-# well: it was the bug that was found. LIKELY is a seed that is tried before all others.
-if(NOT SEEDS)
-  set(SEEDS 1000)
-endif()
-set(search ${LAB} sim ${CHAIN} --stop --plant ${PLANT} ${WHERE})
-set(code 0)
-if(LIKELY)
-  # Of one seed alone the laboratory prints another report than is read below.
-  execute_process(COMMAND ${search} --seed ${LIKELY} --seeds 2 --jobs 1 OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
-endif()
+# An injected bug is found: as a broken rule, or as something that stops. Without it the same seed ends well, so it was the
+# bug that was found. SEED has found it before. When a change of the simulated code makes that seed miss, 1,000 are searched.
+separate_arguments(WHERE)
+set(simulate ${LAB} sim ${CHAIN} ${WHERE})
+execute_process(COMMAND ${simulate} --plant ${PLANT} --seed ${SEED} --json OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
 if(code EQUAL 0)
-  execute_process(COMMAND ${search} --seeds ${SEEDS} OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+  execute_process(COMMAND ${simulate} --plant ${PLANT} --seeds 1000 --stop --json OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
 endif()
-message("${out}${error}")
-# What report_seeds.cpp prints: a usage error's exit code is 2, too.
-if(NOT code MATCHES "^[23]$" OR NOT out MATCHES "[1-9][0-9]* (without progress|broke safety)")
-  message(FATAL_ERROR "${PLANT} was not found: exit code ${code}")
+# A usage error's exit code is 2, too, but it prints no report.
+if(NOT code MATCHES "^[23]$" OR NOT out MATCHES "([^\n]+)\n$")
+  message(FATAL_ERROR "${PLANT} was not found: exit code ${code}\n${error}")
 endif()
-if(NOT out MATCHES "seed ([0-9]+):")
-  message(FATAL_ERROR "no seed is named")
+set(report "${CMAKE_MATCH_1}")
+string(JSON seed GET "${report}" seed)
+string(JSON why GET "${report}" why)
+message("seed ${seed}: ${why}")
+if(NOT seed EQUAL SEED)
+  message("seed ${SEED} no longer finds ${PLANT}: write ${seed} in its place in test/sim/CMakeLists.txt")
 endif()
-set(seed ${CMAKE_MATCH_1})
-execute_process(COMMAND ${LAB} sim ${CHAIN} --seed ${seed} ${WHERE} OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
+execute_process(COMMAND ${simulate} --seed ${seed} OUTPUT_VARIABLE out ERROR_VARIABLE error RESULT_VARIABLE code)
 if(NOT code EQUAL 0)
   message(FATAL_ERROR "seed ${seed} fails without ${PLANT}, too: exit code ${code}\n${out}${error}")
 endif()

@@ -75,7 +75,7 @@ run_fuzzers() {
 # in CI it gets only what other tests leave of the processor.
 start_fuzzer() {
   FUZZ=$1 UBSAN_OPTIONS=print_stacktrace=1 ASAN_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer \
-    "$fuzz_build/test/fuzz/$fuzz_program" -runs="$2" -timeout=300 -rss_limit_mb=2048 -print_final_stats=1 -print_funcs=0 -create_missing_dirs=1 \
+    "$fuzz_build/test/fuzz/$fuzz_program" -runs="$2" -seed="${CADUCEUS_SEED:-0}" -timeout=300 -rss_limit_mb=2048 -print_final_stats=1 -print_funcs=0 -create_missing_dirs=1 \
     -artifact_prefix="$fuzz_build/crashes/$1-" "$fuzz_build/learned/$1" "$fuzz_seeds/$1" >"$fuzz_build/log/$1.log" 2>&1 </dev/null &
   running[$!]=$1
 }

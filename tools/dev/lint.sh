@@ -1,12 +1,12 @@
 # shellcheck shell=bash
-# Formatting, rules, scripts, clang-tidy. Sourced by ./dev.
+# Formatting, architecture rules, scripts, types, and the linters of new files. Sourced by ./dev.
 
 run_lint() {
-  local fix=false quick=false code=() sources=() failed=() packages=() file
+  local fix=false what=all base code=() linted=() scripts=() failed=() file
   while [[ ${1-} == -* ]]; do
     case $1 in
       --fix) fix=true ;;
-      --quick) quick=true ;;
+      --quick | --changed) what=${1#--} ;;
       *) die "unknown option $1: ./dev lint --help" ;;
     esac
     shift
@@ -14,53 +14,68 @@ run_lint() {
   for file; do [[ -f $file ]] || die "no file $file"; done
   setup
   install_missing "${clang_packages[@]}"
-  if (($# > 0)); then code=("$@"); else mapfile -t code < <(find src test bench \( -name '*.cpp' -o -name '*.h' \) 2>/dev/null | sort); fi
+  if (($# > 0)); then linted=("$@"); else mapfile -t linted < <(new_files); fi
+  mapfile -t code < <(if (($# > 0)); then printf '%s\n' "$@"; else find src test bench; fi | grep -E '\.(cpp|h)$' | sort)
+  mapfile -t scripts < <(printf '%s\n' "${linted[@]}" | grep -E '\.(mjs|js|ts|tsx)$')
   if $fix; then
-    clang-format-19 -i "${code[@]}"
+    ((${#code[@]} == 0)) || clang-format-19 -i "${code[@]}"
+    ((${#scripts[@]} == 0)) || biome --write --linter-enabled=false "${scripts[@]}"
     return
   fi
 
-  headline 'formatting'
-  if clang-format-19 --dry-run -Werror "${code[@]}"; then
-    echo "clang-format: ${#code[@]} files are as they should be"
-  else
-    failed+=('formatting (./dev lint --fix formats)')
-  fi
+  ((${#code[@]} == 0)) || lint_step "clang-format, ${#code[@]} files (./dev lint --fix formats)" clang-format-19 --dry-run -Werror "${code[@]}"
+  ((${#scripts[@]} == 0)) || lint_step "Biome, ${#scripts[@]} files (./dev lint --fix formats)" biome "${scripts[@]}"
   if (($# == 0)); then
-    headline 'rules of the house'
-    ninja -C build/release --quiet build.ninja  # its list of sources is as new as the CMakeLists.txt
-    node tools/house_check.mjs --build build/release || failed+=('rules of the house')
-    headline 'scripts'
-    if shellcheck -x dev .ci/run tools/ceph/cluster.sh; then echo 'shellcheck: nothing'; else failed+=('scripts'); fi
-    headline 'packages'
-    mapfile -t packages < <(unnamed_packages)
-    if ((${#packages[@]} == 0)); then
-      echo 'a fresh machine gets every header'
-    else
-      failed+=("tools/dev/setup.sh names too few packages: ${packages[*]}")
-    fi
+    lint_step 'types of the web apps' web/node_modules/.bin/tsc --noEmit --project web
+    lint_step 'architecture rules' check_architecture
+    lint_step shellcheck shellcheck -x dev .ci/run tools/ceph/cluster.sh
+    lint_step 'packages that a fresh machine needs' check_packages
+    if [[ $what == all ]]; then lint_step 'each header compiles alone' ninja -C build/release all_verify_interface_header_sets; fi
   fi
-  if ! $quick && (($# == 0)); then
-    headline 'headers'
-    check_headers release || failed+=('a header that does not compile by itself')
+  if [[ $what == changed ]]; then
+    base=$(base_commit)
+    mapfile -t linted < <(changed_since "$base" | grep -xFf <(printf '%s\n' "${linted[@]}"))
   fi
-  if ! $quick; then
-    for file; do
-      # Ninja's word for what is made of this source.
-      if [[ $file == *.cpp ]]; then sources+=("$(realpath "$file")^"); fi
-    done
-    headline 'clang-tidy'
-    configure tidy
-    if (($# > 0 && ${#sources[@]} == 0)); then
-      echo 'headers are looked at with the sources that include them'
-    elif ninja -C build/tidy -k 0 "${sources[@]}"; then
-      echo 'clang-tidy: nothing'
-    else
-      failed+=('clang-tidy')
-    fi
-  fi
+  mapfile -t code < <(printf '%s\n' "${linted[@]}" | grep -E '\.(cpp|h)$')
+  if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "${code[@]}"; fi
 
   for file in "${failed[@]}"; do echo "${red}failed: $file$plain"; done
   ((${#failed[@]} == 0)) || exit 1
-  echo 'lint: nothing'
+  echo 'lint: no findings'
+}
+
+# lint_step TITLE COMMAND…: adds the title to the caller's `failed` if the command fails.
+lint_step() {
+  headline "$1"
+  "${@:2}" || failed+=("$1")
+}
+
+biome() { web/node_modules/.bin/biome check --error-on-warnings "$@"; }
+
+check_architecture() {
+  ninja -C build/release --quiet build.ninja # its list of sources is as new as the CMakeLists.txt
+  node tools/house_check.mjs --build build/release
+}
+
+check_packages() {
+  local packages
+  packages=$(unnamed_packages)
+  [[ -z $packages ]] || echo "tools/dev/setup.sh does not install: $packages"
+  [[ -z $packages ]]
+}
+
+# tidy FILE…: looks at each file by itself, so that no older header that it includes is reported.
+tidy() {
+  local file
+  configure tidy
+  ninja -C build/tidy --quiet build.ninja
+  for file; do
+    case $file in
+      src/browser/* | test/browser/*)
+        ninja -C build/release wallet_module >&2
+        printf '%s\0' -p=build/release/browser "$file"
+        ;;
+      *) printf '%s\0' -p=build/tidy "$file" ;;
+    esac
+  done | xargs -0 -n 2 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable
 }

@@ -109,8 +109,6 @@ setup() {
 configure() {
   local stamp=build/$1/.configured
   case $1 in asan | tsan | coverage | tidy) install_missing "${clang_packages[@]}" ;; esac
-  # What clang-tidy looks for has changed: it looks at everything again.
-  if [[ $1 == tidy && .clang-tidy -nt $stamp ]]; then rm -rf build/tidy; fi
   if [[ ! -f build/$1/build.ninja || ! $stamp -nt CMakePresets.json ]]; then
     headline "configure $1"
     cmake --preset "$1"

@@ -26,24 +26,17 @@ note() { echo "$1" >>"$results"; }
 note_failure() { note "failed"$'\t'"$1"$'\t'"$2"$'\t'"$3"; }
 count_of() { grep -c "^$1" "$results" || true; }
 
-# check STEP COMMAND…: a step that counts as one test. One that ends with 3 is not built yet, and said so.
+# check STEP COMMAND…: a step that counts as one test.
 check() {
   step "$@"
-  case $step_status in
-    0) note passed ;;
-    3) note skipped ;;
-    *) note_failure "$1" - "${*:2}" ;;
-  esac
+  if ((step_status == 0)); then note passed; else note_failure "$1" - "${*:2}"; fi
 }
 
-# build_for_tests PRESET AGAIN COMMAND…: a build that breaks counts as a failed test, one that is not there yet as skipped.
-build_for_tests() {
-  step "build $1" "${@:3}"
-  case $step_status in
-    0) ;;
-    3) note skipped ;;
-    *) note_failure "build $1" - "$2" ;;
-  esac
+# built PRESET TARGET…: says whether the build went well. One that breaks counts as a failed test.
+built() {
+  step "build $1" build_targets "$@"
+  ((step_status == 0)) || note_failure "build $1" - "./dev build $*"
+  ((step_status == 0))
 }
 
 # ctests STEP PRESET AGAIN CTEST-OPTIONS…: every ctest counts.
@@ -105,138 +98,110 @@ summary() {
 }
 
 run_tests() {
-  local what=release others=''
-  case ${1-} in --sanitize | --secrets | --ceph | --checks) what=${1#--} && shift ;; esac
+  local what=quick name
+  case ${1-} in
+    --all | --ci | --slice | --dev | --sanitize | --secrets | --ceph | --checks) what=${1#--} && shift ;;
+    ?*) what=chosen ;;
+  esac
+  case $what in
+    all | ci | checks) (($# == 0)) || die "--$what takes no options: ./dev test --help" ;;
+    dev) [[ ${1:--} != -* ]] || die '--dev needs the name of a test program, as in: ./dev test --dev client' ;;
+    slice) for name in "${@:-none}"; do [[ -v slice_lane[$name] ]] || die "no slice $name; there are: ${slice_names[*]}"; done ;;
+  esac
   mkdir -p "$logs"
   : >"$times"
   : >"$results"
   step setup setup
   if ((step_status != 0)); then
     note_failure setup - './dev setup'
-  elif [[ $what == sanitize ]]; then
-    sanitized asan all "$@"
-    sanitized tsan all -E '^(sim|fuzz)\.' "$@"  # these have one thread
-  elif [[ $what == secrets ]]; then
-    secrets "$@"
-  elif [[ $what == ceph ]]; then
-    on_ceph "$@"
-  elif [[ $what == checks ]]; then
-    checks
-    thread_checks
-  elif (($# > 0)); then
-    if is_released; then ctests 'test release' release './dev test' "$@"; fi
-  elif [[ ${CI-} == true ]]; then
-    in_ci
   else
-    all_tests
-    others='./dev test --checks, ./dev lint'
+    "test_$what" "$@"
   fi
-  [[ -z $others ]] || printf '\nNot in this run: %s\n' "$others"
   summary
 }
 
-is_released() {
-  step browser install_missing "${page_packages[@]}"  # e2e.pages says it if there is none
-  build_for_tests release './dev build' build release
-  ((step_status == 0))
+# Builds what tests of preset release need, and installs a browser for them.
+is_ready() {
+  step browser install_missing "${page_packages[@]}" # e2e.pages says it if there is none
+  built release "$@"
 }
 
-# Tests between real processes run one at a time, and often wait. What only computes, and so has no clock to miss, gets
-# the processor meanwhile.
-computing='^(sim|fuzz|browser)\.'
-pure='base|crypto|trie|door|chain|threshold|med|sup|roles|fhir|published|attacks|properties|selfish'  # labels
-computing_tests() {
-  ctests 'test pure units' release './dev test' -L "^($pure)\$"
-  ctests 'test simulators, seeds of fuzzers, WebAssembly' release './dev test' -R "$computing"
-}
-waiting_tests() { ctests 'test other units, real processes' release './dev test' -E "$computing" -LE "^($pure|secrets)\$"; }
-vectors() { check vectors ./dev vectors; }
+# The stories mostly wait, so one test more than there are cores runs at a time.
+quick_tier() { ctests 'quick tier' release './dev test' -LE '^slice\.' -j "$(($(nproc) + 1))"; }
 
-# all_tests [FUNCTION…]: these run beside the tests, too.
-all_tests() {
-  is_released || return 0
-  set -m  # a group of processes, to be ended as one
-  (
-    renice -n 19 -p "$BASHPID"
-    in_time "$@" vectors computing_tests
-  ) >"$(log_of beside)" 2>&1 &
-  local beside=$!
-  set +m
-  trap 'kill -- "-$beside" 2>/dev/null; exit 130' INT TERM
-  in_time waiting_tests
-  headline "waiting for what runs beside: $(log_of beside)"
-  wait "$beside" || note_failure beside - './dev test'
-  trap - INT TERM
+test_quick() {
+  if is_ready quick_tier; then quick_tier; fi
+  printf '\nThis was the quick tier. ./dev test --all runs every test.\n'
 }
 
-# sanitized PRESET PROGRAMS CTEST-OPTIONS…: PROGRAMS are Ninja's targets, in one word.
+test_chosen() { if is_ready all; then ctests 'chosen tests' release './dev test' "$@"; fi; }
+test_dev() { if built dev "$1_test"; then ctests "$1" dev "./dev test --dev $1" -L "^$1\$" "${@:2}"; fi; }
+
+# use_seed SEED: the simulators and fuzzers begin at it, unless the environment names another.
+use_seed() {
+  export CADUCEUS_SEED=${CADUCEUS_SEED:-$1}
+  seed_line="Simulators and fuzzers ran from seed $CADUCEUS_SEED. To repeat that: CADUCEUS_SEED=$CADUCEUS_SEED ./dev test --slice simulators mutants"
+  echo "CADUCEUS_SEED=$CADUCEUS_SEED"
+}
+
+test_slice() {
+  use_seed $((SRANDOM % 1000000000 + 1))
+  if is_ready all; then run_slices "$@"; fi
+  printf '\n%s\n' "$seed_line"
+}
+
+test_all() {
+  use_seed $((SRANDOM % 1000000000 + 1))
+  is_ready all || return 0
+  quick_tier
+  run_slices "${slice_names[@]}"
+  printf '\n%s\n' "$seed_line"
+}
+
+test_ci() {
+  local base called=() others=() name code
+  deadline=$((${CADUCEUS_CI_MINUTES:-55} * 60 - 30))
+  # The seed changes with the simulated code, so a change of that code meets new cases, and a run can be repeated.
+  code=$(git rev-parse HEAD:src/core HEAD:src/host HEAD:test/sim | cksum)
+  use_seed $((${code%% *} % 1000000000 + 1))
+  base=$(base_commit)
+  mapfile -t called < <(changed_since "$base" --no-renames | slices_called_for)
+  echo "The changes since ${base:-the first commit} call for: ${called[*]:-no slice}"
+  check lint ./dev lint --changed
+  is_ready quick_tier || return 0
+  quick_tier
+  if ((${#called[@]} > 0)) && built release all; then run_slices "${called[@]}"; fi
+  for name in "${slice_names[@]}"; do [[ " ${called[*]} " == *" $name "* ]] || others+=("$name"); done
+  printf '\n%s\n' "$seed_line"
+  echo "Left for ./dev test --all, for lack of time: ${left_slices[*]:-nothing}"
+  echo "Left for ./dev test --all, since no change calls for it: ${others[*]:-nothing}"
+}
+
+test_checks() { test_slice secrets core-asan servers-asan servers-tsan; }
+test_secrets() { if built release secret_flow; then ctests secrets release './dev test' -L '^slice\.secrets$' "$@"; fi; }
+test_ceph() {
+  step 'install Ceph' install_missing "${ceph_packages[@]}"
+  if built release ceph_test; then ctests ceph release './dev test' -L '^slice\.ceph$' "$@"; fi
+}
+test_sanitize() {
+  if built asan all; then sanitized asan asan "$@"; fi
+  if built tsan all; then sanitized tsan tsan -E '^(sim|fuzz)\.' "$@"; fi # these have one thread
+}
+
+# sanitized STEP PRESET CTEST-OPTIONS…
 sanitized() {
   export ASAN_OPTIONS=abort_on_error=1:detect_stack_use_after_return=1:strict_string_checks=1:check_initialization_order=1
   export UBSAN_OPTIONS=abort_on_error=1:print_stacktrace=1
   export TSAN_OPTIONS=abort_on_error=1:halt_on_error=1:second_deadlock_stack=1:suppressions=$root/test/tsan.supp
   export {ASAN,TSAN}_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer
-  build_for_tests "$1" "./dev build $1" build_targets "$1" "$2"
-  if ((step_status == 0)); then ctests "test $1" "$1" './dev test --sanitize' "${@:3}"; fi
+  ctests "$1" "$2" './dev test --sanitize' "${@:3}"
 }
-build_targets() {
-  local targets
-  read -r -a targets <<<"$2"
-  configure "$1"
-  ninja -C "build/$1" "${targets[@]}"
-}
-# sanitized_programs PRESET NAME…: builds only the programs NAME_test, and runs all of their tests.
+# sanitized_programs STEP PRESET NAME…: builds only the programs NAME_test, and runs all of their tests.
 sanitized_programs() {
-  local names=("${@:2}") either
+  local names=("${@:3}") either
   either=$(IFS='|' && echo "${names[*]}")
   # RapidCheck: fewer cases than its 100, since sanitizers are slow.
-  RC_PARAMS=${RC_PARAMS:-max_success=20} sanitized "$1" "${names[*]/%/_test}" -L "^($either)\$"
-}
-
-# A Ceph cluster, which the test starts and ends, and what a hospital keeps on it.
-on_ceph() {
-  build_for_tests release './dev test --ceph' build_ceph_test
-  if ((step_status == 0)); then ctests 'test ceph' release './dev test --ceph' -L ceph "$@"; fi
-}
-build_ceph_test() {
-  install_missing "${ceph_packages[@]}"
-  ninja -C build/release ceph_test
-}
-
-# Follows secrets through the objects that are shipped, with valgrind.
-secrets() {
-  build_for_tests secrets './dev test --secrets' build_targets release secret_flow
-  if ((step_status == 0)); then ctests 'test secrets' release './dev test --secrets' -L '^secrets$' "$@"; fi
-}
-
-# Sanitizers, fuzzers and secrets, each over what tells most.
-checks() {
-  in_time memory_checks fuzzers secrets
-  step 'build tsan, beforehand' build_targets tsan "${threaded[*]/%/_test}"  # thread_checks counts a failure
-}
-memory_checks() { sanitized_programs asan base crypto trie chain; }
-fuzzers() { check fuzzers ./dev fuzz --core --runs 2000; }
-# These have clocks, so nothing runs beside them.
-threaded=(threads net)
-thread_checks() { sanitized_programs tsan "${threaded[@]}"; }
-
-# docs/testing.md, "In CI", has the times, and what is left to long runs.
-in_ci() {
-  check lint ./dev lint --quick
-  all_tests checks
-  in_time thread_checks
-}
-
-# in_time FUNCTION…: runs each. In CI, one that has not begun when its minutes are up fails the run.
-in_time() {
-  local minutes=${CADUCEUS_CI_MINUTES:-87} one
-  for one; do
-    if [[ ${CI-} != true ]] || ((SECONDS < minutes * 60)); then
-      "$one"
-    else
-      step "left out $one" echo "not begun within $minutes minutes"
-      note_failure "left out $one" - 'CI=true CADUCEUS_CI_MINUTES=200 ./dev test'
-    fi
-  done
+  if built "$2" "${names[@]/%/_test}"; then RC_PARAMS=${RC_PARAMS:-max_success=20} sanitized "$1" "$2" -L "^($either)\$"; fi
 }
 
 # Which lines the tests reach.
@@ -244,10 +209,10 @@ in_time() {
 run_coverage() {
   local to=build/coverage objects=() path
   setup
-  build coverage
+  build_targets coverage all
   rm -rf "$to/profiles"
   mkdir -p "$to/profiles"
-  (($# > 0)) || set -- -LE long
+  (($# > 0)) || set -- -LE '^slice\.'
   # One file a program, which processes at the same time merge into.
   LLVM_PROFILE_FILE=$root/$to/profiles/%m.profraw ctest --test-dir "$to" --output-on-failure --no-tests=error "$@" \
     || warn 'a test failed: what it did not reach is missing below'

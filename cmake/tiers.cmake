@@ -1,0 +1,25 @@
+# The tiers of tests (docs/testing.md). A test is in the quick tier unless it has a label slice.NAME; tools/dev/slices.sh
+# says which changes call for each slice.
+
+# Builds the programs that the quick tier runs, and no others.
+add_custom_target(quick_tier)
+
+find_program(NODE node REQUIRED)
+
+# caduceus_check(NAME [SLICE SLICE] [ALONE] [SEEDED] [TIMEOUT SECONDS] COMMAND PROGRAM ARGUMENT…) adds a test that is one command.
+# Exit status 77 means skipped. ALONE: it runs real processes, which no other test may slow down or take ports from.
+# SEEDED: the text @SEED@ in its arguments becomes the environment's CADUCEUS_SEED, or 1.
+function(caduceus_check name)
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;SEEDED" "SLICE;TIMEOUT" "COMMAND")
+  if(ARG_SEEDED)
+    list(PREPEND ARG_COMMAND bash -c [=[exec "${@//@SEED@/${CADUCEUS_SEED:-1}}"]=] bash)
+  endif()
+  if(NOT ARG_TIMEOUT)
+    set(ARG_TIMEOUT 1800)
+  endif()
+  add_test(NAME ${name} COMMAND ${ARG_COMMAND})
+  set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} SKIP_RETURN_CODE 77 RUN_SERIAL ${ARG_ALONE})
+  if(ARG_SLICE)
+    set_tests_properties(${name} PROPERTIES LABELS slice.${ARG_SLICE})
+  endif()
+endfunction()

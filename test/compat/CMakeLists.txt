@@ -1,0 +1,13 @@
+# What each release stored and offered: its data opens whole, its commands and options are there, and its hospitals are
+# upgraded while SUP runs. The tests that need a released program are skipped where ../shared/compat is missing.
+set(here ${CMAKE_CURRENT_SOURCE_DIR})
+foreach(release 799fa5b 4e68490)
+  caduceus_check(compat.${release}.opens SLICE compat ALONE COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
+  caduceus_check(compat.${release}.commands SLICE compat
+    COMMAND ${here}/commands.py $<TARGET_FILE:caduceus> --against ${here}/${release}/commands.tsv)
+  caduceus_check(compat.${release}.upgrade SLICE compat ALONE COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
+endforeach()
+caduceus_check(compat.4e68490.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} 4e68490)
+# A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.
+caduceus_check(compat.authority SLICE compat ALONE COMMAND ${NODE} ${here}/authority_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.version COMMAND ${NODE} ${here}/version_test.mjs)
