@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { Machines, isolate, skip } from './machines/machines.mjs';
+import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
 const guide = join(dirname(fileURLToPath(import.meta.url)), '../../docs/operations.md');
@@ -20,12 +20,11 @@ function blocksOf(text) {
   });
 }
 
-const packages = readdirSync(build).filter((name) => /^caduceus_.*\.deb$/.test(name));
-if (packages.length === 0) skip('there is no package yet: ./dev package makes it');
+const { file, version } = currentPackage(build);
 const folder = isolate();
 
 const net = new Machines(folder, names);
-copyFileSync(join(build, packages[0]), net.exchange(basename(packages[0])));
+copyFileSync(file, net.exchange(basename(file)));
 const blocks = blocksOf(readFileSync(guide, 'utf8'));
 
 function expect(condition, what) {
@@ -55,6 +54,17 @@ async function until(what, ask, patience = 180_000) {
   throw new Error(`in vain: ${what}`);
 }
 const readJson = (name, path) => JSON.parse(readFileSync(net.root(name, path), 'utf8'));
+
+// Replaces the package in /srv/exchange by the same files under a higher version, so that apt has an upgrade to install. Returns that version.
+async function publishLaterPackage() {
+  const later = `${version}.1`;
+  await on('pkg', `dpkg-deb --raw-extract /srv/exchange/${basename(file)} /root/later
+    sed -i 's/^Version: .*/Version: ${later}/' /root/later/DEBIAN/control
+    rm /srv/exchange/${basename(file)}
+    dpkg-deb -Znone --build /root/later /srv/exchange
+    rm -r /root/later`);
+  return later;
+}
 
 async function main() {
   const began = Date.now();
@@ -92,8 +102,19 @@ async function main() {
     const heights = all.map((one) => one.sup);
     return Math.max(...heights) - Math.min(...heights) <= 5 && all.every((one) => one.votes_again === 0 && Date.now() - one.sup_time < 30_000);
   });
+  const later = await publishLaterPackage();
   await follow('upgrade');
   await inStep();
+  for (const name of hospitals) {
+    const { out: installed } = await on(name, 'dpkg-query --show caduceus | cut -f2');
+    expect(installed.trim() === later, `${name} has package ${installed.trim()} after the upgrade to ${later}`);
+  }
+  await follow('versions');
+  const program = (await on('h1', 'caduceus --version --json')).json;
+  await until('h1 knows the version of every member', async () => {
+    const { versions } = (await on('h1', 'as hospital members --dir $DIR --json')).json;
+    return hospitals.every((name) => versions[name] === `${program.version}+${program.commit}`);
+  });
   await follow('later');
   const ending = await status('h1');
   expect(ending.next_licence === 'doctor:dr-lee.h1#1' && ending.next_licence_expires > Date.now(), JSON.stringify(ending));

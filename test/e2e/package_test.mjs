@@ -1,17 +1,16 @@
 // The package, installed on a machine of its own: what is in it, whether it runs, what systemd says of its units, what is left when it goes.
 //   node package_test.mjs BUILD
-import { copyFileSync, readdirSync } from 'node:fs';
+import { copyFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Machines, isolate, skip } from './machines/machines.mjs';
+import { Machines, currentPackage, isolate } from './machines/machines.mjs';
 
 const build = resolve(process.argv[2]);
-const packages = readdirSync(build).filter((name) => /^caduceus_.*\.deb$/.test(name));
-if (packages.length === 0) skip('there is no package yet: ./dev package makes it');
+const { file, version } = currentPackage(build);
 const folder = isolate();
 
 const net = new Machines(folder, ['host']);
-copyFileSync(join(build, packages[0]), net.exchange('caduceus.deb'));
+copyFileSync(file, net.exchange('caduceus.deb'));
 let failed = 0;
 async function step(what, script, holds = () => true) {
   const { status, out, err } = await net.on('host', script);
@@ -21,6 +20,10 @@ async function step(what, script, holds = () => true) {
 }
 const deb = '/srv/exchange/caduceus.deb';
 
+// A package that was built outside git names no commit.
+const [, release, commit = 'unknown'] = /^(\d+\.\d+\.\d+)(?:\+\d{14}\.g([0-9a-f]{8,}))?$/.exec(version) ?? [];
+await step('its version is that of the build', `dpkg-deb --field ${deb} Version`, (out) => release && out.trim() === version);
+await step('it sorts above release 0.1.0', `dpkg --compare-versions "$(dpkg-deb --field ${deb} Version)" gt 0.1.0`);
 await step('it depends on the libraries that it was linked with', `dpkg-deb --field ${deb} Depends`,
   (out) => ['libc6', 'libstdc++6', 'libssl3', 'librocksdb', 'libargon2', 'libfec', 'systemd'].every((one) => out.includes(one)));
 await step('it depends on the package of each library that it asks for', `
@@ -39,7 +42,8 @@ await step('it has the program, the units, the manual and the guide, and nothing
 await step('it has the notices of what is compiled into it', `dpkg-deb --fsys-tarfile ${deb} | tar -xO ./usr/share/doc/caduceus/copyright`, (out) =>
   ['blst', 'valijson', 'cli11', 'nlohmann-json', 'boost', 'tl-expected'].every((one) => out.includes(`Files: ${one}\n`)));
 await step('it installs', `apt-get install -y ${deb} && id caduceus && stat -c '%U %a' /var/lib/caduceus`, (out) => out.includes('caduceus 700'));
-await step('it runs, as its user', 'runuser -u caduceus -- caduceus --version', (out) => /^caduceus \d+\.\d+\.\d+$/m.test(out));
+await step('it runs, as its user, and names the release and the commit of the package', 'runuser -u caduceus -- caduceus --version',
+  (out) => out.trim().replace('-dirty)', ')') === `caduceus ${release} (commit ${commit})`);
 await step('it makes an authority', `echo secret words >/root/p && runuser -u caduceus -- caduceus pkg init --dir /var/lib/caduceus/pkg --passphrase-fd 3 3</root/p &&
   stat -c '%U %a' /var/lib/caduceus/pkg/master.keystore`, (out) => out.includes('caduceus 600'));
 await step('its manual is there', 'zcat /usr/share/man/man1/caduceus.1.gz', (out) => out.includes('patients decide'));

@@ -1,7 +1,7 @@
 // Machines on one network, on this one: each is a network namespace with an address of its own, and a tree of its own over this machine's (overlayfs).
 // As root; whoever uses it runs in namespaces of its own (isolate()), so that nothing is left when it ends.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -29,6 +29,20 @@ export function isolate() {
 export function skip(why) {
   console.log(`SKIPPED: ${why}`);
   process.exit(77);
+}
+
+/**
+ * Finds the package of the commit that was built last, among any older ones in the folder. Skips the test if there is none.
+ * @param {string} build
+ * @returns {{ file: string, version: string }}
+ */
+export function currentPackage(build) {
+  const named = join(build, 'package_version.cmake');
+  if (!existsSync(named)) skip('there is no package yet: ./dev package makes it');
+  const [, version] = /CPACK_DEBIAN_PACKAGE_VERSION ([^)]+)\)/.exec(readFileSync(named, 'utf8'));
+  const name = readdirSync(build).find((one) => one.startsWith(`caduceus_${version}_`) && one.endsWith('.deb'));
+  if (!name) skip(`there is no package of version ${version} yet: ./dev package makes it`);
+  return { file: join(build, name), version };
 }
 
 export class Machines {
