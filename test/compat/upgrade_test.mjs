@@ -92,7 +92,9 @@ function membershipChangeIsRefused() {
 async function emergencyAccess(net, hospital) {
   const emergency = (...args) => net.of(doctorOf(hospital), 'doctor', 'emergency', ...args);
   const opened = await emergency('open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan.noisy'), '--reason', '1');
-  const wanted = new Map(opened.entries.map((entry) => [entry.hospital, `${entry.hospital}:${entry.place}`]));
+  // The demo that made the archive tampered with one record, to see it refused.
+  const intact = opened.entries.filter((entry) => entry.hospital !== 'h3' || entry.place !== '1.1');
+  const wanted = new Map(intact.map((entry) => [entry.hospital, `${entry.hospital}:${entry.place}`]));
   assert.equal(new Set([...wanted.keys()].map((name) => running[name])).size, 2, 'the records are at old and at new hospitals');
   const out = net.path(`emergency-${hospital}`);
   await emergency('read', '--case', opened.case, '--records', [...wanted.values()].join(), '--out', out);

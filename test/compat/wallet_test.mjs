@@ -115,9 +115,14 @@ async function upgradeNetwork() {
   await net.startPages(doctor);
 }
 
-/** Runs with the gateway cut off, so that all it finds comes from what the old wallet stored. */
-async function updateAndFindEverything(card) {
+/** Leaves the new wallet locked, so it has not yet asked any hospital for anything. */
+async function acceptUpdate() {
   await Promise.all([tab.page.waitForEvent('load'), tab.press('Use it now')]);
+  await tab.field('Your passphrase').waitFor();
+}
+
+/** Runs with the gateway cut off, so that all it finds comes from what the old wallet stored. */
+async function findEverything(card) {
   await tab.unlock();
   await tab.sees('Who read your records');
   assert.equal(await runningModule(), await servedModule(), 'the new module runs after the update');
@@ -161,8 +166,9 @@ async function main() {
   assert.equal(await runningModule(), oldModule, 'the old module runs until the patient accepts the update');
   console.log('ok      the hospitals are upgraded, and the old wallet offers the update');
 
+  await acceptUpdate();
   const noNetwork = () => Promise.reject(new Error('no network'));
-  await net.whileMeddling(noNetwork, () => updateAndFindEverything(card));
+  await net.whileMeddling(noNetwork, () => findEverything(card));
   console.log(`ok      the new wallet has everything (module ${newModule.slice(0, 16)})`);
   await useNewWallet(card);
   console.log('ok      the old grant works and can be revoked; a new grant and a new record work');
