@@ -115,8 +115,21 @@ async function upgradeNetwork() {
   await net.startPages(doctor);
 }
 
-/** Leaves the new wallet locked, so it has not yet asked any hospital for anything. */
+/**
+ * Leaves the new wallet locked, so it has not yet asked any hospital for anything. The old service worker gets a request that is never
+ * answered, and so stays until the browser is closed: under Playwright a page can hang if its worker is replaced while it loads.
+ */
 async function acceptUpdate() {
+  let isHeld = false;
+  const hold = (request, pass) => {
+    if (!request.url.endsWith('/held')) return pass(request);
+    isHeld = true;
+    return new Promise(() => {});
+  };
+  await net.whileMeddling(hold, async () => {
+    await tab.page.evaluate(() => void fetch('held').catch(() => {}));
+    await until('the old service worker has work', () => isHeld);
+  });
   await Promise.all([tab.page.waitForEvent('load'), tab.press('Use it now')]);
   await tab.field('Your passphrase').waitFor();
 }
@@ -134,6 +147,11 @@ async function findEverything(card) {
 }
 
 async function useNewWallet(card) {
+  await browser.close();
+  await openWallet();
+  await tab.unlock();
+  await tab.sees('Who read your records');
+  assert.equal(await runningModule(), await servedModule(), 'the new module runs after a restart of the browser');
   await doctorReads(checkUp, 'read-after');
   await tab.to('Sharing');
   await tab.press('Take back');
