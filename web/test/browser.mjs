@@ -5,6 +5,27 @@ import { chromium } from "playwright-core";
 
 const names = ["chromium", "chromium-browser", "google-chrome"];
 
+// Chromium preloads the address bar's popups as web pages, which costs a second of processor time per window.
+const unusedFeatures = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup"];
+// Only the last --disable-features counts, so ours repeats those that Playwright disables.
+const disabledByPlaywright = [
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "SuppressFullscreenFromUnfocusedView",
+  "ThirdPartyStoragePartitioning",
+];
+const args = [`--disable-features=${[...disabledByPlaywright, ...unusedFeatures].join(",")}`];
+
 function canRun(file) {
   try {
     accessSync(file, constants.X_OK);
@@ -21,6 +42,6 @@ export async function openBrowser({ film, profile, ...screen } = {}) {
   const found = folders.flatMap((folder) => names.map((name) => path.join(folder, name))).find(canRun);
   if (!found) throw new Error("there is no browser on PATH: apt-get install chromium");
   const camera = film ? ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`] : [];
-  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, ...screen });
-  return chromium.launch({ executablePath: found, args: camera });
+  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, args, ...screen });
+  return chromium.launch({ executablePath: found, args: [...args, ...camera] });
 }
