@@ -7,6 +7,7 @@ const root = join(import.meta.dirname, '../..');
 const progress = {
   authority: 'the enrolment authority starts', enrol: 'hospitals, miners, doctors and patients enrol', hospitals: 'hospitals start',
   miners: 'miners start', accounts: 'accounts are opened on SUP', people: 'doctors are hired, patients get their wallets',
+  pins: 'doctors choose their PIN', handOver: 'the authority hands its master secrets over to the hospitals',
 };
 
 async function main() {
@@ -25,8 +26,14 @@ async function main() {
   if (what === 'up') {
     const began = Date.now();
     await devnet.up((step) => { if (!values.json) console.log(`  ${progress[step]} …`); });
-    say(`the devnet is up after ${((Date.now() - began) / 1000).toFixed(1)} s: authority on ${devnet.network.pkg}, all else in ${values.dir}/network.json; logs in ${values.dir}/*.err`,
-      { up: true, seconds: (Date.now() - began) / 1000, dir: values.dir });
+    const seconds = (Date.now() - began) / 1000;
+    const pinFile = devnet.usesPins ? devnet.path('pin') : null;
+    say([
+      `the devnet is up after ${seconds.toFixed(1)} s: addresses in ${values.dir}/network.json; logs in ${values.dir}/*.err`,
+      devnet.hasHandedOver ? 'the hospitals hold the master secrets' : `the authority holds the master secrets, and listens on ${devnet.network.pkg}`,
+      pinFile ? `doctors confirm emergency access with the PIN in ${pinFile} (--pin-file)`
+        : 'an earlier release made this devnet, and its settings are unchanged; ./dev devnet reset makes room for a new one',
+    ].join('\n'), { up: true, seconds, dir: values.dir, handed_over: devnet.hasHandedOver, pin_file: pinFile });
   } else if (what === 'status') {
     const rows = await devnet.status();
     if (values.json) return rows.forEach((row) => console.log(JSON.stringify(row)));

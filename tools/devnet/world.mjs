@@ -1,14 +1,21 @@
-// A devnet: the authority, hospitals, miners, doctors and patients, all that they keep in one folder.
+// A devnet: the authority, hospitals, miners, doctors and patients, all that they keep in one folder. It is configured as the product is
+// shipped: the authority hands its master secrets over to the hospitals, and doctors confirm emergency access with a PIN.
 //
 //   DIR/NAME            the folder of a member; DIR/authority the authority's
 //   DIR/NAME.{log,err,pid}   of its process
 //   DIR/genesis, DIR/network.json, DIR/passphrase
+//   DIR/pin             every doctor's PIN; a legacy network has none
 //   DIR/done/STEP       what is done once, and need not be done again
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { copyCachedNetwork } from './cache.mjs';
+import { portsOfMyOwn } from './ports.mjs';
 import { Daemon, inParallel, run } from './process.mjs';
+
+export { portsOfMyOwn };
 
 export const hospitals = ['h1', 'h2', 'h3', 'h4'];
 export const miners = ['m1', 'm2'];
@@ -16,13 +23,10 @@ export const miners = ['m1', 'm2'];
 export const doctors = { 'dr-lee': 'h1', 'dr-chen': 'h2', 'dr-garcia': 'h3', 'dr-okafor': 'h4' };
 export const patients = ['pat-a', 'pat-b'];
 
-// For the first port of a network that may run beside others. Below 32768: the system gives those above to outgoing connections, and a server that
-// is killed would not find its own again.
-export const portsOfMyOwn = () => 20_000 + (process.pid % 250) * 50;
-
 // What a test makes its devnet of: a new folder, the build that its command line names, ports of its own, and keystores that cost nothing to open.
+// It starts as a copy of the build's cached network.
 export const forTest = (name) => (
-  { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true });
+  { dir: mkdtempSync(join(tmpdir(), `${name}-`)), build: resolve(process.argv[2]), port: portsOfMyOwn(), hasWeakKeystores: true, isCopied: true });
 
 export class CommandFailed extends Error {
   constructor(args, outcome) {
@@ -32,14 +36,27 @@ export class CommandFailed extends Error {
 }
 
 export class Devnet {
-  constructor({ dir, build = 'build/release', port = 7300, hasWeakKeystores = false }) {
-    Object.assign(this, { dir, port, hasWeakKeystores, program: join(build, 'caduceus'), lab: join(build, 'caduceus-demo') });
+  // `keepsAuthority`: up() stops short of the hand-over, which is left to the caller.
+  // `isLegacy`: the configuration of release 0.1.0. The authority stays, and hospitals ask for no PIN.
+  // `isCopied`: up() fills a new folder from BUILD/test-networks, unless one of the two options above is set.
+  // `leastWork`: a block of MED takes at least 2 to this power hashes.
+  constructor({ dir, build = 'build/release', port = 7300, hasWeakKeystores = false, keepsAuthority = false, isLegacy = false, isCopied = false,
+    leastWork = isLegacy ? 20 : 16 }) {
+    Object.assign(this, { dir, build, port, hasWeakKeystores, keepsAuthority, isLegacy, isCopied, leastWork });
+    Object.assign(this, { program: join(build, 'caduceus'), lab: join(build, 'caduceus-demo') });
   }
 
   hospitalOf(doctor) { return doctors[doctor]; }
   path(...names) { return join(this.dir, ...names); }
   daemon(name) { return new Daemon(name, this.path(name)); }
   get words() { return ['--passphrase-file', this.path('passphrase')]; }
+  // A folder that an earlier release made has no PIN file, and keeps its configuration.
+  get usesPins() { return !this.isLegacy && existsSync(this.path('pin')); }
+  // The PIN as a doctor types it, and the options that give it to a command.
+  get pin() { return readFileSync(this.path('pin'), 'utf8').trim(); }
+  get withPin() { return this.usesPins ? ['--pin-file', this.path('pin')] : []; }
+  get hospitalSettings() { return ['--publish-seconds', '1', ...(this.usesPins ? [] : ['--confirm-emergencies', 'no'])]; }
+  get isNew() { return !existsSync(this.path('done')); }
   get members() { return [...hospitals, ...miners, ...Object.keys(doctors), ...patients]; }
   get network() {
     const at = (offset) => `127.0.0.1:${this.port + offset}`;
@@ -70,6 +87,8 @@ export class Devnet {
 
   // The authority is up, and everybody has keys from it.
   async enrolAll(tell = () => {}) {
+    mkdirSync(this.dir, { recursive: true, mode: 0o700 });
+    if (this.isNew && !this.isLegacy) writeFileSync(this.path('pin'), `${randomInt(100_000, 1_000_000)}\n`, { mode: 0o600 });
     mkdirSync(this.path('done'), { recursive: true, mode: 0o700 });
     if (!existsSync(this.path('passphrase'))) writeFileSync(this.path('passphrase'), `${randomBytes(18).toString('base64')}\n`, { mode: 0o600 });
     writeFileSync(this.path('network.json'), `${JSON.stringify(this.network, null, 2)}\n`);
@@ -85,6 +104,9 @@ export class Devnet {
 
   // Everybody enrolled and known, all servers healthy. `tell(what)` hears of progress.
   async up(tell = () => {}) {
+    const isCopy = this.isCopied && this.isNew && !this.isLegacy && !this.keepsAuthority;
+    if (isCopy) await this.copyFromCache();
+    const began = Date.now();
     await this.enrolAll(tell);
     await this.makeGenesis();
     tell('hospitals');
@@ -102,15 +124,46 @@ export class Devnet {
       await this.of(name, 'doctor', 'init', ...this.where, '--licence', this.path(`${name}.licence`));
     }));
     await inParallel(patients, 2, (name) => this.once(`init-${name}`, () => this.of(name, 'patient', 'init', ...this.where, '--relay', 'h1')));
+    if (this.usesPins) {
+      tell('pins');
+      await inParallel(Object.keys(doctors), 2, (name) => this.once(`pin-${name}`, () => this.of(name, 'doctor', 'pin', ...this.withPin)));
+    }
+    if (this.usesPins && !this.keepsAuthority && !this.hasHandedOver) {
+      tell('handOver');
+      await this.handOver();
+    }
+    if (isCopy) await this.waitForSup(began);
+  }
+
+  async copyFromCache() {
+    const { build, dir, port } = this;
+    await copyCachedNetwork({ cache: join(build, 'test-networks'), programs: [this.program, this.lab], dir, port }, async (at) => {
+      const original = new Devnet({ dir: at, build, port, hasWeakKeystores: true });
+      try {
+        await original.up();
+      } finally {
+        await original.down();
+      }
+    });
+  }
+  // Waits until every hospital has committed a block made after `time`. A hospital refuses requests while its newest block is old.
+  async waitForSup(time, patience = 120_000) {
+    const end = Date.now() + patience;
+    for (const name of hospitals) {
+      while (!((await this.attemptOf(name, 'hospital', 'status')).json?.sup_time > time)) {
+        if (Date.now() > end) throw new Error(`${name} has committed no new block of SUP after ${patience / 1000} s`);
+        await sleep(200);
+      }
+    }
   }
 
   async makeGenesis() {
-    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--least-work', '20',
+    await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--least-work', String(this.leastWork),
       '--authority', this.path('authority', 'authority'), ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));
   }
   async startHospitals() {
     await inParallel(hospitals, 2, async (name) => {
-      await this.once(`init-${name}`, () => this.of(name, 'hospital', 'init', ...this.where, '--publish-seconds', '1', '--confirm-emergencies', 'no'));
+      await this.once(`init-${name}`, () => this.of(name, 'hospital', 'init', ...this.where, ...this.hospitalSettings));
       await this.start(name);
     });
   }
@@ -143,14 +196,17 @@ export class Devnet {
 
   // The authority deals its secrets to the hospitals, and is gone for good.
   async handOver(...more) {
-    await this.daemon('authority').stop();
+    const authority = this.daemon('authority');
+    await this.once('authority-retired', () => authority.stop());
+    if (authority.bug) throw new Error(`authority has a bug: ${authority.bug}`);
     const nodes = hospitals.flatMap((hospital) => ['--node', `${hospital}=${this.network.hospitals[hospital].sup}`]);
     return this.of('authority', 'pkg', 'hand-over', '--genesis', this.path('genesis'), ...nodes, ...more);
   }
   get hasHandedOver() { return existsSync(this.path('authority', 'handed-over')); }
 
+  // An interrupted hand-over is finished by up(): the authority does not serve again.
   startAuthority() {
-    if (this.hasHandedOver) return undefined;
+    if (this.hasHandedOver || existsSync(this.path('done', 'authority-retired'))) return undefined;
     return this.daemon('authority').start(this.program, ['pkg', 'serve', '--dir', this.path('authority'), '--listen', this.network.pkg, '--json', ...this.words]);
   }
   // A hospital or a miner.
@@ -158,12 +214,12 @@ export class Devnet {
     const how = hospitals.includes(name) ? ['hospital', 'serve'] : ['miner', 'serve', '--cpu-share', await this.minersShare()];
     return this.daemon(name).start(this.program, [...how, '--dir', this.path(name), '--json', ...this.words], more);
   }
-  // In percent of a core: what two miners need for a block at the easiest target in about a second. More would only
-  // raise the difficulty, and take the processor from everything else.
+  // In percent of a core: what two miners need for a block at the easiest target in about a second, on a processor without SHA
+  // instructions too if the target is the default. More would only raise the difficulty, and take the processor from everything else.
   async minersShare() {
     const { med } = await this.call('consortium', 'show', this.path('genesis'));
     const hashes = 2 ** 256 / Number(`0x${med.easiest_target}`);
-    return String(Math.min(100, Math.ceil(6 * hashes / 2 ** 20)));
+    return String(Math.min(100, Math.max(4, Math.ceil(6 * hashes / 2 ** 20))));
   }
   get servers() { return [...(this.hasHandedOver ? [] : ['authority']), ...hospitals, ...miners]; }
 
