@@ -20,14 +20,14 @@ export async function trust(story, net) {
   const licence = ['--licence', net.path(`${doctor}.licence`), ...nodes];
   await story.step('licence', async () => {
     await net.of('h4', 'hospital', 'revoke', ...licence);
-    for (const grant of grants) await story.until(() => fetch(net, grant), (outcome) => outcome.status !== 0, { patience: 10_000 });
+    for (const grant of grants) await story.until(() => fetch(net, grant), (outcome) => outcome.status !== 0);
     for (const grant of grants) expectRefusal(await fetch(net, grant), 'doctor_revoked');
     return { hospitals: grants.length };
   });
   await story.step('reinstated', async () => {
     await net.of('h4', 'hospital', 'reinstate', ...licence);
     for (const grant of grants) {
-      verified(await story.until(() => fetch(net, grant), (outcome) => outcome.status === 0, { show: (outcome) => outcome.err, patience: 20_000 }), 1);
+      verified(await story.until(() => fetch(net, grant), (outcome) => outcome.status === 0, { show: (outcome) => outcome.err }), 1);
     }
     return { hospitals: grants.length };
   });

@@ -65,12 +65,16 @@ export async function consent(story, net) {
   await story.step('share3', async () => ({ titles: verified(await fetch(net, three), 3).map((record) => record.title) }));
   await story.step('fourth', async () => expectRefusal(await fetch(net, three, { records: places.slice(3, 4) }), 'grant_records'));
   await story.step('expired', async () => {
-    // Long enough to be used once, however busy this machine is.
-    const lasting = Math.ceil(2 + took);
-    const short = await share(net, { patient: 'pat-a', hospital: 'h2', records: places.slice(0, 1), time: ['--seconds', String(lasting)] });
-    verified(await fetch(net, short), 1);
-    await sleep(1000 * lasting);
-    return { ...expectRefusal(await fetch(net, short), 'grant_expired'), lasting };
+    // The grant has to last until its first use. If a busy machine is too slow for that, a longer one is given.
+    for (let lasting = Math.ceil(1 + took / 2); ; lasting *= 2) {
+      const short = await share(net, { patient: 'pat-a', hospital: 'h2', records: places.slice(0, 1), time: ['--seconds', String(lasting)] });
+      const expired = sleep(1000 * lasting);
+      const first = await fetch(net, short);
+      if (first.err.includes('(grant_expired)') && lasting < 60) continue;
+      verified(first, 1);
+      await expired;
+      return { ...expectRefusal(await fetch(net, short), 'grant_expired'), lasting };
+    }
   });
   await story.step('revoked', async () => {
     await net.of('pat-a', 'patient', 'revoke', '--grant', one);

@@ -90,7 +90,7 @@ async function openPages(story, net) {
   await story.step('pages', async () => {
     await net.up((what) => story.wait(`${story.texts.doing.pages}: ${story.texts.up[what]}`));
     await Promise.all([patient, doctor].map((name) => net.startPages(name)));
-    return { patient: net.linkOf(patient), doctor: net.linkOf(doctor), desk: net.linkOf(desk) };
+    return { patient: net.linkOf(patient), doctor: net.linkOf(doctor), desk: net.linkOf(desk), pin: net.pin };
   });
 }
 
@@ -102,7 +102,8 @@ async function main() {
   if (!(values.lang in texts)) throw new Error('--lang takes en or zh');
   const story = new Story({ texts: texts[values.lang], json: values.json, colours: !values.json && process.stdout.isTTY && process.env.NO_COLOR === undefined });
   const isOpen = values['keep-open'];
-  const net = new (isOpen ? DevnetWithPages : Devnet)({ dir: values.dir, port: Number(values.port), build: values.build });
+  // The hand-over is a step of the story.
+  const net = new (isOpen ? DevnetWithPages : Devnet)({ dir: values.dir, port: Number(values.port), build: values.build, keepsAuthority: true });
   net.labCall = async (...args) => run(net.lab, args);
   let failure;
   const stop = () => net.down().finally(() => process.exit(130));

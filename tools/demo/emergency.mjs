@@ -1,4 +1,5 @@
 // A patient who is unconscious: her biometrics open her index, SUP keeps what was done, and she sees all of it afterwards.
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { doctor, verified } from './consent.mjs';
@@ -24,13 +25,20 @@ export async function emergency(story, net) {
     const { published } = await net.of('pat-a', 'patient', 'publish');
     await story.until(() => net.of('pat-a', 'patient', 'records', '--verify'), ({ records }) => records.every((one) => one.indexed),
       { show: ({ records }) => `${records.filter((one) => one.indexed).length} / ${records.length}`, patience: 90_000 });
+    expect(done.version === 3, `the keyslot has version ${done.version}`);
     return { holders: done.holders.length, entries: published };
+  });
+  const open = ['doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--reason', '1'];
+  await story.step('pin', async () => {
+    writeFileSync(net.path('guessed-pin'), '000000\n', { mode: 0o600 });
+    const { status, err } = await net.attemptOf(doctor, ...open, '--scan', scan, '--pin-file', net.path('guessed-pin'), '--lang', 'en');
+    expect(status === 1 && err.includes('not the PIN'), `a wrong PIN: status ${status}: ${err}`);
   });
   let opened;
   await story.step('open', async () => {
     const drawn = await net.labCall('scan', '--noisy', scan, '--errors', '12', '--out', noisy, '--json');
     expect(drawn.status === 0, drawn.err);
-    opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', noisy, '--reason', '1');
+    opened = await net.of(doctor, ...open, '--scan', noisy, ...net.withPin);
     expect(opened.entries.length === 25, `${opened.entries.length} entries`);
     return { changed: drawn.json?.changed, bits: drawn.json?.bits, entries: opened.entries.length };
   });
@@ -39,14 +47,16 @@ export async function emergency(story, net) {
     const telling = (entry) => entry.keywords.find((keyword) => !/^\d{4}-/.test(keyword));
     const wanted = opened.entries.find(telling);
     expect(wanted, 'no entry has a keyword');
-    const done = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${wanted.hospital}:${wanted.place}`, '--out', net.path('fetched'));
+    const done = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${wanted.hospital}:${wanted.place}`, '--out', net.path('fetched'),
+      ...net.withPin);
     const records = verified(done, 1);
     return { keyword: telling(wanted), title: records[0].title };
   });
   // One hospital does not answer: the doctor has all that the others have, and knows what is missing.
   await story.step('down', async () => {
     await net.daemon('h2').stop();
-    const { status, json, err } = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--all', '--out', net.path('fetched-all'));
+    const { status, json, err } = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--all', '--out', net.path('fetched-all'),
+      ...net.withPin);
     await net.start('h2');
     expect(status === 1 && json, `status ${status}: ${err}`);
     const { records, missing, summary } = json;
