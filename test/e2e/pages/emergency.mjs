@@ -10,21 +10,35 @@ async function setUp(she, scan) {
   await she.press('Set up');
   await she.field("The scanner's file").setInputFiles(scan);
   await she.look();
-  await she.confirm('Set up');
+  const { version } = await she.reportOf('biometrics-enrol', () => she.confirm('Set up'));
+  expect(version === 3, `the keyslot has version ${version}`);
   await she.sees('Emergency access is set up.');
+  await she.sees('It takes several hospitals together');
   await she.seesNoMore('would not be found yet');
   await she.look();
 }
 
-async function open(he, scan) {
+// Types the PIN into the doctor's filled-in form, and sends it. Only a keyslot of version 3 is opened by a comparison among hospitals.
+export async function openWithPin(doctor, pin) {
+  await doctor.fill('Your PIN', pin);
+  const opened = await doctor.reportOf('emergency-open', () => doctor.press('Open her records'));
+  expect(opened.comparison?.holders.length === 2, `no keyslot of version 3 was opened: ${JSON.stringify(opened)}`);
+  return opened;
+}
+
+async function open(he, scan, pin) {
   await openHerPage(he);
   await he.link('Emergency', he.page.locator('main')).click();
   await he.field('The scan of her eye or finger').setInputFiles(scan);
+  await he.field('Your PIN').waitFor();
   await he.press('Open her records');
-  await he.sees('Still missing: what it is');
+  await he.sees('Still missing: what it is and Your PIN');
   await he.page.getByRole('radio', { name: he.reads('Unconscious') }).check();
   await he.look();
+  await he.fill('Your PIN', '000000');
   await he.press('Open her records');
+  await he.sees('not the PIN that you chose');
+  await openWithPin(he, pin);
   await he.page.locator('section.bad', { hasText: he.reads('Allergies') }).getByText('Penicillin').waitFor();
   await he.sees('High blood pressure');
   await he.look();
@@ -76,7 +90,7 @@ async function loseNothing(net, she) {
 export async function emergency(net, { she, he, clerk }) {
   const [first, second] = await net.scan();
   await setUp(she, first);
-  await open(he, second);
+  await open(he, second, net.pin);
   await object(she);
   await answer(clerk);
   await she.sees(`She was not. ${markup}`);

@@ -56,6 +56,13 @@ export class Person {
     return { name: download.suggestedFilename(), path: await download.path() };
   }
 
+  // Returns the report with which the program answers the page's next call of this operation.
+  async reportOf(operation, press) {
+    const [response] = await Promise.all([this.page.waitForResponse((one) => one.url().endsWith(`/${operation}`)), press()]);
+    if (!response.ok()) throw new Error(`${operation}: ${await response.text()}`);
+    return (await response.json()).report;
+  }
+
   // Goes there as somebody does who has no mouse.
   async tabTo(target) {
     for (let presses = 0; presses < 150; ++presses) {

@@ -91,7 +91,7 @@ export async function meddling(net, { tab: she }) {
   const { body } = net.seen.findLast((one) => one.body[0] === 0);
   const status = async (to, frame) => (await fetch(`${net.origin}/wallet/relay?to=${to}`, { method: 'POST', body: frame })).status;
   expect(await status(`127.0.0.1:${net.port + 47}`, body) === 404, "the door leads to the desk's port");
-  expect(await status('pkg', 'junk') === 400, 'the door passes junk on');
+  expect(await status(net.network.hospitals.h1.records, 'junk') === 400, 'the door passes junk on');
 }
 
 // A wallet that is recovered checks everything anew.

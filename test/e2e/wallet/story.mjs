@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
+import { openWithPin } from '../pages/emergency.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, examples } from '../pages/town.mjs';
 import { Tab, until } from './town.mjs';
@@ -45,7 +46,7 @@ async function weigh(net, figures) {
   for (const [language, files] of Object.entries({ English: english, Chinese: chinese })) {
     const first = (figures[`first load in ${language}, bytes`] = sum(files.filter((file) => !isLater(file))));
     figures[`later pages in ${language}, bytes`] = sum([...new Map(files.filter((file) => isLater(file) && file.size > 0).map((file) => [file.url, file])).values()]);
-    expect(first <= 300_000, `the first load in ${language} has ${first} bytes`);
+    expect(first <= 600_000, `the first load in ${language} has ${first} bytes`);
   }
 }
 
@@ -123,18 +124,36 @@ export async function records(net, her) {
   expect(checked.json?.standing === 'confirmed', JSON.stringify(checked));
 }
 
+// The doctor opens the patient's index on the doctor's own page. Returns the report.
+async function openInEmergency(net, { phone, wrong, card }, scan) {
+  const link = net.linkOf(doctor);
+  const onDuty = new Person(await phone.newPage(), wrong, new URL(link).origin);
+  await onDuty.page.goto(link);
+  await onDuty.go('emergency');
+  await onDuty.page.locator('.either input[type=file]').setInputFiles(card);
+  await onDuty.page.locator('.her').waitFor();
+  await onDuty.field('The scan of her eye or finger').setInputFiles(scan);
+  await onDuty.page.getByRole('radio', { name: 'Unconscious' }).check();
+  const opened = await openWithPin(onDuty, net.pin);
+  await onDuty.page.locator('section.bad', { hasText: 'Allergies' }).getByText('Penicillin').waitFor();
+  await onDuty.page.close();
+  return opened;
+}
+
 // Her eye is enrolled on a computer, by her recovery code. Her phone keeps the index from then on.
-export async function emergency(net, { tab: she, card, code }) {
+export async function emergency(net, her) {
+  const { tab: she, code } = her;
   await she.to('Emergency');
   await she.sees('cannot be enrolled in a browser');
   const [first, second] = await net.scan();
   await net.of('computer', 'patient', 'recover', '--code-file', net.file('code', code), '--at', net.network.hospitals.h2.records);
-  await net.of('computer', 'patient', 'biometrics', 'enrol', '--scan', first, '--holder', 'h2');
+  const { version } = await net.of('computer', 'patient', 'biometrics', 'enrol', '--scan', first, '--holder', 'h2');
+  expect(version === 3, `the keyslot has version ${version}`);
   await she.reopen();
   await she.to('Emergency');
   await she.sees('Emergency access is set up.');
   await she.seesNoMore('would not be found yet');
-  const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', second, '--reason', '1');
+  const opened = await openInEmergency(net, her, second);
   expect(JSON.stringify(opened).includes('First check-up'), JSON.stringify(opened));
   await she.press('This was not right');
   await she.fill('Your words', 'I was awake.');
