@@ -2,21 +2,23 @@
 // one for as long as his last licence lasts (docs/protocol.md R23, R24). No log names a patient.
 //   node confirmation_test.mjs BUILD
 import { writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, patients } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('confirmation'));
 const [hospital, doctor, name] = ['h4', 'dr-okafor', 'dr-okafor.h4'];
+// A doctor who has just started, and has no PIN yet.
+const newcomer = { hospital: 'h1', folder: 'dr-new', name: 'dr-new.h1' };
 
 const fileOf = (pin) => {
   const path = net.path(`pin-${pin}`);
   writeFileSync(path, `${pin}\n`, { mode: 0o600 });
   return ['--pin-file', path];
 };
-const open = (...pin) => net.attemptOf(doctor, 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan'), '--reason', '1', ...pin);
-const choose = (pin) => net.attemptOf(doctor, 'doctor', 'pin', ...fileOf(pin));
+const open = (...pin) => net.attemptOf(newcomer.folder, 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan'), '--reason', '1', ...pin);
+const choose = (pin) => net.attemptOf(newcomer.folder, 'doctor', 'pin', ...fileOf(pin));
 const succeeds = async (what) => { const { status, err, json } = await what; expect(status === 0, err); return json; };
 const fails = async (what, ...why) => {
   const { status, err } = await what;
@@ -29,8 +31,8 @@ async function confirms() {
   await succeeds(choose('246810'));
   await succeeds(open(...fileOf('246810')));
   await fails(open(...fileOf('246811')), 'not the PIN');
-  await fails(choose('135791'), 'pin_taken', `reset-pin --doctor ${name}`);
-  await succeeds(net.attemptOf(hospital, 'hospital', 'reset-pin', '--doctor', name));
+  await fails(choose('135791'), 'pin_taken', `reset-pin --doctor ${newcomer.name}`);
+  await succeeds(net.attemptOf(newcomer.hospital, 'hospital', 'reset-pin', '--doctor', newcomer.name));
   await fails(open(...fileOf('246810')), 'backing_unconfirmed');
   await succeeds(choose('135791'));
   await succeeds(open(...fileOf('135791')));
@@ -57,16 +59,14 @@ async function main() {
   await net.up();
   expect((await run(net.lab, ['scan', '--new', '--out', net.path('scan')])).status === 0, 'no scan');
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
-  await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', net.path('scan'), '--holder', 'h2');
-  for (const end = Date.now() + 120_000; (await open()).status !== 0; await sleep(1000)) {
-    expect(Date.now() < end, 'a hospital that does not ask for a PIN backs nothing');
-  }
-  await net.daemon(hospital).stop();
-  await net.of(hospital, 'hospital', 'init', ...net.where, '--confirm-emergencies', 'yes');
-  await net.start(hospital);
+  const { slot } = await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', net.path('scan'), '--holder', 'h2');
+  const { invitation } = await net.of(newcomer.hospital, 'hospital', 'invite', '--role', 'doctor', '--name', newcomer.name);
+  await net.of(newcomer.folder, 'doctor', 'start', invitation);
+  const [account] = (await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
+  await until('MED names the keyslot', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).slot === slot);
   await confirms();
   await revokes();
-  const logs = net.servers.map((server) => net.daemon(server).errors).join('\n');
+  const logs = ['authority', ...net.servers].map((server) => net.daemon(server).errors).join('\n');
   for (const patient of patients) {
     const { identity } = await net.of(patient, 'patient', 'init', ...net.where, '--relay', 'h1');
     const [, handle] = identity.match(/^patient:(.*)#/);

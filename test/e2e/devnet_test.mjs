@@ -4,7 +4,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, doctors, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 
 function expect(condition, what) {
   if (!condition) throw new Error(what);
@@ -16,6 +17,8 @@ try {
   await net.up();
   const first = await net.status();
   expect(first.every((row) => row.state === 'up'), JSON.stringify(first));
+  expect(net.hasHandedOver && !first.some((row) => row.name === 'authority'), 'the authority has not handed over');
+  for (const name of Object.keys(doctors)) expect((await net.of(name, 'doctor', 'status', '--offline')).has_pin, `${name} has no PIN`);
   const pids = first.map((row) => row.pid);
   await net.down();
   for (const pid of pids) {
@@ -28,7 +31,9 @@ try {
     };
     expect(!(await lives()), `process ${pid} is left`);
   }
-  await net.up();
+  const command = [join(import.meta.dirname, '../../tools/devnet/devnet.mjs'), 'up', '--dir', net.dir, '--build', net.build, '--port', String(net.port)];
+  const { status, out, err } = await run(process.execPath, command);
+  expect(status === 0 && out.includes(net.path('pin')), `devnet up does not say where the PIN is: ${out} ${err}`);
   const second = await net.status();
   expect(second.every((row) => row.state === 'up'), JSON.stringify(second));
   expect(heights(second).every((height, i) => height >= heights(first)[i]), 'a chain went back');

@@ -1,4 +1,4 @@
-// What happens to a hospital in the field: the authority is down, the disk is full, the clock goes back an hour. Between real processes.
+// What happens to a hospital in the field: the disk is full, the clock goes back an hour. Between real processes.
 //   node faults_test.mjs BUILD
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
@@ -43,19 +43,6 @@ async function step(what, work) {
 function skip(what) {
   console.log(`SKIPPED: ${what}`);
   process.exitCode = 77;
-}
-
-// All but enrolment goes on; who would enrol is told.
-async function authorityDown() {
-  await net.call('pkg', 'token', '--dir', net.path('authority'), '--role', 'miner', '--name', 'late', '--address', net.network.pkg, '--out', net.path('late.token'));
-  await net.daemon('authority').stop({ signal: 'SIGKILL' });
-  const refused = await net.attemptOf('late', 'enrol', '--token', net.path('late.token'));
-  expect(refused.status === 1 && refused.err.includes(net.network.pkg), `enrolment without an authority: ${refused.err}`);
-  expect((await write(1)).status === 0, 'no record can be written');
-  await anchored();
-  await shareOne();
-  await net.startAuthority();
-  await net.of('late', 'enrol', '--token', net.path('late.token'));
 }
 
 // h2 on a file system of its own, which becomes as small as what is in it, and 1 MiB that h2 fills up itself.
@@ -146,7 +133,7 @@ try {
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
   expect((await write(0)).status === 0, 'no record');
   await anchored();
-  await step('the authority is down', authorityDown);
+  await shareOne();
   if (process.getuid() === 0) await step('a disk is full', diskFull);
   else skip('a disk that is full: it takes root to mount a small one');
   if (existsSync(faketime)) await step('a clock goes back an hour', clockBack);

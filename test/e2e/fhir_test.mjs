@@ -186,9 +186,10 @@ async function emergency(net, agent) {
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h3');
   await net.of('pat-a', 'patient', 'publish');
   await until(({ indexed }) => indexed, 'her index is whole');
-  const opened = await net.of(agent.doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious');
+  const opened = await net.of(agent.doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
   const newest = opened.entries.find(({ title }) => title.includes('kit') || title.includes('Observation')) ?? opened.entries[0];
-  await net.of(agent.doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${newest.hospital}:${newest.place}`, '--out', net.path('urgent'));
+  await net.of(agent.doctor, 'doctor', 'emergency', 'read', '--case', opened.case, '--records', `${newest.hospital}:${newest.place}`, '--out', net.path('urgent'),
+    ...net.withPin);
   const token = await agent.token('the emergency room', 'read');
   const { body } = await agent.must(200, 'AuditEvent?purpose=BTG', { token });
   const [first, second] = resourcesOf(body);

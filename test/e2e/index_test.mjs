@@ -40,7 +40,7 @@ async function opens(account, slot, count) {
     const index = await net.of('pat-a', 'light', 'index', '--account', account);
     return index.slot === slot && index.entries === count;
   });
-  const found = await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', scan, '--reason', '1');
+  const found = await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', scan, '--reason', '1', ...net.withPin);
   expect(found.entries.length === count, JSON.stringify(found));
 }
 

@@ -46,11 +46,14 @@ export class Commands {
 }
 
 export class Killer {
-  kills = { authority: 0, hospital: 0, miner: 0, doctor: 0, patient: 0 };
   isOver = false;
   down = new Set();
 
-  constructor(net, commands, dice, total) { Object.assign(this, { net, commands, dice, total }); }
+  constructor(net, commands, dice, total) {
+    Object.assign(this, { net, commands, dice, total });
+    this.authorities = net.hasHandedOver ? [] : ['authority'];
+    this.kills = Object.fromEntries([...this.authorities, 'hospital', 'miner', 'doctor', 'patient'].map((role) => [role, 0]));
+  }
   get count() { return Object.values(this.kills).reduce((sum, one) => sum + one, 0); }
 
   // Until so many were killed. At most one hospital is down at a time: with two, SUP rightly stands still.
@@ -79,9 +82,9 @@ export class Killer {
 
   async killServer() {
     // Nobody is forgotten, however few are killed.
-    const kinds = { authority: ['authority'], hospital: hospitals, miner: miners };
+    const kinds = { authority: this.authorities, hospital: hospitals, miner: miners };
     const untouched = Object.entries(kinds).flatMap(([kind, names]) => (this.kills[kind] ? [] : names));
-    const name = this.dice.of(untouched.length ? untouched : ['authority', ...hospitals, ...hospitals, ...miners]);
+    const name = this.dice.of(untouched.length ? untouched : [...this.authorities, ...hospitals, ...hospitals, ...miners]);
     const kind = Object.keys(kinds).find((one) => kinds[one].includes(name));
     if (this.down.has(name) || (kind === 'hospital' && hospitals.some((one) => this.down.has(one)))) return undefined;
     const daemon = this.net.daemon(name);

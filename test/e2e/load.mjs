@@ -1,5 +1,6 @@
 // People who share records on a devnet, one after the other, for as long as they are let; and a checker: what was acknowledged can be read, no use of
 // a grant is counted twice or forgotten, no slot is used twice, and nothing is refused but for a reason that kills explain.
+import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -18,6 +19,16 @@ const reasons = (text) => [...text.matchAll(/\(([a-z]+(?:_[a-z]+)+)\)/g)].map(([
 const mostAtOnce = 256;  // records of a grant
 // For which a doctor's request that got no answer is sent again as it was (docs/protocol.md §6), less what a command takes.
 const requestWindow = 120_000 - 20_000;
+
+// Memory that is no file's, MiB; open descriptors, the stores' tables apart: those come with what is stored, and go when they are merged.
+export function footprint(pid) {
+  const anonymous = /^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1];
+  const open = readdirSync(`/proc/${pid}/fd`).map((one) => {
+    try { return readlinkSync(`/proc/${pid}/fd/${one}`); } catch { return ''; /* closed meanwhile */ }
+  });
+  const tables = open.filter((path) => path.includes('.sst')).length;
+  return { mib: Number(anonymous) / 1024, descriptors: open.length - tables, tables };
+}
 
 export class Load {
   // What somebody was told is done.
@@ -181,9 +192,12 @@ export class Load {
     return end;
   }
 
+  opening(patient) {
+    return ['doctor', 'emergency', 'open', '--patient', this.net.path(patient, 'card'), '--scan', this.net.path('scan'), '--reason', '1', ...this.net.withPin];
+  }
   async emergencies(doctor, patient) {
     for (let i = 0; (i < 6 || !this.opened.length) && !this.isEnding; ++i) {
-      const done = await this.did(doctor, 'doctor', 'emergency', 'open', '--patient', this.net.path(patient, 'card'), '--scan', this.net.path('scan'), '--reason', '1');
+      const done = await this.did(doctor, ...this.opening(patient));
       if (done) this.opened.push({ patient, htxu: done.htxu });
       await sleep(3000);
     }
@@ -202,7 +216,7 @@ export class Load {
     for (const [doctor, patient] of [['dr-lee', 'pat-a'], ['dr-garcia', 'pat-b'], ['dr-chen', 'pat-a']]) {
       await this.net.of(doctor, 'doctor', 'write', '--patient', this.net.path(patient, 'card'), '--emr', this.net.path('emr'), '--only', '0,1');
     }
-    await this.until('the keyslot on MED', async () => (await this.net.attemptOf('dr-okafor', 'doctor', 'emergency', 'open', '--patient', this.net.path('pat-b', 'card'), '--scan', this.net.path('scan'), '--reason', '1')).status === 0);
+    await this.until('the keyslot on MED', async () => (await this.net.attemptOf('dr-okafor', ...this.opening('pat-b'))).status === 0);
   }
 
   // Everybody is up again and has time to deliver: then what was acknowledged is there.

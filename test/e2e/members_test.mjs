@@ -13,7 +13,7 @@ import { Dice } from './kills.mjs';
 import { Load } from './load.mjs';
 import { DevnetWithNewcomers, until } from './newcomers.mjs';
 
-const net = new DevnetWithNewcomers({ dir: mkdtempSync(join(tmpdir(), 'members-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
+const net = new DevnetWithNewcomers({ dir: mkdtempSync(join(tmpdir(), 'members-')), build: resolve(process.argv[2]), port: portsOfMyOwn(), keepsAuthority: true });
 const dice = new Dice(Number(process.argv[3] ?? 1));
 const load = new Load(net);
 const began = Date.now();

@@ -58,7 +58,7 @@ export class DevnetWithNewcomers extends Devnet {
     this.newcomers.push(name);
     const file = this.path(`${name}.json`);
     writeFileSync(file, JSON.stringify({ ...this.network, hospitals: { ...this.network.hospitals, [name]: this.portsOf(name) } }));
-    await this.of(name, 'hospital', 'init', '--genesis', this.path('genesis'), '--network', file, '--publish-seconds', '1', '--confirm-emergencies', 'no');
+    await this.of(name, 'hospital', 'init', '--genesis', this.path('genesis'), '--network', file, ...this.hospitalSettings);
     const { fingerprint } = await this.of(name, 'hospital', 'apply', '--out', this.path(`${name}.application`));
     await this.start(name);
     return fingerprint;

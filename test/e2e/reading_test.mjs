@@ -33,14 +33,15 @@ async function anchored(count) {
 }
 const names = (rows) => rows.map(({ hospital, place }) => `${hospital}:${place}`).sort().join(' ');
 const readAll = async (opened, out) => {
-  const end = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', ` ${opened.case.slice(0, 10).toUpperCase()}\n`, '--all', '--out', net.path(out));
+  const end = await net.attemptOf(doctor, 'doctor', 'emergency', 'read', '--case', ` ${opened.case.slice(0, 10).toUpperCase()}\n`, '--all', '--out', net.path(out),
+    ...net.withPin);
   expect(end.json, end.err);
   expect(end.json.records.every(({ file }) => existsSync(file)), 'a file is not there');
   return end;
 };
 
 async function inAnEmergency(erased) {
-  const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious');
+  const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
   expect(opened.entries.length === 4, JSON.stringify(opened));
   const first = await readAll(opened, 'first');
   expect(first.status === 1 && first.err.includes('(record_erased)'), first.err);

@@ -1,15 +1,15 @@
 // People share records on a devnet for so long; the servers' memory and descriptors stay as they were.
 //   node soak_test.mjs BUILD [MINUTES]
-import { mkdtempSync, readFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Devnet, hospitals, miners, portsOfMyOwn } from '../../tools/devnet/world.mjs';
-import { Load } from './load.mjs';
+import { Devnet, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+import { footprint, Load } from './load.mjs';
 
-// What a server's memory may grow by from the second quarter to the last, MiB. docs/measurements.md has what was measured: 0, 0.5 and 2.1, a hospital's
+// What a server's memory may grow by from the second quarter to the last, MiB. docs/measurements.md has what was measured: 0.5 and 2.1, a hospital's
 // by the write buffers of its stores. In between some 900 records are written or read: a leak of 4 KiB each shows.
-const mostGrowth = { authority: 0.5, miner: 1, hospital: 3 };
+const mostGrowth = { miner: 1, hospital: 3 };
 const mostNewDescriptors = 2;  // measured: none
 
 const minutes = Number(process.argv[3] ?? 30);
@@ -18,15 +18,6 @@ if (!(minutes > 0)) throw new Error('node soak_test.mjs BUILD [MINUTES]');
 const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'soak-')), build: resolve(process.argv[2]), port: portsOfMyOwn() });
 const load = new Load(net);
 
-// Memory that is no file's, MiB; open descriptors, the stores' tables apart: those come with what is stored, and go when they are merged.
-function footprint(pid) {
-  const anonymous = /^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1];
-  const open = readdirSync(`/proc/${pid}/fd`).map((one) => {
-    try { return readlinkSync(`/proc/${pid}/fd/${one}`); } catch { return ''; /* closed meanwhile */ }
-  });
-  const tables = open.filter((path) => path.includes('.sst')).length;
-  return { mib: Number(anonymous) / 1024, descriptors: open.length - tables, tables };
-}
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 // Of the second quarter, when all caches are warm, and of the last one.
 function compare(seen, what) {
@@ -47,7 +38,7 @@ try {
   for (const name of net.servers) {
     const memory = compare(seen[name], 'mib'), descriptors = compare(seen[name], 'descriptors');
     console.log(JSON.stringify({ server: name, mib: memory, descriptors, tables: compare(seen[name], 'tables') }));
-    const kind = hospitals.includes(name) ? 'hospital' : miners.includes(name) ? 'miner' : 'authority';
+    const kind = hospitals.includes(name) ? 'hospital' : 'miner';
     if (memory.late > memory.early + mostGrowth[kind]) load.note(`${name}: ${memory.early} MiB became ${memory.late}`);
     if (descriptors.late > descriptors.early + mostNewDescriptors) load.note(`${name}: ${descriptors.early} descriptors became ${descriptors.late}`);
   }

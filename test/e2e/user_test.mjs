@@ -131,19 +131,22 @@ async function main() {
       return (await net.of('pat-a', 'patient', 'status')).not_in_index === 0 && all.some(({ indexed }) => indexed);
     });
     const { identity } = await net.of('pat-a', 'patient', 'status', '--offline');
-    const opened = await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--patient', identity, '--scan', scan, '--reason', 'unconscious');
+    const opened = await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--patient', identity, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
+    expect(opened.comparison?.holders.length === 2, `no keyslot of version 3: ${about(opened)}`);
     expect(opened.entries.length > 0 && opened.entries.every(({ keywords }) => /^\d{4}-\d\d-\d\d /.test(keywords[0])), about(opened.entries));
     const [victim] = opened.entries.filter((entry) => entry.hospital === 'h1' && !entry.keywords.some((word) => /penicillin|青霉素/i.test(word)));
     await net.of('h1', 'hospital', 'erase', '--record', victim.place, '--patient', identity.slice(0, 16), '--reason', 'test');
     await hospital.stop('h2');
-    const read = await net.attemptOf('dr-okafor', 'doctor', 'emergency', 'read', '--case', opened.case.slice(0, 8), '--all', '--out', net.path('emergency'));
+    const read = await net.attemptOf('dr-okafor', 'doctor', 'emergency', 'read', '--case', opened.case.slice(0, 8), '--all', '--out', net.path('emergency'),
+      ...net.withPin);
     await hospital.start('h2');
     expect(read.status === 1 && read.json, `${read.status} ${read.err}`);
     const { missing, summary } = read.json;
     expect(missing.some((one) => one.hospital === 'h1' && one.place === victim.place) && missing.some((one) => one.hospital === 'h2'), about(missing));
     expect(read.json.records.length + missing.length === opened.entries.length && read.json.records.length > 0, about(read.json));
     expect(summary.allergies.some((one) => /penicillin/i.test(one.text)), about(summary));
-    const found = await net.of('dr-okafor', 'doctor', 'emergency', 'read', '--case', opened.case, '--keyword', '青霉素', '--out', net.path('by keyword'));
+    const found = await net.of('dr-okafor', 'doctor', 'emergency', 'read', '--case', opened.case, '--keyword', '青霉素', '--out', net.path('by keyword'),
+      ...net.withPin);
     expect(found.records.length === 1 && found.records[0].file.endsWith('.txt'), about(found));
   });
 

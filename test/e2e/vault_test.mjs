@@ -10,7 +10,7 @@ import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, hospitals, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 
 const build = resolve(process.argv[2]);
-const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn() });
+const net = new Devnet({ dir: mkdtempSync(join(tmpdir(), 'vault-')), build, port: portsOfMyOwn(), keepsAuthority: true });
 const shown = JSON.stringify;
 
 async function until(what, ask) {
@@ -40,7 +40,8 @@ async function isOnMed(patient, { slot }, entries) {
 
 async function attempt(doctor, patient, scans) {
   const began = performance.now();
-  const outcome = await net.attemptOf(doctor, 'doctor', 'emergency', 'open', '--patient', net.path(patient, 'card'), ...scanOptions(scans), '--reason', '1');
+  const outcome = await net.attemptOf(doctor, 'doctor', 'emergency', 'open', '--patient', net.path(patient, 'card'), ...scanOptions(scans), '--reason', '1',
+    ...net.withPin);
   return { ...outcome, ms: Math.round(performance.now() - began) };
 }
 // `holders` says how many hospitals compare: none do for a slot of version 2.
@@ -108,7 +109,7 @@ async function main() {
   expect(after.guarded_together && !after.enrol_again && shown(after.hospitals) === '["h2"]', shown(after));
 
   cases.push(...await measure(eye, cases[1]));
-  const read = await net.of('dr-lee', 'doctor', 'emergency', 'read', '--case', cases.at(-1).case, '--all', '--out', net.path('fetched'));
+  const read = await net.of('dr-lee', 'doctor', 'emergency', 'read', '--case', cases.at(-1).case, '--all', '--out', net.path('fetched'), ...net.withPin);
   expect(readFileSync(read.records[0].file, 'utf8').includes('penicillin'), shown(read));
   await isRefused('dr-chen', 'pat-a', [stranger], /does not fit this patient.*new emergency request/s);
   await isRefused('dr-chen', 'pat-b', [thumb], /enrolled 2 fingers/);
