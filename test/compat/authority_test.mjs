@@ -59,6 +59,17 @@ async function enrolmentByInvitation() {
   await anchored(1);
 }
 
+// The authority issues the invitation, so a hospital invites while its own node is down.
+async function invitationWhileHospitalIsDown() {
+  await net.daemon('h2').stop();
+  const { invitation, identity } = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Bea');
+  expectRefused(await net.attemptOf('bea', 'patient', 'start', invitation), 'goes on from here');
+  await net.start('h2');
+  const started = await startDespiteKills('bea', 'patient', invitation, []);
+  const { patients } = await net.of('h2', 'hospital', 'patients');
+  expect(started.identity === identity && patients.length === 1 && patients[0].known_as === 'Bea', shown([started, patients]));
+}
+
 // A wallet in a browser reaches the authority through the hospital's public gateway.
 async function enrolmentInBrowser() {
   const { link } = await invite('patient');
@@ -198,6 +209,7 @@ async function logsNameNoPatient() {
 
 const steps = [
   enrolmentByInvitation,
+  invitationWhileHospitalIsDown,
   enrolmentInBrowser,
   authorityIsDown,
   devnetUpChangesNothing,

@@ -158,7 +158,8 @@ function usual(net, words, option) {
     '--doctor': net.path('dr-lee', 'member'),
     '--licence': net.path('dr-lee.licence'),
     '--patient': net.path('pat-a', 'card'),
-    '--listen': net.network.pkg,
+    // `pkg init` makes an authority in any new directory, and `pkg serve` would serve it for ever on a port that is free.
+    '--listen': words[0] === 'pkg' && net.hasHandedOver ? net.network.hospitals.h1.sup : net.network.pkg,
     '--address': net.network.pkg,
     '--relay': 'h1',
     '--node': `h1=${net.network.hospitals.h1.sup}`,

@@ -61,8 +61,10 @@ async function aPatientWhoIsInterrupted() {
 }
 
 async function aHospitalThatIsDown() {
-  await net.daemon('h2').stop();
   const { invitation, identity } = await invite('h2', 'patient', '--known-as', 'Bea', '--out', net.path('bea.txt'));
+  await net.daemon('h2').stop();
+  const another = await net.attemptOf('h2', 'hospital', 'invite', '--role', 'patient');
+  expect(another.status === 1 && another.err.includes('node has to run'), `an invitation while the node is down: ${another.err}`);
   await refused('goes on from here', 'bea', 'patient', invitation);
   await net.start('h2');
   const bea = await starts('bea', 'patient', net.path('bea.txt'));
