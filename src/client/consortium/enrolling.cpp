@@ -112,7 +112,8 @@ Result<MemberSecrets> ask_hospitals(FrontClient front, const EnrolmentToken& tok
 Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& folder, const SecretBytes& passphrase,
                                const Speaker& speaker) {
   auto client = Client::connect({.address = token.address.value, .self = std::nullopt, .server = token.server}, std::chrono::seconds(15));
-  if (!client) return failure("{0}\nIf it stays so, ask a hospital for a new invitation", {client.error()});
+  if (!client)
+    return failure("{0}\nTry again later: it goes on from here. If it stays so, ask a hospital for a new invitation", {client.error()});
   const auto server = subject_of(client->server_certificate());
   const auto* const front = server ? std::get_if<Identity>(&*server) : nullptr;
   // Each issuance by the hospitals has another L, so two runs in one folder could leave keys and an account that do not fit.

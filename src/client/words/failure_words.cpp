@@ -153,7 +153,7 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"where is the enrolment authority? Give its address by --pkg", "注册机构在哪里？请用 --pkg 指定地址"},
     {"the authority that enrolled {0} has handed over to the hospitals, and opens no account any more: ask a hospital for a new invitation, and use it in another folder",
      "为 {0} 注册的机构已把主密钥移交给各医院，不再开立账户：请向医院索取新的邀请码，并在另一个文件夹中使用"},
-    {"{0}\nIf it stays so, ask a hospital for a new invitation", "{0}\n如果一直如此，请向医院索取新的邀请码"},
+    {"{0}\nTry again later: it goes on from here. If it stays so, ask a hospital for a new invitation", "{0}\n请稍后重试：会从此处继续。如果一直如此，请向医院索取新的邀请码"},
     {"{0} waits for the word of the members. Read this fingerprint out to their operators: {1}\nEach of them says yes by: caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\nThen give this command again",
      "{0} 正在等待各成员同意。请把此指纹念给各成员的管理员：{1}\n他们各自运行以下命令表示同意：caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\n之后请再次运行本命令"},
     {"{0} passed on wrong keys, which were not taken: tell its operator. {1}", "{0} 转交的密钥有误，未予接受：请告知其管理员。{1}"},
