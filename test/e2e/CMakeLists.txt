@@ -14,6 +14,7 @@ foreach(story user pages fhir)
   caduceus_check(e2e.${story} COMMAND ${NODE} ${here}/${story}_test.mjs ${CMAKE_BINARY_DIR})
 endforeach()
 set_tests_properties(e2e.demo e2e.wallet.story e2e.user e2e.pages e2e.fhir PROPERTIES COST 1000)
+caduceus_check(devnet.cache COMMAND ${NODE} ${here}/network_cache_test.mjs)
 caduceus_check(demo.texts COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/texts_test.mjs)
 
 # Adds the test e2e.NAME of each NAME_test.mjs to a slice.
