@@ -64,6 +64,12 @@ export async function update(net, { tab: she }) {
     expect(!(await she.page.innerText('body')).includes('There is a newer version.'), 'it offers the version that she has');
     answer();
     expect(String(await she.page.evaluate(() => caches.keys())) === 'newer', 'the older version stays');
+    // Under Playwright a reload can hang if the workers change places during it, so they do that before the next step.
+    await she.tools.send('ServiceWorker.enable');
+    await until('the newer worker takes over', async () => {
+      await she.tools.send('ServiceWorker.stopAllWorkers');
+      return she.page.evaluate(() => navigator.serviceWorker.getRegistration().then((kept) => !kept.waiting && kept.active.state === 'activated'));
+    });
   });
 }
 
