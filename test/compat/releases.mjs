@@ -1,4 +1,4 @@
-// The archived releases. Their data is in test/compat/RELEASE. Their programs are not in the repository: each is a Debian package in
+// The archived releases. Their data is in test/compat/NAME. Their programs are not in the repository: each is a Debian package in
 // ../shared/compat/RELEASE, relative to the project's root.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
