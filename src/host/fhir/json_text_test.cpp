@@ -26,7 +26,8 @@ TEST(json_text, only_wanted_members_are_counted) {
   std::string many;
   for (int i = 0; i < 2000; ++i) many += "\"a" + std::to_string(i) + "\":1,";
   constexpr std::array<std::string_view, 1> wanted{"b"};
-  const auto members = members_named("{" + many + "\"b\":2}", wanted);
+  const std::string object = "{" + many + "\"b\":2}";
+  const auto members = members_named(object, wanted);
   ASSERT_TRUE(members);
   ASSERT_EQ(members->size(), 1U);
   EXPECT_EQ(members->at(0).name, "b");

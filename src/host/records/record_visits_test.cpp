@@ -31,7 +31,7 @@ TEST_F(record_readmission, of_a_patient_without_her_keys_gives_her_all_records_a
   get<roles::Done>(hospital().identity(), order());  // The clerk's program may ask twice.
   EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 3U);
   ASSERT_TRUE(until([&] { return told_of(2).size() == 1; }));
-  const auto& words = told_of(2).front().emr->value;
+  const auto words = told_of(2).front().emr->value;
   EXPECT_NE(std::string(words.begin(), words.end()).find("passport shown"), std::string::npos);
   // An older copy of her wallet hears that it is to begin anew.
   EXPECT_EQ(refusal(patient(), roles::AskAccesses{}), name_of(Reject::visit_unknown));
