@@ -159,7 +159,7 @@ Result<std::optional<med::Place>> MedReader::find(const TransactionHash& htxm) {
 Result<std::optional<Bytes>> MedReader::state(const Bytes& key) {
   if (!std::exchange(has_advanced_, true)) {
     TRY_VOID(ask_around([&](const AnchoredClient::Ask& node) -> Result<bool> {
-      TRY_VOID(client_->advance(node));
+      if (const auto advanced = client_->advance(node); !advanced) return tl::unexpected(advanced.error());
       return true;
     }));
   }
