@@ -309,6 +309,9 @@ void Node::set_anchor(const MblockHash& block, Height height) {
   if (chain_.awaited_anchor() && chain_.headers().find(block) == nullptr) {
     for (const auto& [peer, state] : peers_) ask_headers(peer);
   }
+  // The hospitals have the anchored branch, even if they lacked it when they were asked. Their chain may never grow
+  // without this node, so a higher header cannot be waited for.
+  if (chain_.awaited_anchor()) sync_.retry_if_stalled();
   advance({});
 }
 

@@ -74,6 +74,26 @@ TEST_F(med_node_sup, who_connects_later_is_told_at_once) {
   EXPECT_EQ(b.node.chain().anchor().header, first) << "fetched, and bound";
 }
 
+TEST_F(med_node_sup, a_peer_that_lacked_the_anchored_block_is_asked_again) {
+  const MblockHeader ours = a.mine(), rival = b.mine();
+  const MblockHash block = mblock_hash(rival);
+  const Peer hospital = a.connect(), other_miner = a.connect();
+  // The hospital has our block, and is asked for its rival of the same height before it has that one, too.
+  a.hear(hospital, list({ours}));
+  a.hear(other_miner, list({rival}));
+  ASSERT_THAT(a.take<GetBody>(hospital), SizeIs(1));
+  a.hear(hospital, NotHere{block});
+  ASSERT_THAT(a.take<GetBody>(other_miner), SizeIs(1));
+  follow(a, sblock(rival, 5));
+  a.hear(other_miner, NotHere{block});
+  EXPECT_THAT(a.take<GetBody>(hospital), IsEmpty()) << "a certificate starts no new round while a request is under way";
+  // The hospital's chain does not grow, since we mine on the branch that has lost.
+  follow(a, sblock(rival, 6));
+  ASSERT_THAT(a.take<GetBody>(hospital), SizeIs(1));
+  a.hear(hospital, Body{block, *b.body(block)});
+  EXPECT_EQ(a.node.chain().anchor().header, rival);
+}
+
 TEST_F(med_node_sup, a_certificate_that_nobody_signed_is_refused) {
   const MblockHeader first = a.mine();
   CommitProof forged = sblock(first, 5);

@@ -61,6 +61,11 @@ void Sync::not_had(Peer peer, const MblockHash& block) {
   known->second.lacks.insert(block);
 }
 
+void Sync::retry_if_stalled() {
+  if (!asked_.empty()) return;
+  for (auto& [peer, known] : peers_) known.lacks.clear();
+}
+
 std::vector<Peer> Sync::expire(Tick now) {
   std::vector<std::pair<Peer, MblockHash>> late;
   for (const auto& [block, asked] : asked_) {

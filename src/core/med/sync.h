@@ -36,6 +36,9 @@ class Sync {
   bool answered(Peer peer, const MblockHash& block);
   // Notes that the peer did not deliver a valid body that it had announced. Another peer is asked.
   void not_had(Peer peer, const MblockHash& block);
+  // Lets peers be asked again for the bodies that they did not deliver. Does nothing while a request is under way, so
+  // every peer has its turn before one has a second.
+  void retry_if_stalled();
   [[nodiscard]] bool is_asked(Peer peer, const MblockHash& block) const;
   [[nodiscard]] bool is_under_way(const MblockHash& block) const { return asked_.contains(block); }
 
