@@ -6,6 +6,9 @@ add_custom_target(quick_tier)
 
 find_program(NODE node REQUIRED)
 
+# With this setting in its ENVIRONMENT, a test and the programs that it starts spend no time on Argon2id (test/cheap_argon2.c).
+set(cheap_argon2 LD_PRELOAD=${CMAKE_BINARY_DIR}/test/libcheap_argon2.so)
+
 # caduceus_check(NAME [SLICE SLICE] [ALONE] [SEEDED] [TIMEOUT SECONDS] COMMAND PROGRAM ARGUMENT…) adds a test that is one command.
 # Exit status 77 means skipped. ALONE: it runs real processes, which no other test may slow down or take ports from.
 # SEEDED: the text @SEED@ in its arguments becomes the environment's CADUCEUS_SEED, or 1.

@@ -9,6 +9,13 @@ target_link_libraries(threshold_world PUBLIC threshold caduceus_flags)
 target_include_directories(threshold_world PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(threshold_world PRIVATE ${test_optimisation})
 
+# A stand-in for Argon2id. It is also loaded into shells and Node, which have no sanitizer's runtime.
+add_library(cheap_argon2 MODULE cheap_argon2.c)
+target_link_libraries(cheap_argon2 PRIVATE ${SODIUM})
+target_compile_options(cheap_argon2 PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
+target_link_options(cheap_argon2 PRIVATE -fno-sanitize=all)
+add_dependencies(quick_tier cheap_argon2)
+
 # The one file that knows where they are: what else is compiled is the same in every checkout, and ccache sees that.
 add_library(vectors STATIC vectors.cpp)
 target_link_libraries(vectors PUBLIC base GTest::gtest nlohmann_json::nlohmann_json)

@@ -47,5 +47,5 @@ target_compile_definitions(app_test PRIVATE CADUCEUS_BINARY="$<TARGET_FILE:caduc
   CADUCEUS_DOCS="${CMAKE_SOURCE_DIR}/docs"
   CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 target_compile_options(app_test PRIVATE ${test_optimisation})
-add_dependencies(app_test caduceus caduceus-demo)
-gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app)
+add_dependencies(app_test caduceus caduceus-demo cheap_argon2)
+gtest_discover_tests(app_test DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 LABELS app ENVIRONMENT ${cheap_argon2})

@@ -104,7 +104,7 @@ caduceus_library(records
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/share_keeper.cpp
   USES hospital_roles runtime)
 
-caduceus_test(records
+caduceus_test(records CHEAP_ARGON2
   SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp
           records/record_answers_test.cpp records/record_backings_test.cpp records/record_deliveries_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp

@@ -9,6 +9,7 @@ target_include_directories(e2e PUBLIC ${CMAKE_SOURCE_DIR})
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 caduceus_check(e2e.demo
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
+set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT ${cheap_argon2})
 caduceus_check(e2e.wallet.story COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} --story)
 foreach(story user pages fhir)
   caduceus_check(e2e.${story} COMMAND ${NODE} ${here}/${story}_test.mjs ${CMAKE_BINARY_DIR})
