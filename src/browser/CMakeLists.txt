@@ -60,25 +60,28 @@ wallet_unit(core chains
   core/med/ anchored_client emr_index receipt signing state
   core/sup/ anchoring genesis query state_entries
   core/threshold/ issuing proof shared_secret
-  core/roles/ access_log letter mailbox newcomer record_request sealed_backup tables vault_request
-  core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_index patient_letters patient_records
+  core/roles/ access_log history_request letter mailbox newcomer record_request record_status sealed_backup tables vault_request
+  core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     patient_recovery patient_slot_upkeep)
+wallet_unit(core clinical
+  core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_view
+    resources result_entries terminology value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
 target_link_options(linked PRIVATE -mexec-model=reactor LINKER:${few_inlined},-mllvm=-enable-merge-functions)
 wallet_unit(linked member
-  host/fhir/ names resource summary visits
+  host/fhir/ resource visits
   host/net/ address certificate_name
   host/runtime/ epoch_files sealed_tables wall_clock
   host/store/ keystore_file store
   client/words/ columns refusals
-  client/operation/ command report
+  client/operation/ chart_report command report
   client/consortium/ enrolling enrolment member member_backup
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
-  client/patient/ access_report emergency_index own_records patient_dispute patient_grants patient_receipt patient_requests patient_status
-    patient_summary patient_sync patient_visit record_content recovered_wallet recovery wallet wallet_backup
+  client/patient/ access_report emergency_index own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+    patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
   browser/ connection folder module system words)
 
 if(CADUCEUS_TOGETHER)

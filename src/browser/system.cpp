@@ -5,7 +5,6 @@
 
 #include "browser/worker.h"
 #include "client/patient/patient_summary.h"
-#include "host/fhir/bundle.h"
 
 namespace caduceus {
 
@@ -18,15 +17,13 @@ void halt(const std::string& why) {
 
 void check_failed(const char* /*what*/, const char* file, int line) { halt(std::string(file) + ":" + std::to_string(line)); }
 
-// These need FHIR's schema, which is larger than the whole module. An entry of the emergency index has its writer's
-// keywords, date and title all the same.
+// These need FHIR's schema, which is larger than the whole module.
 Result<RecordContent> summary_content(Wallet& /*wallet*/) {
   return failure("the wallet in a browser cannot do this: the program on a computer can");
 }
 Result<void> write_document(Wallet& wallet, const roles::WriteSet&, const PatientSummary&, const std::filesystem::path&, Report&) {
   return tl::unexpected(summary_content(wallet).error());
 }
-Checked<fhir::ImportedBundle> fhir::import_bundle(ByteView, const Progress&) { return reject(Reject::fhir_resource); }
 
 }  // namespace caduceus
 

@@ -10,6 +10,7 @@
 
 #include "core/base/result.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/entry.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/references.h"
@@ -19,7 +20,7 @@
 namespace caduceus::fhir {
 namespace {
 
-constexpr std::size_t most_keywords = 64, most_id = 256;
+constexpr std::size_t most_id = 256;
 
 std::string entry_of(const Accepted& accepted) {
   std::string entry = "{";
@@ -27,69 +28,55 @@ std::string entry_of(const Accepted& accepted) {
   return entry + R"("resource":)" + accepted.resource.text + "}";
 }
 
+// Says in a record's title that its resource does not hold.
+std::string_view void_note(const clinical::Entry& entry) {
+  using clinical::Status;
+  switch (entry.status) {
+    case Status::in_error: return " (withdrawn: entered in error)";
+    case Status::refuted: return " (refuted)";
+    case Status::forbidden: return " (not to be done)";
+    case Status::not_done: return entry.type == "MedicationStatement" ? " (not taken)" : " (not done)";
+    case Status::cancelled: return " (cancelled)";
+    default: return "";
+  }
+}
+
+// One record's bundle, with the names and keywords that the clinical model finds in it.
 class Record {
  public:
-  Record(const std::vector<Accepted>& all, const References& references, const std::vector<std::size_t>& resources)
-      : all_(all), references_(references), resources_(resources) {}
+  Record(const std::vector<Accepted>& all, const std::vector<std::size_t>& resources, std::string_view type, const std::string& members)
+      : resources_(resources), text_(R"({"resourceType":"Bundle","type":")" + std::string(type) + "\"," + members + R"("entry":[)") {
+    for (const std::size_t i : resources) {
+      if (i != resources.front()) text_ += ",";
+      text_ += entry_of(all[i]);
+    }
+    text_ += "]}";
+    // Titles and keywords stay for good, so they do not depend on the day of the import.
+    entries_ = clinical::entries_of(clinical::Resources(text_), clinical::Formatter(Language::english), 0);
+  }
 
   // All but its date and title.
-  [[nodiscard]] Emr emr(std::string_view type, const std::string& members, std::optional<std::size_t> patient) const {
-    std::string text = R"({"resourceType":"Bundle","type":")" + std::string(type) + "\"," + members + R"("entry":[)";
-    for (const std::size_t i : resources_) {
-      if (i != resources_.front()) text += ",";
-      text += entry_of(all_[i]);
-    }
-    text += "]}";
-    const auto bytes = as_bytes(text);
+  [[nodiscard]] Emr emr(std::optional<std::size_t> patient) const {
+    const auto bytes = as_bytes(text_);
     Emr emr;
     emr.content = Bytes(bytes.begin(), bytes.end());
     emr.media_type = "application/fhir+json";
-    if (patient) emr.patient = all_[*patient].resource.title;
-    for (const Keyword& keyword : keywords()) {
-      const bool is_there = std::ranges::find(emr.keywords, keyword.text) != emr.keywords.end();
-      if (!is_there && emr.keywords.size() < most_keywords) emr.keywords.push_back(keyword.text);
-    }
+    if (patient) emr.patient = title(*patient);
+    emr.keywords = clinical::keywords_of(entries_);
     return emr;
   }
-  // What a resource is called: a medicine's name may stand in another one.
+  // Returns what a resource is called; empty if it has neither a name nor a code.
   [[nodiscard]] std::string title(std::size_t i) const {
-    const Names& names = all_[i].resource;
-    const Resource* medicine = medicine_of(i);
-    std::string title = names.title.empty() && medicine != nullptr ? medicine->title : names.title;
-    return title + (names.withdrawn.empty() ? "" : (title.empty() ? "(" : " (") + names.withdrawn + ")");
+    const auto position = static_cast<std::size_t>(std::ranges::find(resources_, i) - resources_.begin());
+    const auto entry = std::ranges::find(entries_, position, &clinical::Entry::position);
+    if (entry == entries_.end() || (!entry->is_named && entry->codes.empty())) return {};
+    return shown_text(entry->name, most_title).append(void_note(*entry));
   }
 
  private:
-  [[nodiscard]] const Resource* medicine_of(std::size_t i) const {
-    const std::string& reference = all_[i].resource.medicine;
-    const auto found = reference.empty() ? std::nullopt : references_.find(reference, all_[i].full_url);
-    return found ? &all_[*found].resource : nullptr;
-  }
-  // A medicine's are those of what says that she takes it: if that does not hold, there are none.
-  [[nodiscard]] std::set<Keyword> keywords() const {
-    std::set<Keyword> keywords;
-    std::set<const Resource*> named;
-    const auto add = [&](const std::vector<Keyword>& more) { keywords.insert(more.begin(), more.end()); };
-    for (const std::size_t i : resources_) {
-      const Names& names = all_[i].resource;
-      const Resource* medicine = medicine_of(i);
-      if (medicine != nullptr) named.insert(medicine);
-      if (names.medicine.empty() || !names.withdrawn.empty()) continue;
-      if (medicine != nullptr && !medicine->keywords.empty()) {
-        add(medicine->keywords);
-      } else if (!names.medicine_display.empty()) {
-        add({{KeywordKind::medication, names.medicine_display}});
-      }
-    }
-    for (const std::size_t i : resources_) {
-      if (!named.contains(&all_[i].resource)) add(all_[i].resource.keywords);
-    }
-    return keywords;
-  }
-
-  const std::vector<Accepted>& all_;
-  const References& references_;
   const std::vector<std::size_t>& resources_;
+  std::string text_;
+  std::vector<clinical::Entry> entries_;  // their attachments are gone
 };
 
 std::string dated(const std::string& date, const std::string& title) { return date.substr(0, 10) + (date.empty() ? "" : " ") + title; }
@@ -117,8 +104,8 @@ Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const Ref
   TRY(const std::vector<Visit> visits, visits_of(all, references, patient));
   std::vector<Emr> records;
   for (const Visit& visit : visits) {
-    const Record record(all, references, visit.resources);
-    Emr emr = record.emr("collection", "", patient);
+    const Record record(all, visit.resources, "collection", "");
+    Emr emr = record.emr(patient);
     if (visit.encounter) emr.encounter = shown_text(all[*visit.encounter].resource.id, most_id);
     emr.date = visit.date;
     emr.title = dated(emr.date, title_of(visit, all, record));
@@ -129,12 +116,12 @@ Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const Ref
 
 // A document, such as a patient summary, is one record. `members` are those of its bundle but for resourceType, type
 // and entry, as JSON with a comma behind each; `timestamp` is its date when the Composition has none.
-Emr document_record(const std::vector<Accepted>& all, const References& references, std::optional<std::size_t> patient,
-                    const std::string& members, const std::string& timestamp) {
+Emr document_record(const std::vector<Accepted>& all, std::optional<std::size_t> patient, const std::string& members,
+                    const std::string& timestamp) {
   std::vector<std::size_t> resources(all.size());
   std::iota(resources.begin(), resources.end(), 0);
-  const Record record(all, references, resources);
-  Emr emr = record.emr("document", members, patient);
+  const Record record(all, resources, "document", members);
+  Emr emr = record.emr(patient);
   const auto composition = std::ranges::find(all, "Composition", [](const Accepted& one) { return one.resource.type; });
   const bool has_one = composition != all.end();
   emr.date = has_one && !composition->resource.date.empty() ? composition->resource.date : timestamp;
@@ -146,7 +133,8 @@ Emr document_record(const std::vector<Accepted>& all, const References& referenc
 // Makes records of what was read.
 class Import {
  public:
-  explicit Import(BundleReader reader) : read_(std::move(reader).finish()), imported_(std::move(read_.imported)) {}
+  Import(BundleReader reader, const Recognise& recognise)
+      : recognise_(recognise), read_(std::move(reader).finish()), imported_(std::move(read_.imported)) {}
 
   Checked<ImportedBundle> finish() {
     const bool is_whole = imported_.refused.empty() && imported_.warnings.empty();
@@ -168,7 +156,7 @@ class Import {
   }
 
   Checked<void> finish(Part& part) {
-    const Patients patients(part.accepted, part.references);
+    const Patients patients(part.accepted, part.references, recognise_);
     if (const auto patient = patients.patient()) {
       const Accepted& she = part.accepted[*patient];
       if (she.is_refused) return refuse_with(she);
@@ -200,7 +188,7 @@ class Import {
     }
     if (hers.empty()) return {};
     if (part.is_document) {
-      imported_.records.push_back(document_record(hers, references, patient, part.members, part.timestamp));
+      imported_.records.push_back(document_record(hers, patient, part.members, part.timestamp));
       return {};
     }
     TRY(auto records, records_of(hers, references, patient));
@@ -218,6 +206,7 @@ class Import {
     return {};
   }
 
+  const Recognise& recognise_;
   ReadBundle read_;
   ImportedBundle imported_;
   std::optional<Accepted> patient_;
@@ -250,14 +239,14 @@ std::string OperationOutcome::to_json() const {
   return outcome.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
-Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress) {
+Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress, const Recognise& recognise) {
   std::string_view text = as_text(bytes);
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
   if (text.size() > most_bundle_size) return reject(Reject::fhir_size);
   BundleReader reader(progress);
   if (!type_of(text).empty()) {
     TRY_VOID(reader.take_file(text));
-    return Import(std::move(reader)).finish();
+    return Import(std::move(reader), recognise).finish();
   }
   TRY(const auto resources, resources_in(text, most_entries));
   if (std::ranges::none_of(resources, is_fhir)) {
@@ -265,10 +254,10 @@ Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress) 
     return reject(is_empty ? Reject::json_structure : Reject::fhir_resource);
   }
   TRY_VOID(reader.take_all(resources));
-  return Import(std::move(reader)).finish();
+  return Import(std::move(reader), recognise).finish();
 }
 
-Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress) {
+Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress, const Recognise& recognise) {
   const std::string_view text = as_text(bytes);
   const Encoding encoding = encoding_of(text);
   if (encoding == Encoding::windows_1252 || encoding == Encoding::gb18030) {
@@ -278,7 +267,7 @@ Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress
   }
   const bool is_wide = encoding != Encoding::utf8;
   const std::string converted = is_wide ? utf8_of_utf16(text, encoding) : std::string();
-  auto imported = import_bundle(is_wide ? as_bytes(converted) : bytes, progress);
+  auto imported = import_bundle(is_wide ? as_bytes(converted) : bytes, progress, recognise);
   if (!imported) {
     const Reject reason = imported.error();
     if (reason == Reject::fhir_resource) return std::nullopt;

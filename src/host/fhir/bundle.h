@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.h"
 #include "core/base/result.h"
+#include "core/clinical/person.h"
 
 namespace caduceus::fhir {
 
@@ -68,16 +69,21 @@ struct ImportedBundle {
 // done and all: entries.
 using Progress = std::function<void(std::size_t done, std::size_t all)>;
 
+// Compares somebody whom a file names with the patient for whom it is imported. Of several, the file's patient is the
+// one who matches best; without it, the first.
+using Recognise = std::function<clinical::Match(const clinical::Person&)>;
+
 // A bundle, a single resource, several of them in a list or one a line (NDJSON), or what another program wraps around
 // them. Each resource is looked at by itself; one that is refused takes nothing with it, unless it is the patient.
 // Refused as well: a second resource of one id or fullUrl, a second patient, and what is about another patient than the
 // file's. The same bytes make the same records. Reject::json_structure, json_depth, fhir_size, fhir_resource,
 // fhir_resources, fhir_records.
-[[nodiscard]] Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress = {});
+[[nodiscard]] Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress = {}, const Recognise& recognise = {});
 
 // Imports a JSON file as somebody brings it: in whatever encoding, FHIR or not.
 // Nothing when there is no FHIR in it. Failure: there is, and no record comes of it; the message says why and what to
 // do, and follows "cannot import FILE: ".
-[[nodiscard]] Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress = {});
+[[nodiscard]] Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress = {},
+                                                                const Recognise& recognise = {});
 
 }  // namespace caduceus::fhir

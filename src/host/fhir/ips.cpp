@@ -112,55 +112,101 @@ Json entry_of(const std::string& full_url, Json resource) {
   return {{"fullUrl", full_url}, {"resource", std::move(resource)}};
 }
 
+using clinical::Section;
+
+struct IpsSection {
+  Section of;
+  std::string_view code, display;  // LOINC's; empty where the IPS has no such section, which then has text alone
+};
+// A program that reads the medication section takes it for what the patient takes, so the other medicines are apart, and in words.
+constexpr auto ips_sections = std::to_array<IpsSection>({
+    {Section::alerts, "104605-1", "Alert"},
+    {Section::directives, "42348-3", "Advance healthcare directives"},
+    {Section::implants, "46264-8", "History of medical device use"},
+    {Section::pregnancy, "10162-6", "History of pregnancies Narrative"},
+    {Section::allergies, "48765-2", "Allergies and adverse reactions Document"},
+    {Section::medicines, "10160-0", "History of Medication use Narrative"},
+    {Section::paused_medicines, {}, {}},
+    {Section::stopped_medicines, {}, {}},
+    {Section::problems, "11450-4", "Problem list - Reported"},
+    {Section::immunizations, "11369-6", "History of Immunization note"},
+    {Section::results, "30954-2", "Relevant diagnostic tests/laboratory data note"},
+    {Section::procedures, "47519-4", "History of Procedures Document"},
+    {Section::vital_signs, {}, {}},
+    {Section::planned_medicines, {}, {}},
+    {Section::past_medicines, {}, {}},
+    {Section::past_allergies, {}, {}},
+    {Section::past_problems, {}, {}},
+    {Section::not_understood, {}, {}},
+    {Section::documents, {}, {}},
+    {Section::other, {}, {}},
+});
+static_assert(ips_sections.size() == clinical::section_count);
+
 class Document {
  public:
-  Document(const IpsInput& input, Rng& rng) : input_(input), rng_(rng), copies_(input.bundle, rng) {
-    const std::vector<SummaryLine>& she = input.summary.patients;
-    if (!she.empty()) copies_.take_patient(she.front().source, she.front().entry);
+  Document(const IpsInput& input, Rng& rng) : input_(input), presenter_(input.chart), rng_(rng), copies_(input.bundle, rng) {
+    if (const clinical::Entry* const patient = patient_entry(input.chart)) copies_.take_patient(patient->source, patient->position);
   }
 
   Ips finish() && {
-    const Summary& found = input_.summary;
-    const IpsWords& words = input_.words;
-    add_section("48765-2", "Allergies and adverse reactions Document", words.allergies, found.allergies, true);
-    add_section("10160-0", "History of Medication use Narrative", words.medicines, found.medicines, true);
-    add_section("11450-4", "Problem list - Reported", words.problems, found.problems, true);
-    add_section("11369-6", "History of Immunization note", words.immunizations, found.immunizations, false);
-    add_section("30954-2", "Relevant diagnostic tests/laboratory data note", words.results, found.results, false);
-    add_section("47519-4", "History of Procedures Document", words.procedures, found.procedures, false);
-    if (!input_.others.empty()) {
-      Json section{{"title", words.others}, {"code", coded("http://loinc.org", "77599-9", "Additional documentation")}};
-      section["text"] = narrative_of(input_.others, "");
+    for (const IpsSection& section : ips_sections) add_section(section);
+    std::vector<std::string> others;
+    for (const clinical::Source& one : input_.chart.sources) {
+      if (one.is_left_out()) others.push_back(clinical::joined({one.date, one.title, "(" + one.name + ")"}, " "));
+    }
+    if (!others.empty()) {
+      Json section{
+          {"title", presenter_.format().say({"Not in this summary, and to be read by themselves", "未纳入本摘要、需另行查看的病历"})},
+          {"code", coded("http://loinc.org", "77599-9", "Additional documentation")}};
+      section["text"] = narrative_of(others, "");
       sections_.push_back(std::move(section));
     }
     return {text(), std::move(in_words_)};
   }
 
  private:
+  // A program that finds "No known allergy" as a resource, or a medicine that must not be given, does not read the words beside it.
+  [[nodiscard]] bool is_safe_as_resource(const clinical::Entry& entry) const {
+    const bool is_certain = entry.kind == clinical::Kind::allergy ? presenter_.is_denial_safe() : presenter_.is_complete();
+    return entry.is_whole_resource && entry.status != clinical::Status::forbidden && (!entry.is_denial || is_certain);
+  }
+
   // A list that has to be there says why it is empty. That nothing was found is not that there is nothing.
-  void add_section(const std::string& code, const std::string& display, const std::string& title, const std::vector<SummaryLine>& lines,
-                   bool is_required) {
-    if (lines.empty() && !is_required) return;
+  void add_section(const IpsSection& kind) {
+    const std::vector<clinical::Line>& lines = input_.chart.lines(kind.of);
+    const std::string none = presenter_.empty_text(kind.of), title = presenter_.format().say(heading_of(kind.of).title);
+    if (lines.empty() && none.empty()) return;
     std::vector<std::string> said;
     Json references = Json::array();
-    for (const SummaryLine& line : lines) {
-      const IpsRecord from = input_.record(line.source);
-      std::string about = line.date.empty() ? from.written.substr(0, 10) : line.date.substr(0, 10);
-      said.push_back(with_value(line) + " (" + about.append("; ") + from.doctor + ", " + from.name + ")");
-      if (const auto url = copies_.take(line.source, line.entry)) {
+    for (const clinical::Line& line : lines) {
+      const clinical::Entry& entry = input_.chart.entries[line.entry];
+      const IpsRecord from = input_.record(entry.source);
+      const std::string when = clinical::first_of({clinical::shown_time(presenter_.date_of(entry)), from.written.substr(0, 10)});
+      said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, from.name}, ", ") + ")");
+      if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
+      if (const auto url = copies_.take(entry.source, entry.position)) {
         references.push_back({{"reference", *url}});
       } else {
-        in_words_.push_back(line);
+        in_words_.push_back(&entry);
       }
     }
-    Json section{{"title", title}, {"code", coded("http://loinc.org", code, display)}, {"text", narrative_of(said, input_.words.none)}};
-    if (references.empty()) {
-      section["emptyReason"] = coded("http://terminology.hl7.org/CodeSystem/list-empty-reason", "unavailable", "Unavailable",
-                                     lines.empty() ? input_.words.none : "");
-    } else {
+    Json code = kind.code.empty() ? Json{{"text", title}} : coded("http://loinc.org", std::string(kind.code), std::string(kind.display));
+    Json section{{"title", title}, {"code", std::move(code)}, {"text", narrative_of(said, none)}};
+    if (!references.empty()) {
       section["entry"] = std::move(references);
+    } else if (!none.empty()) {
+      section["emptyReason"] =
+          coded("http://terminology.hl7.org/CodeSystem/list-empty-reason", "unavailable", "Unavailable", lines.empty() ? none : "");
     }
     sections_.push_back(std::move(section));
+  }
+
+  // Says who the patient is, and what the document covers.
+  [[nodiscard]] Json heading() const {
+    std::vector<std::string> lines{presenter_.patient_line()};
+    for (const auto& more : {presenter_.patient_warnings(), presenter_.completeness()}) lines.insert(lines.end(), more.begin(), more.end());
+    return narrative_of(lines, "");
   }
 
   // Says of what came out of a record who wrote it, when and where.
@@ -171,7 +217,8 @@ class Document {
     return {{"resourceType", "Provenance"},
             {"target", std::move(targets)},
             {"recorded", from.written},
-            {"agent", Json::array({{{"who", {{"display", from.doctor}}}, {"onBehalfOf", {{"display", from.hospital}}}}})},
+            {"agent", Json::array({{{"who", {{"display", from.doctor.empty() ? from.hospital : from.doctor}}},
+                                    {"onBehalfOf", {{"display", from.hospital}}}}})},
             {"entity", Json::array({{{"role", "source"}, {"what", {{"display", from.name}}}}})}};
   }
 
@@ -179,13 +226,14 @@ class Document {
     const std::string composition = new_uuid(rng_), device = new_uuid(rng_);
     const std::vector<ResourceCopies::Copy> copies = std::move(copies_).finish();
     std::string entries = entry_of(composition, {{"resourceType", "Composition"},
-                                                 {"language", input_.words.language},
+                                                 {"language", input_.chart.language == Language::chinese ? "zh" : "en"},
+                                                 {"text", heading()},
                                                  {"status", "final"},
                                                  {"type", coded("http://loinc.org", "60591-5", "Patient summary Document")},
                                                  {"subject", {{"reference", copies.front().full_url}}},
                                                  {"date", input_.made},
                                                  {"author", Json::array({{{"reference", device}, {"display", "Caduceus"}}})},
-                                                 {"title", input_.words.title},
+                                                 {"title", presenter_.format().say({"Patient summary", "患者摘要"})},
                                                  {"section", std::move(sections_)}})
                               .dump();
     std::map<std::size_t, std::vector<std::string>> by_source;
@@ -202,10 +250,11 @@ class Document {
   }
 
   const IpsInput& input_;
+  clinical::ChartPresenter presenter_;
   Rng& rng_;
   ResourceCopies copies_;
   Json sections_ = Json::array();
-  std::vector<SummaryLine> in_words_;
+  std::vector<const clinical::Entry*> in_words_;
 };
 
 }  // namespace
@@ -289,7 +338,8 @@ ResourceCopies::Copy ResourceCopies::copy_of_patient() {
   if (!patient_) return {patient_url_, plain_patient(id, "", ""), {}};
   const Resource& her = record(patient_->source).resources.at(patient_->entry).resource;
   if (parse_resource(her.text)) return copy(*patient_);
-  return {patient_url_, plain_patient(id, her.title, text_at(json::parse(her.text), "/birthDate")), patient_->source};
+  const clinical::Person person = clinical::person_of(clinical::Value::parse(her.text));
+  return {patient_url_, plain_patient(id, person.name(), person.birth_date), patient_->source};
 }
 
 std::vector<ResourceCopies::Copy> ResourceCopies::finish() && {

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/clinical/presentation.h"
 #include "host/fhir/references.h"
-#include "host/fhir/summary.h"
 
 namespace caduceus::fhir {
 
@@ -77,31 +77,20 @@ struct IpsRecord {
   std::string written;   // as R4 writes an instant
 };
 
-// What stands in the document for people.
-struct IpsWords {
-  std::string language;  // "en"
-  std::string title;
-  std::string allergies, medicines, problems, immunizations, results, procedures;
-  std::string none;    // of a list that is empty
-  std::string others;  // heads the list of records that are not read for it
-};
-
 struct IpsInput {
-  const Summary& summary;
+  const clinical::Chart& chart;
   std::function<std::string(std::size_t source)> bundle;  // a record's FHIR, as JSON
   std::function<IpsRecord(std::size_t source)> record;
-  std::vector<std::string> others;  // records that are not read for it, one a line
-  IpsWords words;
   std::string made;  // as R4 writes an instant
 };
 
 struct Ips {
   std::string text;  // R4's schema takes it
-  // Lines that are in it in words alone, since the schema refuses their resources.
-  std::vector<SummaryLine> in_words;
+  // Entries of the chart that are in it in words alone, since the schema refuses their resources.
+  std::vector<const clinical::Entry*> in_words;
 };
 
-// REQUIRES: the summary was made of these records.
+// The document is in the chart's language. REQUIRES: the chart was made of these records.
 [[nodiscard]] Ips ips_of(const IpsInput& input, Rng& rng);
 
 }  // namespace caduceus::fhir

@@ -11,17 +11,19 @@ using nlohmann::json;
 // A document made of records, each a list of resources, the newest first.
 struct IpsTest : testing::Test {
   Ips make(const std::vector<std::string>& bundles, const std::vector<std::string>& others = {}) {
-    const Summary summary = summary_of(bundles.size(), [&](std::size_t i) { return json::parse(bundles[i]); });
-    const IpsWords words{"en",           "Patient summary", "Allergies",  "Medicines",         "Problems",
-                         "Vaccinations", "Results",         "Procedures", "Nothing was found", "Not read"};
-    const IpsInput input{summary,
-                         [&](std::size_t i) { return bundles[i]; },
+    clinical::ChartInput records{{}, [&](std::size_t i) { return bundles[i]; }, {}, Language::english, *seconds_of("2026-12-21")};
+    for (std::size_t i = 0; i < bundles.size(); ++i) {
+      const std::string hospital = "h" + std::to_string(i + 1);
+      records.sources.push_back({hospital + ":1.1", hospital, "", "", *seconds_of("2026-11-30"), i});
+    }
+    for (const std::string& title : others)
+      records.sources.push_back({"h1:1.2", "h1", title, "2026-11-30", 0, 0, clinical::Content::document});
+    chart = clinical::chart_of(records);
+    const IpsInput input{chart, [&](std::size_t i) { return bundles[i]; },
                          [](std::size_t i) {
                            const std::string n = std::to_string(i + 1);
                            return IpsRecord{"h" + n + ":1.1", "dr-" + n, "h" + n, "2026-11-30T12:11:00Z"};
                          },
-                         others,
-                         words,
                          "2026-12-21T08:00:00Z"};
     Ips made = ips_of(input, rng);
     const auto valid = parse_resource(made.text);
@@ -42,7 +44,7 @@ struct IpsTest : testing::Test {
   static json section(const Ips& made, const std::string& code) {
     const json all = entries(made)[0]["resource"]["section"];
     for (const json& one : all) {
-      if (one["code"]["coding"][0]["code"] == code) return one;
+      if (text_at(one, "/code/coding/0/code") == code) return one;
     }
     return nullptr;
   }
@@ -55,6 +57,7 @@ struct IpsTest : testing::Test {
     return nullptr;
   }
   SeededRng rng{7};
+  clinical::Chart chart;
 };
 
 std::string allergy_to(const std::string& name) {
@@ -78,15 +81,17 @@ TEST_F(IpsTest, begins_with_composition_and_patient_and_names_the_writers) {
 }
 
 TEST_F(IpsTest, says_of_an_empty_list_that_nothing_was_found) {
-  const Ips made = make({}, {"2026-11-30 h1:1.2 wound.png <script>"});
+  const Ips made = make({}, {"wound.png <script>"});
   EXPECT_EQ(types_in(made), (std::vector<std::string>{"Composition", "Patient", "Device"}));
   for (const char* required : {"48765-2", "10160-0", "11450-4"}) {
     EXPECT_EQ(section(made, required)["emptyReason"]["coding"][0]["code"], "unavailable");
-    EXPECT_EQ(section(made, required)["text"]["div"], R"(<div xmlns="http://www.w3.org/1999/xhtml"><p>Nothing was found</p></div>)");
+    EXPECT_EQ(
+        section(made, required)["text"]["div"],
+        R"(<div xmlns="http://www.w3.org/1999/xhtml"><p>Nothing was found in these records. That does not mean that there is none.</p></div>)");
   }
   for (const char* other : {"11369-6", "30954-2", "47519-4"}) EXPECT_TRUE(section(made, other).is_null());
   EXPECT_EQ(section(made, "77599-9")["text"]["div"],
-            R"(<div xmlns="http://www.w3.org/1999/xhtml"><ul><li>2026-11-30 h1:1.2 wound.png &lt;script&gt;</li></ul></div>)");
+            R"(<div xmlns="http://www.w3.org/1999/xhtml"><ul><li>2026-11-30 wound.png &lt;script&gt; (h1:1.2)</li></ul></div>)");
 }
 
 TEST_F(IpsTest, a_resource_comes_with_what_it_refers_to_and_keeps_its_digits) {
@@ -118,6 +123,31 @@ TEST_F(IpsTest, of_two_hospitals_with_the_same_ids_nothing_is_mixed_up) {
   EXPECT_EQ(names, (std::vector<std::string>{"Latex", "Penicillin", "Nuts"}));
 }
 
+TEST_F(IpsTest, alerts_directives_implants_and_pregnancy_come_first) {
+  const std::string of_patient = R"("status":"active","patient":{"reference":"Patient/p"})";
+  const Ips made = make({bundle_of(
+      {patient, allergy_to("Latex"), R"({"resourceType":"Device","type":{"text":"Pacemaker"},)" + of_patient + "}",
+       R"({"resourceType":"Consent","scope":{"coding":[{"code":"adr"}]},"category":[{"text":"Do not resuscitate"}],)" + of_patient + "}",
+       condition("c", R"("recordedDate":"2026-12-01","code":{"coding":[{"system":"http://snomed.info/sct","code":"77386006"}]})"),
+       R"({"resourceType":"Flag","status":"active","code":{"text":"Difficult airway"},"subject":{"reference":"Patient/p"}})"})});
+  const json sections = entries(made)[0]["resource"]["section"];
+  std::vector<std::string> types;
+  for (std::size_t i = 0; i < 5; ++i) types.push_back(referenced_in(made, sections[i]["entry"][0])["resourceType"]);
+  EXPECT_EQ(types, (std::vector<std::string>{"Flag", "Consent", "Device", "Condition", "AllergyIntolerance"}));
+}
+
+TEST_F(IpsTest, has_no_resource_that_would_mislead_a_program) {
+  const std::string order = R"({"resourceType":"MedicationRequest","intent":"order","subject":{"reference":"Patient/p"},)";
+  const Ips made = make(
+      {bundle_of({patient, allergy_to("No known allergy"), order + R"("status":"stopped","medicationCodeableConcept":{"text":"Warfarin"}})",
+                  order + R"("status":"active","doNotPerform":true,"medicationCodeableConcept":{"text":"Ibuprofen"}})"})},
+      {"letter.pdf"});
+  EXPECT_EQ(types_in(made), (std::vector<std::string>{"Composition", "Patient", "Device", "Provenance"}));
+  EXPECT_NE(section(made, "48765-2")["text"]["div"].get<std::string>().find("Do not rely on this"), std::string::npos);
+  EXPECT_NE(made.text.find("Warfarin (stopped)"), std::string::npos);
+  EXPECT_NE(section(made, "104605-1")["text"]["div"].get<std::string>().find("Ibuprofen (must not be given)"), std::string::npos);
+}
+
 // An import takes what is broken beside the point. A document that goes elsewhere has to be right.
 TEST_F(IpsTest, what_the_schema_refuses_is_there_in_words) {
   const std::string broken =
@@ -125,7 +155,7 @@ TEST_F(IpsTest, what_the_schema_refuses_is_there_in_words) {
   const std::string her = R"({"resourceType":"Patient","id":"p","gender":"F","birthDate":"1980-03-02","name":[{"family":"Li"}]})";
   const Ips made = make({bundle_of({her, broken})});
   ASSERT_EQ(made.in_words.size(), 1U);
-  EXPECT_EQ(made.in_words.front().text, "Latex");
+  EXPECT_EQ(made.in_words.front()->name, "Latex");
   const json allergies = section(made, "48765-2");
   EXPECT_NE(allergies["text"]["div"].get<std::string>().find("Latex"), std::string::npos);
   EXPECT_FALSE(allergies.contains("entry"));

@@ -69,7 +69,8 @@ std::optional<std::size_t> References::find(const std::string& reference, const 
   return found->second.index;
 }
 
-Patients::Patients(const std::vector<Accepted>& all, const References& references) : all_(all), references_(references) {
+Patients::Patients(const std::vector<Accepted>& all, const References& references, const Recognise& recognise)
+    : all_(all), references_(references) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     for (const std::string& identifier : all[i].resource.identifiers) {
       by_identifier_.emplace(identifier, i);
@@ -89,6 +90,27 @@ Patients::Patients(const std::vector<Accepted>& all, const References& reference
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (all[i].resource.type == "Patient" && (!patient_ || (!meant.contains(*patient_) && meant.contains(i)))) patient_ = i;
   }
+  if (recognise) prefer_recognised(recognise);
+}
+
+void Patients::prefer_recognised(const Recognise& recognise) {
+  using clinical::Match;
+  const auto match_of = [&](std::size_t i) { return recognise(clinical::person_of(clinical::Value::parse(all_[i].resource.text))); };
+  Match best = patient_ ? std::min(match_of(*patient_), Match::unknown) : Match::unknown;
+  for (std::size_t i = 0; i < all_.size(); ++i) {
+    const Match match = all_[i].resource.type == "Patient" ? match_of(i) : Match::unknown;
+    if (match < best) std::tie(best, patient_) = std::pair(match, i);
+  }
+  for (const Accepted& one : all_) {
+    for (const PatientLink& link : one.resource.patients) {
+      if (!link.is_about || found(link, one)) continue;
+      const auto [known, is_new] = is_recognised_.try_emplace({link.reference, link.identifier}, false);
+      if (is_new) known->second = recognise(clinical::person_behind(link.reference, link.identifier)) <= Match::other_spelling;
+      if (!known->second || best < Match::unknown) continue;
+      patient_.reset();
+      named_ = {absolute(link.reference, one.full_url), link.identifier, true};
+    }
+  }
 }
 
 std::optional<std::size_t> Patients::found(const PatientLink& link, const Accepted& from) const {
@@ -100,12 +122,18 @@ std::optional<std::size_t> Patients::found(const PatientLink& link, const Accept
 }
 
 bool Patients::is_she(std::size_t index) const {
-  return index == *patient_ || has_common(all_[index].resource.identifiers, all_[*patient_].resource.identifiers);
+  if (!patient_ || index == *patient_) return patient_.has_value();
+  // Relatives share an insurance number, and strangers a placeholder.
+  const auto person = [&](std::size_t i) { return clinical::person_of(clinical::Value::parse(all_[i].resource.text)); };
+  return has_common(all_[index].resource.identifiers, all_[*patient_].resource.identifiers) &&
+         !clinical::refuses(clinical::compare(person(*patient_), person(index), {}));
 }
 
 Patients::Whose Patients::whose(const PatientLink& link, const Accepted& from) const {
   if (const auto patient = found(link, from)) return is_she(*patient) ? Whose::hers : Whose::anothers;
   if (link.reference.starts_with('#') || references_.find(link.reference, from.full_url)) return Whose::nobodys;
+  if (const auto known = is_recognised_.find({link.reference, link.identifier}); known != is_recognised_.end() && known->second)
+    return Whose::hers;
   if (!patient_) {
     const std::string identifier = identifier_of(link);
     const bool is_known = !identifier.empty() && identifier == identifier_of(named_);

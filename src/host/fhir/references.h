@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "host/fhir/bundle.h"
 #include "host/fhir/resource.h"
 
 namespace caduceus::fhir {
@@ -43,8 +44,8 @@ class References {
 // first resource names that is about somebody. Another Patient with an identifier of hers is she, too.
 class Patients {
  public:
-  // REQUIRES: both outlive it.
-  Patients(const std::vector<Accepted>& all, const References& references);
+  // Somebody whom `recognise` knows comes before these. REQUIRES: the resources and references outlive it.
+  Patients(const std::vector<Accepted>& all, const References& references, const Recognise& recognise = {});
 
   [[nodiscard]] std::optional<std::size_t> patient() const { return patient_; }  // its index; it may be a refused one
   // Why a resource is not hers, for people; empty when it is, or is nobody's.
@@ -53,6 +54,7 @@ class Patients {
  private:
   enum class Whose : std::uint8_t { hers, anothers, unclear, nobodys };
   [[nodiscard]] std::optional<std::size_t> found(const PatientLink& link, const Accepted& from) const;
+  void prefer_recognised(const Recognise& recognise);
   [[nodiscard]] bool is_she(std::size_t index) const;
   [[nodiscard]] Whose whose(const PatientLink& link, const Accepted& from) const;
 
@@ -61,6 +63,7 @@ class Patients {
   std::map<std::string, std::size_t> by_identifier_;  // of Patients
   std::optional<std::size_t> patient_;
   PatientLink named_;  // when there is no Patient
+  std::map<std::pair<std::string, std::string>, bool> is_recognised_;  // by reference and identifier, of links that lead out of the file
 };
 
 // Whether two Patients, of two bundles in one file, are one person: by their id at one address, or by an identifier.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <map>
 #include <nlohmann/json.hpp>
 
@@ -109,16 +108,6 @@ void add_encounters(const json& node, std::vector<std::string>& encounters) {
   }
 }
 
-// The number that so many digits are; −1 when one of them is none.
-int digits(std::string_view text, std::size_t at, std::size_t count) {
-  int number = 0;
-  for (std::size_t i = at; i < at + count; ++i) {
-    if (i >= text.size() || text[i] < '0' || text[i] > '9') return -1;
-    number = 10 * number + (text[i] - '0');
-  }
-  return number;
-}
-
 }  // namespace
 
 const PatientPaths& patient_paths(std::string_view type) {
@@ -141,28 +130,13 @@ void for_each_at(const json& value, std::string_view path, const std::function<v
 
 const json& other_versions() { return tables().versions; }
 
-std::optional<std::int64_t> seconds_of(std::string_view date) {
-  using namespace std::chrono;
-  const auto part = [&](std::size_t at, int otherwise) { return date.size() > at ? digits(date, at, 2) : otherwise; };
-  const year_month_day day{year{digits(date, 0, 4)}, month{static_cast<unsigned>(part(5, 1))},
-                           std::chrono::day{static_cast<unsigned>(part(8, 1))}};
-  if (!day.ok() || digits(date, 0, 4) < 0) return {};
-  const std::int64_t hours = part(11, 0), minutes = part(14, 0), seconds = part(17, 0);
-  if (hours < 0 || minutes < 0 || seconds < 0) return {};
-  std::int64_t zone = 0;
-  const std::size_t sign = date.find_first_of("+-", std::min<std::size_t>(date.size(), 11));
-  if (sign != std::string_view::npos) {
-    const std::int64_t zone_hours = digits(date, sign + 1, 2), zone_minutes = digits(date, sign + 4, 2);
-    if (zone_hours < 0 || zone_minutes < 0) return {};
-    zone = (zone_hours * 60 + zone_minutes) * 60 * (date[sign] == '-' ? -1 : 1);
-  }
-  const std::int64_t midnight = std::int64_t{sys_days(day).time_since_epoch().count()} * 86'400;
-  return midnight + hours * 3600 + minutes * 60 + seconds - zone;
+std::string text_at(const json& value, const char* pointer) {
+  const json::json_pointer place(pointer);
+  return value.contains(place) && value.at(place).is_string() ? value.at(place).get<std::string>() : std::string();
 }
 
 Resource read_resource(const json& resource, std::string_view text) {
   Resource read;
-  static_cast<Names&>(read) = names_of(resource);
   read.text = without_white_space(text);
   read.type = text_at(resource, "/resourceType");
   read.id = text_at(resource, "/id");

@@ -1,4 +1,5 @@
-// Reads a resource that was accepted: its text, and what is asked of it to put records together and to name them.
+// Reads a resource that was accepted: its text, and what is asked of it to put records together. What it
+// means is for core/clinical to say.
 // R4's tables say where a resource names its patient, and what tells other versions of FHIR.
 #pragma once
 
@@ -10,6 +11,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "core/clinical/dates.h"
 
 namespace caduceus::fhir {
 
@@ -32,33 +35,10 @@ void for_each_at(const nlohmann::json& value, std::string_view path, const std::
 
 constexpr std::size_t most_title = 160;  // bytes of what a record or a patient is called
 
-// What people search by, in the order in which an emergency wants to know it.
-enum class KeywordKind : std::uint8_t { allergy, condition, medication, procedure };
-struct Keyword {
-  KeywordKind kind;
-  std::string text;  // 1 to 64 bytes
-  friend auto operator<=>(const Keyword&, const Keyword&) = default;
-};
-
-// What a resource is called, for people, and what they search it by.
-struct Names {
-  std::string title;              // a display, a patient's name; empty when nothing names it
-  std::string withdrawn;          // why it does not hold: "entered in error", "not taken"; empty when it does
-  std::vector<Keyword> keywords;  // none when it does not hold
-  // The reference to the Medication that it is about, when that is another resource: the keywords are that one's, or
-  // else this display.
-  std::string medicine, medicine_display;
-};
-
-// Of any resource that was read, however it is written. A contained Medication is looked into.
-[[nodiscard]] Names names_of(const nlohmann::json& resource);
-
 // The text at a JSON pointer, or an empty one.
 [[nodiscard]] std::string text_at(const nlohmann::json& value, const char* pointer);
 
-// Of a date, dateTime or instant that R4 allows: seconds since 1970, at the beginning of the day, month or year where
-// there is no more; UTC where there is no zone. Nothing for any other text.
-[[nodiscard]] std::optional<std::int64_t> seconds_of(std::string_view date);
+using clinical::seconds_of;
 
 // Where a resource names a patient: by reference, by an identifier, or both.
 struct PatientLink {
@@ -68,7 +48,7 @@ struct PatientLink {
   friend bool operator==(const PatientLink&, const PatientLink&) = default;
 };
 
-struct Resource : Names {
+struct Resource {
   std::string text;  // as it came, but for white space
   std::string type;
   std::string id;                       // may be empty

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/entry.h"
 #include "host/fhir/test_bundles.h"
 
 namespace caduceus::fhir {
@@ -64,7 +65,7 @@ TEST(names, of_an_allergy_may_stand_in_its_reaction) {
 
 TEST(names, have_the_order_of_their_language) {
   const auto name = [](const std::string& one) {
-    return names_of(nlohmann::json::parse(R"({"resourceType":"Patient","name":[)" + one + "]}")).title;
+    return clinical::person_of(clinical::Value::parse(R"({"resourceType":"Patient","name":[)" + one + "]}")).name();
   };
   EXPECT_EQ(name(R"({"family":"王","given":["小明"]})"), "王小明");
   EXPECT_EQ(name(R"({"family":"欧阳","given":["小","明"]})"), "欧阳小明");
@@ -90,28 +91,33 @@ TEST(resource, dates_are_compared_as_moments) {
   }
 }
 
+clinical::Texts keywords_in(const std::string& text) {
+  return clinical::keywords_of(clinical::entries_of(clinical::Resources(text), clinical::Formatter(Language::english), 0));
+}
+
 TEST(resource, keywords_are_coded_displays) {
-  const Resource condition = read(R"~({"resourceType":"Condition","recordedDate":"2012-03-01","onsetDateTime":"1999",
-      "code":{"coding":[{"display":" Viral  sinusitis\u0007 (disorder)"},{"code":"1"},{"display":"Sinusitis"}],"text":"not this"}})~");
-  ASSERT_EQ(condition.keywords.size(), 2U);
-  EXPECT_EQ(condition.keywords[0].text, "Viral sinusitis (disorder)");
-  EXPECT_EQ(condition.date, "2012-03-01");
-  EXPECT_EQ(read(R"({"resourceType":"MedicationRequest","medicationCodeableConcept":{"text":"Aspirin"}})").keywords.at(0).text, "Aspirin");
-  EXPECT_TRUE(read(R"({"resourceType":"Observation","code":{"text":"Body height"}})").keywords.empty());
-  EXPECT_TRUE(read(R"({"resourceType":"Procedure","status":"not-done","code":{"text":"Appendectomy"}})").keywords.empty());
-  EXPECT_TRUE(read(R"({"resourceType":"AllergyIntolerance","code":{"text":"Nuts"},
-      "verificationStatus":{"coding":[{"code":"refuted"}]}})")
-                  .keywords.empty());
+  const std::string condition = R"~({"resourceType":"Condition","recordedDate":"2012-03-01","onsetDateTime":"1999",
+      "code":{"coding":[{"display":" Viral  sinusitis\u0007 (disorder)"},{"code":"1"},{"display":"Sinusitis"}],"text":"not this"}})~";
+  EXPECT_EQ(keywords_in(condition), (clinical::Texts{"Sinusitis", "Viral sinusitis (disorder)"}));
+  EXPECT_EQ(read(condition).date, "2012-03-01");
+  EXPECT_EQ(keywords_in(R"({"resourceType":"MedicationRequest","medicationCodeableConcept":{"text":"Aspirin"}})").at(0), "Aspirin");
+  EXPECT_EQ(
+      keywords_in(R"({"resourceType":"AllergyIntolerance","code":{"coding":[{"system":"http://snomed.info/sct","code":"91936005"}]}})")
+          .at(0),
+      "SNOMED CT 91936005");
+  EXPECT_EQ(keywords_in(R"({"resourceType":"Flag","status":"active","code":{"text":"Difficult airway"}})").at(0), "Difficult airway");
+  EXPECT_TRUE(keywords_in(R"({"resourceType":"Observation","code":{"text":"Body height"}})").empty());
+  EXPECT_TRUE(keywords_in(R"({"resourceType":"Procedure","status":"not-done","code":{"text":"Appendectomy"}})").empty());
+  EXPECT_TRUE(
+      keywords_in(R"({"resourceType":"AllergyIntolerance","code":{"text":"Nuts"},"verificationStatus":{"coding":[{"code":"refuted"}]}})")
+          .empty());
 }
 
 TEST(resource, a_keyword_is_cut_between_characters) {
-  const std::string long_text = "x" + std::string(21, ' ') + [] {
-    std::string all;
-    for (int i = 0; i < 40; ++i) all += "病";
-    return all;
-  }();
-  const Resource read_one = read(R"({"resourceType":"Condition","code":{"text":")" + long_text + "\"}}");
-  EXPECT_EQ(read_one.keywords.at(0).text.size(), 62U);  // x, a space, 20 characters of 3 bytes
+  std::string long_text = "x" + std::string(21, ' ');
+  for (int i = 0; i < 40; ++i) long_text += "病";
+  // x, a space, 20 characters of 3 bytes
+  EXPECT_EQ(keywords_in(R"({"resourceType":"Condition","code":{"text":")" + long_text + "\"}}").at(0).size(), 62U);
 }
 
 TEST(resource, encounters_are_found_where_they_are_named) {
@@ -124,9 +130,10 @@ TEST(resource, encounters_are_found_where_they_are_named) {
 }
 
 TEST(resource, a_patient_has_the_official_name) {
-  EXPECT_EQ(read(R"({"resourceType":"Patient","name":[{"text":"Lu"},{"use":"official","given":["Luna",null,"May"],"family":"Li"}]})").title,
+  const auto name_in = [](const std::string& text) { return clinical::person_of(clinical::Value::parse(text)).name(); };
+  EXPECT_EQ(name_in(R"({"resourceType":"Patient","name":[{"text":"Lu"},{"use":"official","given":["Luna",null,"May"],"family":"Li"}]})"),
             "Luna May Li");
-  EXPECT_EQ(read(R"({"resourceType":"Patient"})").title, "");
+  EXPECT_EQ(name_in(R"({"resourceType":"Patient"})"), "");
 }
 
 TEST(resource, numbers_stay_as_they_are_written) {

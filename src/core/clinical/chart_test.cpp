@@ -1,7 +1,6 @@
-#include "host/fhir/summary.h"
-
 #include <gtest/gtest.h>
 
+#include "host/fhir/summary.h"
 #include "host/fhir/test_bundles.h"
 
 namespace caduceus::fhir {

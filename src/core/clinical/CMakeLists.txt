@@ -1,0 +1,10 @@
+# A person waits for the network, not for this.
+add_compile_options($<$<CONFIG:Release>:-O1>)
+
+caduceus_library(clinical
+  HEADERS chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h person.h presentation.h record_status.h resources.h terminology.h value.h
+          versions.h
+  SOURCES chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp
+          person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp value.cpp versions.cpp
+  USES base
+  PRIVATE_USES nlohmann_json::nlohmann_json)

@@ -1,0 +1,108 @@
+#include "core/clinical/chart.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <ranges>
+#include <tuple>
+
+#include "core/clinical/merging.h"
+#include "core/clinical/versions.h"
+
+namespace caduceus::clinical {
+namespace {
+
+// Takes the birth date that most records agree on, so that one misfiled record cannot rename the patient. Name and sex
+// are the newest that come with it. REQUIRES: the oldest record's person is first.
+void choose_patient(Chart& chart, const std::vector<Person>& people) {
+  std::map<std::string, std::size_t> votes;
+  for (const Person& one : people) votes[one.birth_date] += one.birth_date.empty() ? 0U : 1U;
+  Person& patient = chart.patient;
+  for (const Person& one : people) {
+    if (votes[one.birth_date] > votes[patient.birth_date]) patient.birth_date = one.birth_date;
+  }
+  for (const Person& one : std::views::reverse(people)) {
+    if (one.birth_date != patient.birth_date) continue;
+    if (patient.names.empty()) patient.names = one.names;
+    if (patient.sex.empty()) patient.sex = one.sex;
+  }
+  constexpr std::size_t most_others = 4;
+  for (const Person& one : std::views::reverse(people)) {
+    const Person seen{one.names, one.birth_date, one.sex, {}, {}};
+    const bool is_new = chart.others.size() < most_others && std::ranges::find(chart.others, seen) == chart.others.end();
+    if (is_new && refuses(compare(patient, seen, {}))) chart.others.push_back(seen);
+    if (patient.names.empty() && !refuses(compare(patient, seen, {}))) patient.names = one.names;
+  }
+}
+
+void read_source(Chart& chart, std::size_t source, const std::string& json, std::vector<Person>& people) {
+  const Resources record(json);
+  if (!record.is_fhir()) {
+    chart.sources[source].content = Content::unreadable;
+    return;
+  }
+  const Formatter format(chart.language);
+  const std::size_t first = chart.entries.size();
+  for (Entry& entry : entries_of(record, format, chart.now)) {
+    entry.source = source;
+    entry.attachments.clear();
+    for (std::size_t& member : entry.members) member += first;
+    chart.entries.push_back(std::move(entry));
+  }
+  for (std::size_t i = 0; i < record.all().size(); ++i) {
+    const Value& resource = *record.all()[i].value;
+    const bool is_patient = resource["resourceType"].raw() == "Patient" && chart.entries[first + i].is_whole_resource;
+    if (!is_patient) continue;
+    people.push_back(person_of(resource));
+    chart.entries[first + i].person = people.back();
+    for (std::string& warning : warnings_about(format, resource)) {
+      if (std::ranges::find(chart.patient_warnings, warning) == chart.patient_warnings.end())
+        chart.patient_warnings.push_back(std::move(warning));
+    }
+  }
+}
+
+}  // namespace
+
+Seconds Chart::time_of(const Entry& entry) const {
+  const Source& source = sources[entry.source];
+  return seconds_of(entry.time).value_or(seconds_of(source.date).value_or(source.written));
+}
+
+Chart chart_of(ChartInput input) {
+  Chart chart;
+  chart.language = input.language;
+  chart.now = input.now;
+  chart.sources = std::move(input.sources);
+  chart.coverage = std::move(input.coverage);
+  std::vector<std::size_t> order(chart.sources.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::sort(order, {},
+                    [&](std::size_t i) { return std::tie(chart.sources[i].written, chart.sources[i].sequence, chart.sources[i].name); });
+  std::vector<Person> people;
+  for (const std::size_t i : order) {
+    if (chart.sources[i].feeds_chart() && chart.sources[i].content == Content::fhir) read_source(chart, i, input.json_of(i), people);
+  }
+  choose_patient(chart, people);
+  chart.fates.assign(chart.entries.size(), Fate::shown);
+  chart.newest = reconcile_versions(chart);
+  merge_entries(chart);
+  return chart;
+}
+
+Criticality criticality_of(const Chart& chart, const Line& line) {
+  Criticality worst = chart.entries[line.entry].criticality;
+  for (const std::size_t i : line.merged) {
+    if (chart.entries[i].criticality == Criticality::high) worst = Criticality::high;
+  }
+  return worst;
+}
+
+const Entry* patient_entry(const Chart& chart) {
+  for (const Entry& entry : std::views::reverse(chart.entries)) {
+    if (entry.person && entry.person->birth_date == chart.patient.birth_date && entry.person->names == chart.patient.names) return &entry;
+  }
+  return nullptr;
+}
+
+}  // namespace caduceus::clinical

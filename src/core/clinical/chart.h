@@ -1,0 +1,122 @@
+// Turns one patient's records into a chart (docs/chart.md). It reconciles first and filters afterwards, and every
+// entry has a Fate: nothing clinical is dropped in silence. The order in which records are given does not matter, and
+// the work grows in proportion to their size.
+#pragma once
+
+#include <array>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/clinical/entry.h"
+#include "core/clinical/person.h"
+#include "core/clinical/record_status.h"
+
+namespace caduceus::clinical {
+
+enum class Content : std::uint8_t {
+  fhir,
+  document,     // a letter or a picture, which only a person can read
+  notice,       // says nothing clinical, as one that only withdraws another record
+  not_fetched,
+  unreadable,   // should be FHIR, and is not
+};
+
+// A record of the patient.
+struct Source {
+  std::string name;  // "h2:1.2"
+  std::string hospital;
+  std::string title;
+  std::string date;            // the day that it is about; may be empty
+  Seconds written = 0;         // 0 if that is not known
+  std::uint64_t sequence = 0;  // orders the records of one hospital that were written at once
+  Content content = Content::fhir;
+  RecordStatus status = RecordStatus::current;
+  bool lacks_correction = false;  // it was corrected by a record that is not among the sources
+
+  [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
+  // Says whether the record holds, and has to be read by itself.
+  [[nodiscard]] bool is_left_out() const { return feeds_chart() && content != Content::fhir && content != Content::notice; }
+};
+
+// What is known of one hospital's share of the records.
+struct Coverage {
+  std::string text;  // "h2 answered at …"
+  bool is_gap = false;
+};
+
+// In the order in which they are shown.
+enum class Section : std::uint8_t {
+  alerts,
+  directives,
+  implants,
+  pregnancy,
+  allergies,
+  medicines,
+  paused_medicines,
+  stopped_medicines,
+  problems,
+  results,
+  not_understood,
+  vital_signs,
+  planned_medicines,
+  past_medicines,
+  past_allergies,
+  past_problems,
+  immunizations,
+  procedures,
+  documents,
+  other,
+};
+inline constexpr std::size_t section_count = static_cast<std::size_t>(Section::other) + 1;
+
+enum class Fate : std::uint8_t {
+  shown,       // it heads a line
+  merged,      // it is in the line of another entry with its code
+  superseded,  // a newer version of it decides
+  in_error,
+  outweighed,  // a denial beside what it denies
+  not_clinical,
+};
+
+// Entries are named by their indexes in Chart::entries.
+struct Line {
+  std::size_t entry = 0;
+  std::vector<std::size_t> merged;     // the newest first
+  std::vector<std::size_t> conflicts;  // entries that contradict it
+};
+
+struct Chart {
+  Language language = Language::english;
+  Seconds now = 0;
+  std::vector<Source> sources;
+  std::vector<Coverage> coverage;
+  Person patient;              // from current records only
+  std::vector<Person> others;  // whom further current records are about, if they contradict the patient
+  Texts patient_warnings;
+  std::vector<Entry> entries;  // without attachments
+  std::vector<Fate> fates;     // of each entry
+  std::vector<std::size_t> newest;  // for each entry, the newest version of its resource
+  std::array<std::vector<Line>, section_count> sections;
+
+  [[nodiscard]] const std::vector<Line>& lines(Section section) const { return sections.at(static_cast<std::size_t>(section)); }
+  // Returns when an entry was, or else when its record was written.
+  [[nodiscard]] Seconds time_of(const Entry& entry) const;
+};
+
+struct ChartInput {
+  std::vector<Source> sources;
+  // Returns the JSON of a source whose content is FHIR. Each is asked for at most once, and is not kept.
+  std::function<std::string(std::size_t source)> json_of;
+  std::vector<Coverage> coverage;
+  Language language = Language::english;
+  Seconds now = 0;
+};
+[[nodiscard]] Chart chart_of(ChartInput input);
+
+// Returns the highest criticality that any entry of a line has.
+[[nodiscard]] Criticality criticality_of(const Chart& chart, const Line& line);
+// Returns the newest Patient resource that says what Chart::patient does, or null.
+[[nodiscard]] const Entry* patient_entry(const Chart& chart);
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,24 @@
+// Reads FHIR's dates and times, which may be as coarse as a year.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace caduceus::clinical {
+
+using Seconds = std::int64_t;  // since 1970, or a duration
+inline constexpr Seconds one_day = 86'400;
+
+// Returns the moment at which a date, dateTime or instant begins; a missing zone is UTC. Any other text gives nothing.
+[[nodiscard]] std::optional<Seconds> seconds_of(std::string_view date);
+// Returns the moment by which it is over in every time zone: a course that ends on a day includes that day.
+[[nodiscard]] std::optional<Seconds> end_of(std::string_view date);
+
+// Returns "2026-11-05 08:00 UTC" or "2026-11-05 16:00 +08:00": the zone is never converted. Dates and other texts stay as they are.
+[[nodiscard]] std::string shown_time(std::string_view date);
+// Returns the day in UTC: "2026-11-05".
+[[nodiscard]] std::string day_at(Seconds moment);
+
+}  // namespace caduceus::clinical

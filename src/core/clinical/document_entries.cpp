@@ -1,0 +1,259 @@
+// Reads documents and encounters, and shows any other resource element by element.
+#include <algorithm>
+#include <array>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/entry_reader.h"
+#include "core/clinical/person.h"
+
+namespace caduceus::clinical {
+namespace {
+
+struct TypeName {
+  std::string_view type;
+  Wording name;
+};
+constexpr auto type_names = std::to_array<TypeName>({
+    {"AdverseEvent", {"Adverse event", "不良事件"}},
+    {"Appointment", {"Appointment", "预约"}},
+    {"CarePlan", {"Care plan", "照护计划"}},
+    {"CareTeam", {"Care team", "照护团队"}},
+    {"Claim", {"Insurance claim", "保险账单"}},
+    {"ClinicalImpression", {"Assessment", "临床评估"}},
+    {"Communication", {"Message", "沟通记录"}},
+    {"Consent", {"Consent", "知情同意"}},
+    {"Coverage", {"Insurance", "保险"}},
+    {"DetectedIssue", {"Detected issue", "发现的问题"}},
+    {"ExplanationOfBenefit", {"Explanation of benefit", "保险赔付说明"}},
+    {"FamilyMemberHistory", {"Family history", "家族史"}},
+    {"Goal", {"Goal", "目标"}},
+    {"ImagingStudy", {"Imaging study", "影像检查"}},
+    {"Invoice", {"Invoice", "发票"}},
+    {"Medication", {"Medicinal product", "药品"}},
+    {"NutritionOrder", {"Diet", "饮食医嘱"}},
+    {"QuestionnaireResponse", {"Questionnaire", "问卷"}},
+    {"RiskAssessment", {"Risk assessment", "风险评估"}},
+    {"ServiceRequest", {"Order", "检查或治疗申请"}},
+    {"VisionPrescription", {"Glasses or lenses", "配镜处方"}},
+});
+
+// Returns "occurrence" for occurrenceDateTime, and "do not perform" for doNotPerform.
+std::string element_name(std::string key) {
+  for (const std::string_view type : {"DateTime", "CodeableConcept", "Quantity", "Period", "Reference", "String", "Boolean"}) {
+    if (key.ends_with(type)) key.resize(key.size() - type.size());
+  }
+  std::string words;
+  for (const char c : key) words += c >= 'A' && c <= 'Z' && !words.empty() ? std::string{' ', c} : std::string{c};
+  return lower_case(one_line(words));
+}
+
+bool is_for_programs(const std::string& key) {
+  return key.starts_with('_') || is_among(key, {"resourceType", "id", "meta", "identifier", "extension", "modifierExtension", "contained",
+                                                "implicitRules", "language", "reference", "sequence", "data", "linkId"});
+}
+
+std::optional<Kind> kind_of_section(const Value& code) {
+  if (has_code(code, {"48765-2"})) return Kind::allergy;
+  if (has_code(code, {"10160-0"})) return Kind::medicine;
+  if (has_code(code, {"11450-4"})) return Kind::problem;
+  if (has_code(code, {"104605-1"})) return Kind::alert;
+  if (has_code(code, {"42348-3"})) return Kind::directive;
+  return std::nullopt;
+}
+
+// Says whether a section has words that no resource of the record stands for.
+bool is_text_only(const Resources& record, const Resource& composition, const Value& section) {
+  const auto entries = section["entry"].list();
+  const auto is_here = [&](const Value& one) { return record.index_of(one, composition).has_value(); };
+  return entries.empty() ? section["emptyReason"].is_null() : !std::ranges::all_of(entries, is_here);
+}
+
+}  // namespace
+
+void EntryReader::attach(const Value& attachment) {
+  const Value& file = attachment["data"].is_null() ? record_.find(attachment["url"].text(), from_) : attachment;
+  entry_.attachments.push_back({first_of({attachment["title"].text(), format_.say({"File", "文件"})}),
+                                first_of({attachment["contentType"].text(), file["contentType"].text()}),
+                                file["data"].is_null() ? nullptr : &file["data"]});
+  entry_.has_unread_text = true;
+}
+
+void EntryReader::read_document() {
+  entry_.kind = Kind::document;
+  name_by(resource_["description"]);
+  name_by(resource_["type"]);
+  if (entry_.name.empty()) entry_.name = format_.say({"Document", "文件"});
+  obey(resource_["status"], {"current", "completed"},
+       {{"superseded", Status::past}, {"not-done", Status::not_done}, {"in-progress", Status::current}});
+  obey(resource_["docStatus"], {"final"}, {{"preliminary", Status::current}, {"amended", Status::current}});
+  time_by({"date", "createdDateTime", "issued"});
+  if (entry_.type == "Binary") attach(resource_);
+  for (const Value& content : resource_["content"].list()) attach(entry_.type == "Media" ? content : content["attachment"]);
+  fact({"By", "作者"}, referenced_names(resource_["author"]));
+  for (const Value& relation : resource_["relatesTo"].list()) {
+    const Value& target = relation["target"];
+    if (relation["code"].raw() != "replaces") continue;
+    const std::string reference = target["reference"].text().substr(0, target["reference"].text().find("/_history/"));
+    if (!reference.empty()) entry_.lineage.replaces.push_back(reference.substr(reference.rfind('/') + 1));
+    if (!target["identifier"].is_null())
+      entry_.lineage.replaces.push_back(target["identifier"]["system"].text() + "|" + target["identifier"]["value"].text());
+  }
+}
+
+std::vector<Entry> EntryReader::sections_of(const Value& parent) const {
+  std::vector<Entry> all;
+  for (const Value& section : parent["section"].list()) {
+    Entry part;
+    part.kind = Kind::document;
+    part.name = first_of({section["title"].text(), format_.name(section["code"]), format_.say({"Section", "章节"})});
+    part.parts = sections_of(section);
+    if (std::string text = narrative_text(section["text"]); !text.empty()) part.notes.push_back(std::move(text));
+    part.has_unread_text =
+        (!part.notes.empty() && is_text_only(record_, from_, section)) || std::ranges::any_of(part.parts, &Entry::has_unread_text);
+    if (!part.notes.empty() || !part.parts.empty()) all.push_back(std::move(part));
+  }
+  return all;
+}
+
+void EntryReader::read_composition() {
+  entry_.kind = Kind::document;
+  name_by(resource_["title"]);
+  name_by(resource_["type"]);
+  obey(resource_["status"], {"final"}, {{"preliminary", Status::current}, {"amended", Status::current}});
+  time_by({"date"});
+  fact({"By", "作者"}, referenced_names(resource_["author"]));
+  entry_.parts = sections_of(resource_);
+  entry_.has_unread_text = std::ranges::any_of(entry_.parts, &Entry::has_unread_text);
+  std::vector<const Value*> waiting{&resource_};
+  while (!waiting.empty()) {
+    const Value& section = *waiting.back();
+    waiting.pop_back();
+    for (const Value& inner : section["section"].list()) waiting.push_back(&inner);
+    for (const Value& reference : section["entry"].list()) {
+      if (const auto member = record_.index_of(reference, from_)) entry_.members.push_back(*member);
+    }
+  }
+}
+
+void add_text_sections(const Resources& record, const Resource& composition, const Formatter& format, std::vector<Entry>& entries) {
+  const Value& resource = *composition.value;
+  for (const Value& section : resource["section"].list()) {
+    const auto kind = kind_of_section(section["code"]);
+    const std::string text = narrative_text(section["text"]);
+    if (!kind || text.empty() || !is_text_only(record, composition, section)) continue;
+    Entry& entry = entries.emplace_back();
+    entry.kind = *kind;
+    entry.type = "Composition";
+    for (const char c : text) entry.name += c == '\n' ? std::string("; ") : std::string{c};
+    entry.is_named = true;
+    entry.is_denial = is_denial_phrase(entry.name);
+    entry.status = status_code(resource["status"]) == "entered-in-error" ? Status::in_error : Status::current;
+    entry.labels.push_back(entry.status == Status::in_error ? format.code("entered-in-error")
+                                                            : format.say({"text of a document, not coded", "文书原文，未编码"}));
+    if (seconds_of(resource["date"].text())) entry.time = resource["date"].text();
+    entry.position = composition.position;
+    entry.is_whole_resource = false;
+  }
+}
+
+void EntryReader::read_encounter() {
+  entry_.kind = Kind::encounter;
+  name_by(resource_["type"]);
+  name_by(resource_["class"]["display"]);
+  name_by(resource_["class"]["code"]);
+  obey(resource_["status"], {"finished", "arrived", "triaged", "onleave"},
+       {{"in-progress", Status::current}, {"planned", Status::planned}, {"cancelled", Status::cancelled}});
+  time_by({"period"});
+  Texts people, places;
+  for (const Value& one : resource_["participant"].list()) people.push_back(referenced_name(one["individual"]));
+  for (const Value& one : resource_["location"].list()) places.push_back(referenced_name(one["location"]));
+  fact({"Visit", "就诊类型"}, first_of({format_.names(resource_["type"]), format_.name(resource_["class"])}));
+  fact({"Status", "状态"}, format_.list(entry_.labels));
+  fact({"Date", "日期"}, resource_["period"]["end"].is_null() ? shown_time(entry_.time) : format_.period(resource_["period"]));
+  fact({"Hospital", "医院"}, first_of({referenced_name(resource_["serviceProvider"]), format_.list(places)}));
+  fact({"Doctor", "医生"}, format_.list(people));
+  fact({"Reason", "原因"}, reasons());
+}
+
+// Shows a value by what it looks like. Elements of an object keep their names, so that a nested status or doNotPerform is seen.
+std::string EntryReader::any_value(const Value& value) const {
+  if (value.is_number()) return shown_number(value);
+  if (is_among(value.raw(), {"true", "false"})) return value.is_true() ? format_.say({"yes", "是"}) : format_.say({"no", "否"});
+  if (!value.is_object() && !value.is_array()) {
+    const std::string text = value.text();
+    return text.starts_with("urn:") || text.starts_with("http") ? std::string() : format_.code(shown_time(text));
+  }
+  Texts parts;
+  if (value.is_array()) {
+    for (const Value& one : value.list()) parts.push_back(any_value(one));
+    return format_.clauses(parts);
+  }
+  if (!value["currency"].is_null()) return shown_number(value["value"]) + " " + value["currency"].text();
+  if (!value["reference"].raw().empty()) return referenced_name(value);
+  if (value["value"].is_number()) return shown_quantity(value);
+  if (!value["coding"].is_null() || (!value["system"].is_null() && !value["code"].raw().empty())) return format_.name(value);
+  if (value.members().size() == 1 && !value["text"].raw().empty()) return value["text"].text();
+  for (const Value& member : value.members()) {
+    const std::string shown = is_for_programs(member.key()) ? "" : any_value(member);
+    if (!shown.empty()) parts.push_back(element_name(member.key()) + " " + shown);
+  }
+  return format_.list(parts);
+}
+
+void EntryReader::read_other_status() {
+  const std::string status = status_code(resource_["status"].is_null() ? resource_["lifecycleStatus"] : resource_["status"]);
+  const Status standing = status == "entered-in-error"                                                     ? Status::in_error
+                          : is_among(status, {"completed", "inactive", "revoked", "cancelled", "retired"}) ? Status::past
+                          : is_among(status, {"draft", "proposed"})                                        ? Status::planned
+                                                                                                           : Status::current;
+  if (!is_among(status, {"", "active", "final", "current"})) become(standing, format_.code(status));
+  if (is_among(resource_["intent"].raw(), {"proposal", "option"})) become(Status::planned, format_.code(resource_["intent"].raw()));
+  if (resource_["doNotPerform"].is_true()) {
+    entry_.labels.insert(entry_.labels.begin(), format_.say({"must not be done", "禁止执行"}));
+    entry_.reason = reasons();
+    if (entry_.status == Status::current) entry_.status = Status::forbidden;
+  }
+}
+
+void EntryReader::read_elements() {
+  const bool is_bill = entry_.kind == Kind::billing;
+  for (const Value& member : resource_.members()) {
+    const bool is_said =
+        is_for_programs(member.key()) || is_among(member.key(), {"subject", "patient", "encounter", "note", "text", "status"});
+    if (is_said || (is_bill && member.key() != "total")) continue;
+    if (std::string shown = any_value(member); !shown.empty() && shown != entry_.name)
+      entry_.facts.push_back({element_name(member.key()), std::move(shown)});
+  }
+  if (std::string text = entry_.facts.empty() && !is_bill ? narrative_text(resource_["text"]) : ""; !text.empty())
+    entry_.notes.push_back(std::move(text));
+}
+
+void EntryReader::read_other() {
+  const std::string& type = entry_.type;
+  if (is_among(type, {"Patient", "Practitioner", "PractitionerRole", "Organization", "Location", "Provenance", "Endpoint", "Specimen",
+                      "Substance"})) {
+    entry_.kind = Kind::context;
+    entry_.name = type == "Patient" ? person_of(resource_).name() : human_name(resource_["name"]);
+    entry_.is_named = !entry_.name.empty();
+    return;
+  }
+  const bool is_bill = type.starts_with("Claim") || type.starts_with("Coverage") || type.starts_with("ChargeItem") ||
+                       type.starts_with("Payment") || is_among(type, {"ExplanationOfBenefit", "Account", "Invoice"});
+  entry_.kind = is_bill ? Kind::billing : Kind::other;
+  if (type == "Medication") read_product();
+  for (const std::string_view element : {"code", "event", "title", "type", "description", "category"}) {
+    if (entry_.name.empty()) name_by(resource_[element]);
+  }
+  read_other_status();
+  const bool is_harm = type == "DetectedIssue" || (type == "AdverseEvent" && resource_["actuality"].raw() != "potential");
+  if (is_harm || entry_.status == Status::forbidden) entry_.kind = Kind::alert;
+  if (type == "ServiceRequest" && is_directive(resource_["code"])) entry_.kind = Kind::directive;
+  if (is_among(type, {"", "Bundle"})) entry_.not_understood.push_back(format_.say({"this kind of entry", "此类条目"}));
+  time_by({"date", "authoredOn", "occurrenceDateTime", "effectiveDateTime", "dateTime", "period", "created", "started", "authored"});
+  const auto* const known = std::ranges::find(type_names, std::string_view(type), &TypeName::type);
+  entry_.type_name = known == type_names.end() ? type : format_.say(known->name);
+  if (entry_.name.empty()) entry_.name = std::exchange(entry_.type_name, {});
+  read_elements();
+}
+
+}  // namespace caduceus::clinical

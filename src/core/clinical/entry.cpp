@@ -1,0 +1,217 @@
+#include "core/clinical/entry.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/entry_reader.h"
+#include "core/clinical/person.h"
+
+namespace caduceus::clinical {
+namespace {
+
+Wording unnamed(Kind kind) {
+  if (kind == Kind::allergy) return {"Allergy to a substance that the record does not name", "病历未注明过敏原的过敏"};
+  if (kind == Kind::medicine) return {"Medicine that the record does not name", "病历未注明名称的药物"};
+  return {"{0} without a name", "未命名的 {0}"};
+}
+
+// Says how much a status counts when several elements of one resource speak.
+int weight_of(Status status) {
+  switch (status) {
+    case Status::current: return 0;
+    case Status::paused: return 1;
+    case Status::planned: return 2;
+    case Status::past: return 3;
+    case Status::in_error: return 5;
+    default: return 4;
+  }
+}
+
+// A report or a document that was entered in error takes its members with it.
+void void_members(std::vector<Entry>& entries, const Formatter& format) {
+  std::vector<std::size_t> waiting;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (entries[i].status == Status::in_error) waiting.push_back(i);
+  }
+  while (!waiting.empty()) {
+    const std::size_t next = waiting.back();
+    waiting.pop_back();
+    for (const std::size_t member : entries[next].members) {
+      if (std::exchange(entries[member].status, Status::in_error) == Status::in_error) continue;
+      entries[member].labels.push_back(format.code("entered-in-error"));
+      waiting.push_back(member);
+    }
+  }
+}
+
+}  // namespace
+
+Entry EntryReader::read() && {
+  entry_.type = resource_["resourceType"].text();
+  entry_.position = from_.position;
+  entry_.is_whole_resource = from_.value == from_.container;
+  for (const Value& note : resource_["note"].list()) entry_.notes.push_back(first_of({note["text"].raw(), note.raw()}));
+  std::erase(entry_.notes, "");
+  read_by_type();
+  read_lineage();
+  for (std::string& one : unknown_modifiers(resource_)) entry_.not_understood.push_back(std::move(one));
+  if (!entry_.is_named && entry_.kind < Kind::other) {
+    if (std::string text = narrative_text(resource_["text"]); !text.empty()) entry_.notes.push_back(std::move(text));
+  }
+  if (entry_.name.empty()) {
+    entry_.name = format_.say(unnamed(entry_.kind), {entry_.type});
+    entry_.is_nameless = entry_.kind < Kind::document;
+  }
+  entry_.is_denial = entry_.is_denial && entry_.not_understood.empty();
+  return std::move(entry_);
+}
+
+void EntryReader::read_by_type() {
+  const std::string& type = entry_.type;
+  if (type == "AllergyIntolerance") return read_allergy();
+  if (type == "Condition") return read_condition();
+  if (is_among(type, {"MedicationRequest", "MedicationStatement", "MedicationAdministration", "MedicationDispense"}))
+    return read_medicine();
+  if (type == "Observation") return read_observation();
+  if (type == "DiagnosticReport") return read_report();
+  if (type == "Flag") return read_flag();
+  if (type == "Consent") return read_consent();
+  if (type == "Device") return read_device(resource_);
+  if (type == "DeviceUseStatement") return read_device_use();
+  if (type == "Procedure") return read_procedure();
+  if (type == "Immunization") return read_immunization();
+  if (is_among(type, {"DocumentReference", "Media", "Binary"})) return read_document();
+  if (type == "Composition") return read_composition();
+  if (type == "Encounter") return read_encounter();
+  read_other();
+}
+
+void EntryReader::read_lineage() {
+  constexpr std::size_t most_identifiers = 16;
+  Lineage& lineage = entry_.lineage;
+  const Value& meta = resource_["meta"];
+  for (const Value* identifiers : {&resource_["masterIdentifier"], &resource_["identifier"]}) {
+    for (const Value& one : identifiers->list()) {
+      const bool counts = !one["value"].raw().empty() && lineage.identifiers.size() < most_identifiers;
+      if (counts) lineage.identifiers.push_back(one["system"].text() + "|" + one["value"].text());
+    }
+  }
+  lineage.asserted = seconds_of(first_of(
+      {resource_["issued"].text(), resource_["dateAsserted"].text(), resource_["recordedDate"].text(), resource_["authoredOn"].text()}));
+  if (!entry_.is_whole_resource) return;
+  const std::string url = from_.full_url.substr(0, from_.full_url.find("/_history/"));
+  const std::string source = meta["source"].text().substr(0, meta["source"].text().find('#'));
+  lineage.id = first_of({resource_["id"].text(), url.starts_with("http") ? url.substr(url.rfind('/') + 1) : ""});
+  const bool has_source = !url.starts_with("http") && !source.empty() && !lineage.id.empty();
+  lineage.address = has_source ? source + "/" + entry_.type + "/" + lineage.id : url;
+  lineage.version = number_of(meta["versionId"]);
+  lineage.updated = seconds_of(meta["lastUpdated"].text());
+}
+
+void EntryReader::name_by(const Value& coded) {
+  constexpr std::size_t most_synonyms = 16;
+  if (entry_.codes.empty()) entry_.codes = codes_of(coded);
+  const std::string written = first_of({coded.text(), written_name(coded)});
+  if (!entry_.is_named && (!written.empty() || entry_.name.empty())) entry_.name = first_of({written, format_.name(coded)});
+  entry_.is_named = entry_.is_named || !written.empty();
+  const std::size_t before = entry_.synonyms.size();
+  for (const Value& coding : codings_of(coded)) {
+    if (!coding["display"].raw().empty() && entry_.synonyms.size() < most_synonyms) entry_.synonyms.push_back(coding["display"].text());
+  }
+  if (entry_.synonyms.size() == before && before < most_synonyms) entry_.synonyms.push_back(first_of({written, format_.name(coded)}));
+  std::erase(entry_.synonyms, "");
+}
+
+void EntryReader::become(Status status, std::string label) {
+  if (weight_of(status) > weight_of(entry_.status)) entry_.status = status;
+  entry_.labels.push_back(std::move(label));
+}
+
+void EntryReader::obey(const Value& status, std::initializer_list<std::string_view> usual, Statuses others) {
+  if (status.is_null()) return;
+  const std::string code = status_code(status);
+  if (is_among(code, usual)) return;
+  const auto* const known = std::ranges::find(others, std::string_view(code), &std::pair<std::string_view, Status>::first);
+  if (known != others.end()) return become(known->second, format_.code(code));
+  if (code == "entered-in-error") return become(Status::in_error, format_.code(code));
+  if (code == "unknown") return become(Status::current, format_.say({"status unknown", "状态未知"}));
+  entry_.not_understood.push_back(status.key() + " \"" + code + "\"");
+}
+
+void EntryReader::time_by(std::initializer_list<std::string_view> elements) {
+  constexpr std::size_t longest_time = 40;
+  for (const std::string_view name : elements) {
+    const Value& element = resource_[name];
+    std::string time = first_of({element.text(), element["start"].text(), element["end"].text()});
+    if (entry_.time.empty() && time.size() <= longest_time && seconds_of(time)) entry_.time = std::move(time);
+  }
+}
+
+void EntryReader::obey_period(const Value& period) {
+  const std::string start = period["start"].text(), end = period["end"].text();
+  if (const auto last = end_of(end)) {
+    entry_.end = seconds_of(end);
+    const bool is_over = *last < now_ && entry_.status <= Status::paused;
+    if (is_over) become(Status::past, format_.say({"ended {0}", "已于 {0} 结束"}, {shown_time(end)}));
+  }
+  // A day begins up to 14 hours before it does in UTC.
+  const bool is_ahead = seconds_of(start).value_or(now_) > now_ + one_day && entry_.status == Status::current;
+  if (is_ahead) become(Status::planned, format_.say({"starts {0}", "将于 {0} 开始"}, {shown_time(start)}));
+}
+
+std::string EntryReader::referenced_name(const Value& reference) const {
+  const Value& found = record_.find(reference, from_);
+  const Value& named = found["practitioner"].is_null() ? found : record_.find(found["practitioner"], from_);
+  return first_of({reference["display"].text(), found["practitioner"]["display"].text(), human_name(named["name"]),
+                   format_.name(found["code"]), format_.name(found["vaccineCode"]), format_.name(found["medicationCodeableConcept"]),
+                   format_.name(found["type"]), found["title"].text(), found["description"].text()});
+}
+
+std::string EntryReader::referenced_names(const Value& references) const {
+  Texts names;
+  for (const Value& one : references.list()) names.push_back(referenced_name(one));
+  return format_.list(names);
+}
+
+std::string EntryReader::reasons() const {
+  return format_.list({format_.names(resource_["reasonCode"]), referenced_names(resource_["reasonReference"])});
+}
+
+std::vector<Entry> entries_of(const Resources& record, const Formatter& format, Seconds now) {
+  std::vector<Entry> entries;
+  entries.reserve(record.all().size());
+  for (const Resource& one : record.all()) entries.push_back(EntryReader(record, one, format, now).read());
+  for (std::size_t i = 0; i < record.all().size(); ++i) {
+    const Resource& one = record.all()[i];
+    if (entries[i].type == "Composition") add_text_sections(record, one, format, entries);
+    // A product or a device is shown by the entries that use it, and a file by the document that has it.
+    const Value& resource = *one.value;
+    const auto used = record.index_of(entries[i].kind == Kind::implant ? resource["device"] : resource["medicationReference"], one);
+    if (used && is_among(entries[*used].type, {"Medication", "Device"})) entries[*used].kind = Kind::context;
+  }
+  void_members(entries, format);
+  return entries;
+}
+
+Texts keywords_of(const std::vector<Entry>& entries) {
+  constexpr std::size_t most_keywords = 64, longest_keyword = 64;
+  Texts all;
+  for (const Kind kind :
+       {Kind::allergy, Kind::alert, Kind::directive, Kind::implant, Kind::pregnancy, Kind::problem, Kind::medicine, Kind::procedure}) {
+    std::set<std::string> words;
+    for (const Entry& entry : entries) {
+      const bool is_of_kind = entry.kind == kind || (kind == Kind::medicine && entry.type == "Medication" && entry.kind == Kind::other);
+      if (!is_of_kind || entry.status >= Status::forbidden) continue;
+      // "Pregnancy status" says nothing without its value.
+      if (!entry.value.empty()) words.insert(shown_text(entry.name + ": " + entry.value, longest_keyword));
+      for (const std::string& word : entry.value.empty() ? entry.synonyms : Texts()) words.insert(shown_text(word, longest_keyword));
+    }
+    for (const std::string& word : words) {
+      if (all.size() < most_keywords && std::ranges::find(all, word) == all.end()) all.push_back(word);
+    }
+  }
+  return all;
+}
+
+}  // namespace caduceus::clinical

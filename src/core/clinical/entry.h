@@ -1,0 +1,116 @@
+// Reads the resources of one record as clinical entries (docs/chart.md). Every resource gives an entry, and every
+// modifier element of R4 either changes that entry or is named in `not_understood`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/clinical/dates.h"
+#include "core/clinical/person.h"
+#include "core/clinical/resources.h"
+#include "core/clinical/terminology.h"
+
+namespace caduceus::clinical {
+
+enum class Kind : std::uint8_t {
+  alert,
+  directive,
+  implant,
+  pregnancy,
+  allergy,
+  medicine,
+  problem,
+  result,
+  vital_sign,  // and what else is observed at many visits, such as smoking
+  procedure,
+  immunization,
+  document,
+  other,  // is shown element by element, and not interpreted
+  panel,  // only groups results
+  encounter,
+  billing,
+  context,  // a person, place or product that entries refer to
+};
+
+enum class Status : std::uint8_t {
+  current,
+  paused,
+  planned,    // proposed, drafted, or starting in the future
+  stopped,    // ended on purpose
+  past,       // completed, given, resolved, or over by its dates
+  forbidden,  // doNotPerform
+  not_done,
+  refuted,
+  cancelled,
+  in_error,
+};
+enum class Certainty : std::uint8_t { not_stated, confirmed, unconfirmed, provisional, differential, preliminary, corrected };
+enum class Criticality : std::uint8_t { low, not_stated, high };
+enum class Flag : std::uint8_t { none, low, high, abnormal, critical_low, critical_high, critical };
+[[nodiscard]] constexpr bool is_critical(Flag flag) { return flag >= Flag::critical_low; }
+
+struct Attachment {
+  std::string title;
+  std::string media_type;
+  const Value* data = nullptr;  // base64, inside the Resources that were read; null if the file is elsewhere
+};
+
+// What tells the versions of one resource apart from other resources, and from each other.
+struct Lineage {
+  std::string address;  // its absolute URL, or meta.source with type and id
+  std::string id;
+  Texts identifiers;  // "system|value"
+  Texts replaces;     // the ids and identifiers of documents that it supersedes
+  std::optional<double> version;
+  std::optional<Seconds> updated;   // meta.lastUpdated
+  std::optional<Seconds> asserted;  // when its author stated it
+};
+
+struct Entry {
+  Kind kind = Kind::other;
+  std::string type;  // FHIR's resourceType
+  std::string type_name;  // "Care plan", where the kind does not say what it is
+  std::vector<Code> codes;
+  std::string name;       // never empty: a code or the kind stands in for a missing one
+  bool is_named = false;  // the record states a name in words
+  bool is_nameless = false;  // it is clinical, and has neither a name nor a code
+  Texts synonyms;         // what people search it by
+  Status status = Status::current;
+  Certainty certainty = Certainty::not_stated;
+  Criticality criticality = Criticality::not_stated;
+  bool is_denial = false;  // as in "No known allergy"
+  Texts labels;            // status, certainty and flag in words, where they are not the usual ones
+  Texts reactions;
+  std::vector<Facts> doses;
+  std::string value;  // with its unit
+  std::string unit;
+  std::string range;
+  Flag flag = Flag::none;
+  std::string specimen;  // or the part of the body, or whom it is about if that is not the patient
+  std::string reason;    // why it was stopped, not done or forbidden
+  std::string time;      // as FHIR writes it; may be empty
+  std::optional<Seconds> end;
+  Facts facts;
+  Texts notes;
+  Texts not_understood;
+  bool has_unread_text = false;  // a letter or report that only a person can read
+  std::vector<Entry> parts;      // components, or a document's sections
+  std::vector<std::size_t> members;  // a report's or a document's entries, by their indexes
+  std::vector<Attachment> attachments;
+
+  std::optional<Person> person;  // of a Patient in a chart
+
+  Lineage lineage;
+  bool ends_earlier_version = false;  // a chart has an older version that was in force
+  std::size_t source = 0;    // the index of its record in a chart
+  std::size_t position = 0;  // of its resource in the record's bundle
+  bool is_whole_resource = true;  // not contained in another resource, nor a section of one
+};
+
+// Returns one entry for each of record.all(), in that order, and then one for each clinical section of a document that has only text.
+[[nodiscard]] std::vector<Entry> entries_of(const Resources& record, const Formatter& format, Seconds now);
+
+// Returns the words by which the emergency index finds a record, the most urgent first: at most 64, of at most 64 bytes.
+[[nodiscard]] Texts keywords_of(const std::vector<Entry>& entries);
+
+}  // namespace caduceus::clinical

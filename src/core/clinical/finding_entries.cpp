@@ -1,0 +1,203 @@
+// Reads allergies, conditions, alerts, directives, devices, procedures and immunizations.
+#include "core/clinical/entry_reader.h"
+
+namespace caduceus::clinical {
+
+void EntryReader::read_certainty() {
+  const Value& verification = resource_["verificationStatus"];
+  obey(verification, {"confirmed"},
+       {{"unconfirmed", Status::current},
+        {"provisional", Status::current},
+        {"differential", Status::current},
+        {"refuted", Status::refuted}});
+  const std::string code = status_code(verification);
+  if (code == "confirmed") entry_.certainty = Certainty::confirmed;
+  if (code == "unconfirmed") entry_.certainty = Certainty::unconfirmed;
+  if (code == "provisional") entry_.certainty = Certainty::provisional;
+  if (code == "differential") entry_.certainty = Certainty::differential;
+}
+
+void EntryReader::read_allergy() {
+  entry_.kind = Kind::allergy;
+  name_by(resource_["code"]);
+  if (is_denial_phrase(entry_.name) && !is_denial(resource_["code"]) && !entry_.codes.empty()) {
+    entry_.name = joined({system_name(entry_.codes.front().system), entry_.codes.front().code, "/", entry_.name}, " ");
+  }
+  const std::string named = entry_.name;
+  const std::string criticality = status_code(resource_["criticality"]);
+  entry_.criticality = criticality == "high" ? Criticality::high : criticality == "low" ? Criticality::low : Criticality::not_stated;
+  Texts substances{named};
+  for (const Value& reaction : resource_["reaction"].list()) {
+    name_by(reaction["substance"]);
+    // A substance with a name of its own says more than "drug allergy" or a class of drugs.
+    const std::string substance = format_.name(reaction["substance"]);
+    if (lower_case(named).find(lower_case(substance)) == std::string::npos) substances.push_back(substance);
+    const std::string signs = first_of({format_.names(reaction["manifestation"]), reaction["description"].text()});
+    const std::string severity = status_code(reaction["severity"]), words = lower_case(signs);
+    entry_.reactions.push_back(severity.empty() || signs.empty()
+                                   ? signs + format_.code(severity)
+                                   : format_.say({"{0} ({1})", "{0}（{1}）"}, {signs, format_.code(severity)}));
+    const bool is_anaphylaxis =
+        has_code(reaction["manifestation"], {"39579001"}) || words.starts_with("anaphyla") || signs.starts_with("过敏性休克");
+    if (severity == "severe" || is_anaphylaxis) entry_.criticality = Criticality::high;
+    if (signs != reaction["description"].text()) entry_.notes.push_back(reaction["description"].raw());
+    for (const Value& note : reaction["note"].list()) entry_.notes.push_back(note["text"].raw());
+  }
+  std::erase(entry_.reactions, "");
+  std::erase(entry_.notes, "");
+  entry_.name = joined(substances, " / ");
+  entry_.is_denial =
+      is_denial(resource_["code"]) && entry_.reactions.empty() && entry_.name == named && entry_.criticality != Criticality::high;
+  obey(resource_["clinicalStatus"], {"active"}, {{"inactive", Status::past}, {"resolved", Status::past}});
+  read_certainty();
+  if (resource_["type"].raw() == "intolerance") entry_.labels.push_back(format_.code("intolerance"));
+  time_by({"recordedDate", "onsetDateTime", "onsetPeriod", "lastOccurrence"});
+  fact({"Since", "起始"}, format_.choice(resource_, "onset"));
+  fact({"Last reaction", "最近一次反应"}, shown_time(resource_["lastOccurrence"].text()));
+}
+
+// Records seldom say that a pregnancy is over.
+void EntryReader::expire_pregnancy() {
+  constexpr Seconds longest_pregnancy = 305 * one_day;
+  entry_.kind = Kind::pregnancy;
+  if (entry_.status == Status::current && end_of(entry_.time).value_or(now_) + longest_pregnancy < now_) {
+    become(Status::past, format_.say({"recorded more than ten months ago", "记录于十个多月前"}));
+  }
+}
+
+void EntryReader::read_condition() {
+  const Value& code = resource_["code"];
+  entry_.kind = is_directive(code) ? Kind::directive : Kind::problem;
+  name_by(code);
+  entry_.is_denial = is_denial(code);
+  obey(resource_["clinicalStatus"], {"active"},
+       {{"recurrence", Status::current},
+        {"relapse", Status::current},
+        {"remission", Status::current},
+        {"inactive", Status::past},
+        {"resolved", Status::past}});
+  read_certainty();
+  const std::string abatement = format_.choice(resource_, "abatement");
+  const bool has_abated = !abatement.empty() && resource_["abatementBoolean"].raw() != "false";
+  if (has_abated && resource_["clinicalStatus"].is_null()) become(Status::past, format_.code("resolved"));
+  entry_.end = seconds_of(first_of({resource_["abatementDateTime"].text(), resource_["abatementPeriod"]["end"].text()}));
+  time_by({"recordedDate", "onsetDateTime", "onsetPeriod"});
+  entry_.specimen = format_.names(resource_["bodySite"]);
+  fact({"Since", "起始"}, format_.choice(resource_, "onset"));
+  fact({"Until", "结束"}, abatement);
+  fact({"Severity", "严重程度"}, format_.name(resource_["severity"]));
+  for (const Value& stage : resource_["stage"].list()) fact({"Stage", "分期"}, format_.name(stage["summary"]));
+  if (is_pregnancy(code)) expire_pregnancy();
+}
+
+void EntryReader::read_flag() {
+  entry_.kind = is_directive(resource_["code"]) || has_code(resource_["category"], {"advance-directive"}) ? Kind::directive : Kind::alert;
+  name_by(resource_["code"]);
+  obey(resource_["status"], {"active"}, {{"inactive", Status::past}});
+  obey_period(resource_["period"]);
+  time_by({"period"});
+  fact({"Category", "类别"}, format_.names(resource_["category"]));
+}
+
+// In R4 a provision is an exception to its parent, so each one is shown with what it permits or refuses.
+void EntryReader::read_provision(const Value& provision, bool is_exception) {
+  const std::string about = format_.list({format_.names(provision["code"]), format_.names(provision["action"])});
+  const std::string type = provision["type"].text();
+  const std::string said = type == "deny"     ? format_.say({"refuses", "拒绝"})
+                           : type == "permit" ? format_.say({"permits", "同意"})
+                                              : format_.say({"concerns", "涉及"});
+  if (!about.empty()) {
+    entry_.value = format_.clauses(
+        {entry_.value, (is_exception ? format_.say({"but ", "但"}) : "") + format_.say({"{0} {1}", "{0}{1}"}, {said, about})});
+  } else if (!type.empty()) {
+    fact({"Provision", "条款"}, type == "deny" ? format_.say({"deny", "拒绝"}) : type == "permit" ? format_.say({"permit", "同意"}) : type);
+  }
+  constexpr std::size_t longest_value = 4096;
+  for (const Value& inner : provision["provision"].list()) {
+    if (entry_.value.size() > longest_value) {
+      entry_.not_understood.emplace_back("provision");
+      return;
+    }
+    read_provision(inner, true);
+  }
+}
+
+void EntryReader::read_consent() {
+  const Value& categories = resource_["category"];
+  bool is_about_care = is_directive(resource_["scope"]) || has_code(resource_["scope"], {"treatment"});
+  for (const Value& category : categories.list()) is_about_care = is_about_care || is_directive(category);
+  if (!is_about_care) return read_other();
+  entry_.kind = Kind::directive;
+  for (const Value& category : categories.list()) name_by(category);
+  entry_.name = first_of({format_.names(categories), format_.name(resource_["scope"])});
+  obey(resource_["status"], {"active"},
+       {{"draft", Status::planned}, {"proposed", Status::planned}, {"rejected", Status::cancelled}, {"inactive", Status::past}});
+  obey_period(resource_["provision"]["period"]);
+  time_by({"dateTime"});
+  read_provision(resource_["provision"], false);
+  fact({"Scope", "范围"}, format_.name(resource_["scope"]));
+  fact({"Policy", "依据"}, format_.name(resource_["policyRule"]));
+  if (!resource_["sourceAttachment"].is_null()) attach(resource_["sourceAttachment"]);
+}
+
+void EntryReader::read_device(const Value& device) {
+  // A device without a patient is an analyser, or the software that wrote the record.
+  entry_.kind = device["patient"].is_null() && &device == &resource_ ? Kind::context : Kind::implant;
+  name_by(device["type"]);
+  name_by(device["deviceName"]["name"]);
+  entry_.is_denial = is_denial(device["type"]);
+  // An inactive implant may still be in the body, which matters for an MRI.
+  obey(device["status"], {"active"}, {{"inactive", Status::current}});
+  fact({"Name", "名称"}, device["deviceName"]["name"].text());
+  fact({"Manufacturer", "制造商"}, device["manufacturer"].text());
+  fact({"Model", "型号"}, device["modelNumber"].text());
+  fact({"Safety", "安全信息"}, format_.names(device["safety"]));
+}
+
+void EntryReader::read_device_use() {
+  const Value& device = record_.find(resource_["device"], from_);
+  read_device(device);
+  name_by(resource_["device"]["display"]);
+  for (std::string& one : unknown_modifiers(device)) entry_.not_understood.push_back(std::move(one));
+  obey(resource_["status"], {"active"},
+       {{"completed", Status::past}, {"stopped", Status::past}, {"on-hold", Status::current}, {"intended", Status::planned}});
+  time_by({"timingDateTime", "timingPeriod", "recordedOn"});
+  entry_.specimen = format_.name(resource_["bodySite"]);
+  fact({"Reason", "原因"}, reasons());
+}
+
+void EntryReader::read_procedure() {
+  entry_.kind = Kind::procedure;
+  name_by(resource_["code"]);
+  obey(resource_["status"], {"completed"},
+       {{"in-progress", Status::current},
+        {"preparation", Status::planned},
+        {"not-done", Status::not_done},
+        {"on-hold", Status::paused},
+        {"stopped", Status::stopped}});
+  time_by({"performedDateTime", "performedPeriod"});
+  entry_.reason = format_.name(resource_["statusReason"]);
+  entry_.specimen = format_.names(resource_["bodySite"]);
+  if (entry_.time.empty()) fact({"When", "时间"}, format_.choice(resource_, "performed"));
+  fact({"Reason", "原因"}, reasons());
+  fact({"Outcome", "结果"}, format_.name(resource_["outcome"]));
+  fact({"Complication", "并发症"},
+       format_.list({format_.names(resource_["complication"]), referenced_names(resource_["complicationDetail"])}));
+}
+
+void EntryReader::read_immunization() {
+  entry_.kind = Kind::immunization;
+  name_by(resource_["vaccineCode"]);
+  obey(resource_["status"], {"completed"}, {{"not-done", Status::not_done}});
+  if (resource_["isSubpotent"].is_true()) entry_.labels.push_back(format_.say({"not fully effective", "效力不足"}));
+  time_by({"occurrenceDateTime"});
+  entry_.reason = format_.list({format_.name(resource_["statusReason"]), format_.names(resource_["subpotentReason"])});
+  fact({"When", "时间"}, resource_["occurrenceString"].text());
+  for (const Value& protocol : resource_["protocolApplied"].list()) fact({"Dose number", "剂次"}, format_.choice(protocol, "doseNumber"));
+  fact({"Lot", "批号"}, resource_["lotNumber"].text());
+  for (const Value& reaction : resource_["reaction"].list()) {
+    fact({"Reaction", "不良反应"}, first_of({referenced_name(reaction["detail"]), format_.say({"yes", "是"})}));
+  }
+}
+
+}  // namespace caduceus::clinical

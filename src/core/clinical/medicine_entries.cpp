@@ -1,0 +1,147 @@
+// Reads prescriptions, statements, administrations and dispenses of medicines.
+#include <algorithm>
+
+#include "core/clinical/dosage.h"
+#include "core/clinical/entry_reader.h"
+
+namespace caduceus::clinical {
+namespace {
+
+// Patients take a supply for longer than it should last.
+constexpr Seconds supply_margin = 30 * one_day;
+// Pharmacies seldom hand out more at once.
+constexpr Seconds usual_supply = 90 * one_day;
+
+}  // namespace
+
+void EntryReader::read_product() {
+  const Value& reference = resource_["medicationReference"];
+  const Value& product = entry_.type == "Medication" ? resource_ : record_.find(reference, from_);
+  name_by(resource_["medicationCodeableConcept"]);
+  name_by(product["code"]);
+  name_by(reference["display"]);
+  Texts ingredients, strengths;
+  for (const Value& one : product["ingredient"].list()) {
+    ingredients.push_back(first_of({format_.name(one["itemCodeableConcept"]), referenced_name(one["itemReference"])}));
+    strengths.push_back(joined({ingredients.back(), shown_ratio(one["strength"])}, " "));
+  }
+  if (!entry_.is_named && !joined(ingredients, "").empty()) {
+    entry_.name = joined(ingredients, " + ");
+    entry_.is_named = true;
+    entry_.synonyms = ingredients;
+    std::erase(entry_.synonyms, "");
+  }
+  fact({"Ingredients", "成分"}, format_.list(strengths));
+  fact({"Form", "剂型"}, format_.name(product["form"]));
+  entry_.is_denial = is_denial(resource_["medicationCodeableConcept"]) || is_denial(product["code"]);
+  if (&product == &resource_) return;
+  for (std::string& one : unknown_modifiers(product)) entry_.not_understood.push_back(std::move(one));
+  // The status of a product says nothing about whether the patient takes it.
+  const std::string status = status_code(product["status"]);
+  if (!is_among(status, {"", "active"}))
+    entry_.labels.push_back(format_.labelled(format_.say({"product", "药品条目"}), format_.code(status)));
+}
+
+std::optional<Seconds> EntryReader::end_of_dosages() const {
+  const auto dosages = (resource_["dosage"].is_null() ? resource_["dosageInstruction"] : resource_["dosage"]).list();
+  // Durations are added up, since the steps of a taper follow each other.
+  std::optional<Seconds> by_duration = end_of(entry_.time);
+  std::optional<Seconds> last;
+  for (const Value& dosage : dosages) {
+    const Value& repeat = dosage["timing"]["repeat"];
+    std::optional<Seconds> end = end_of(repeat["boundsPeriod"]["end"].text());
+    if (const auto length = duration_of(repeat["boundsDuration"]); length && by_duration) end = *by_duration += *length;
+    if (!end) return std::nullopt;
+    last = std::max(last.value_or(*end), *end);
+  }
+  return last;
+}
+
+void EntryReader::read_prescription() {
+  time_by({"authoredOn"});
+  obey(resource_["status"], {"active"},
+       {{"on-hold", Status::paused},
+        {"stopped", Status::stopped},
+        {"completed", Status::past},
+        {"cancelled", Status::cancelled},
+        {"draft", Status::planned}});
+  // US Core records what a patient takes on their own as a reported plan.
+  const bool is_reported = resource_["reportedBoolean"].is_true() || !resource_["reportedReference"].is_null();
+  obey(resource_["intent"], {"order", "original-order", "reflex-order", "filler-order", "instance-order", is_reported ? "plan" : "order"},
+       {{"proposal", Status::planned}, {"plan", Status::planned}, {"option", Status::planned}});
+  const Value& dispensing = resource_["dispenseRequest"];
+  fact({"Quantity", "数量"}, shown_quantity(dispensing["quantity"]));
+  fact({"Prescription valid", "处方有效期"}, format_.period(dispensing["validityPeriod"]));
+  // The last supply can be collected on the last day, and is taken afterwards.
+  const auto valid = end_of(dispensing["validityPeriod"]["end"].text());
+  const Seconds supply = duration_of(dispensing["expectedSupplyDuration"]).value_or(usual_supply) + supply_margin;
+  if (!valid || *valid >= now_ || entry_.status > Status::paused) return;
+  entry_.end = valid;
+  const std::string expired =
+      format_.say({"prescription expired {0}", "处方已于 {0} 过期"}, {shown_time(dispensing["validityPeriod"]["end"].text())});
+  become(*valid + supply < now_ ? Status::past : Status::current, expired);
+}
+
+void EntryReader::read_dispense() {
+  time_by({"whenHandedOver", "whenPrepared"});
+  obey(resource_["status"], {"completed"},
+       {{"preparation", Status::planned},
+        {"in-progress", Status::planned},
+        {"on-hold", Status::paused},
+        {"stopped", Status::cancelled},
+        {"cancelled", Status::cancelled},
+        {"declined", Status::cancelled}});
+  fact({"Quantity", "数量"}, shown_quantity(resource_["quantity"]));
+  if (entry_.status != Status::current) return;
+  // The element is in days unless it says otherwise.
+  const Value& supply = resource_["daysSupply"];
+  const auto days = number_of(supply["value"]);
+  const bool is_in_days = unit_of(supply).empty() && days && *days > 0 && *days < 1e4;
+  const Seconds length = duration_of(supply).value_or(is_in_days ? static_cast<Seconds>(*days) * one_day : usual_supply);
+  const std::string lasts = is_in_days ? format_.say({"{0} days", "{0} 天"}, {shown_number(supply["value"])}) : shown_quantity(supply);
+  if (const auto handed = end_of(entry_.time)) entry_.end = *handed + length;
+  become(entry_.end.value_or(now_) + supply_margin < now_ ? Status::past : Status::current,
+         lasts.empty() ? format_.say({"dispensed", "已发药"}) : format_.say({"dispensed for {0}", "已发药，可用 {0}"}, {lasts}));
+}
+
+void EntryReader::read_medicine() {
+  entry_.kind = Kind::medicine;
+  read_product();
+  for (const Value* dosages : {&resource_["dosageInstruction"], &resource_["dosage"]}) {
+    for (const Value& dosage : dosages->list()) entry_.doses.push_back(dosage_of(format_, dosage));
+  }
+  std::erase(entry_.doses, Facts());
+  entry_.reason = format_.list({format_.names(resource_["statusReason"]), format_.name(resource_["statusReasonCodeableConcept"]),
+                                referenced_name(resource_["statusReasonReference"])});
+  if (entry_.type == "MedicationRequest") {
+    read_prescription();
+  } else if (entry_.type == "MedicationDispense") {
+    read_dispense();
+  } else {
+    time_by({"effectiveDateTime", "effectivePeriod", "dateAsserted"});
+    const bool was_given = entry_.type == "MedicationAdministration" && status_code(resource_["status"]) == "completed";
+    if (was_given) become(Status::past, format_.say({"given once", "已给药一次"}));
+    obey(resource_["status"], {"active", was_given ? "completed" : "active"},
+         {{"in-progress", Status::current},
+          {"completed", Status::past},
+          {"intended", Status::planned},
+          {"on-hold", Status::paused},
+          {"stopped", Status::stopped},
+          {"not-taken", Status::not_done},
+          {"not-done", Status::not_done}});
+    obey_period(resource_["effectivePeriod"]);
+  }
+  if (const auto end = end_of_dosages(); end && *end < now_ && entry_.status <= Status::paused) {
+    entry_.end = end;
+    become(Status::past, format_.say({"the course has ended", "疗程已结束"}));
+  }
+  if (!resource_["doNotPerform"].is_true()) return fact({"For", "用于"}, reasons());
+  // An order not to give a medicine that has ended says nothing about what the patient takes.
+  const bool is_in_force = entry_.status <= Status::planned;
+  if (entry_.status != Status::in_error) entry_.status = is_in_force ? Status::forbidden : Status::cancelled;
+  entry_.labels.insert(entry_.labels.begin(), is_in_force ? format_.say({"must not be given", "禁止使用"})
+                                                          : format_.say({"an earlier order not to give it", "曾有禁用医嘱"}));
+  entry_.reason = format_.list({entry_.reason, reasons()});
+}
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,279 @@
+#include "core/clinical/merging.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <unordered_map>
+
+#include "core/clinical/versions.h"
+
+namespace caduceus::clinical {
+namespace {
+
+using Group = std::vector<std::size_t>;
+
+constexpr Seconds recently = 180 * one_day;
+constexpr std::size_t most_conflicts = 8;  // that one line spells out; the others are among its merged entries
+
+bool is_observed(const Entry& entry) { return is_among(entry.type, {"Observation", "DiagnosticReport"}); }
+bool is_order(const Entry& entry) { return entry.type == "MedicationRequest"; }
+bool is_dispense(const Entry& entry) { return entry.type == "MedicationDispense"; }
+
+// Says whether an entry speaks against others of its code. A finished course or a single dose says nothing about them.
+bool is_ending(const Entry& entry) {
+  if (!entry.not_understood.empty() || is_dispense(entry) || entry.type == "MedicationAdministration") return false;
+  if (entry.kind != Kind::medicine) return entry.status == Status::past || entry.status == Status::refuted;
+  return entry.status == Status::paused || entry.status == Status::stopped || entry.status == Status::not_done;
+}
+
+// Two concepts that share a class of drugs, and have different codes in another system, are different things.
+bool has_contrary_codes(const Entry& one, const Entry& other) {
+  std::set<std::string> agreeing, shared;
+  for (const Code& a : one.codes) {
+    for (const Code& b : other.codes) {
+      if (a.system == b.system) shared.insert(a.system);
+      if (a == b && is_specific(a)) agreeing.insert(a.system);
+    }
+  }
+  return !agreeing.empty() && agreeing != shared;
+}
+
+class Merger {
+ public:
+  explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
+
+  void merge() {
+    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+      if (chart_.fates[i] != Fate::shown) continue;
+      if (!at(i).not_understood.empty() || at(i).is_nameless) lines(Section::not_understood).push_back({i, {}, {}});
+      if (at(i).kind > Kind::other) {
+        chart_.fates[i] = Fate::not_clinical;
+      } else if (at(i).status == Status::in_error) {
+        chart_.fates[i] = Fate::in_error;
+        retractions_[newest_[i]].push_back(i);
+      } else {
+        add_to_group(i);
+      }
+    }
+    for (Group& group : groups_) {
+      std::ranges::sort(group, std::greater(),
+                        [&](std::size_t i) { return std::tuple(times_[i], at(i).certainty == Certainty::corrected, i); });
+      add_lines(group);
+    }
+    for (const Section section : {Section::allergies, Section::medicines, Section::problems, Section::implants})
+      outweigh_denials(lines(section));
+    for (std::vector<Line>& section : chart_.sections) {
+      std::ranges::stable_sort(section, std::greater(), [&](const Line& line) { return std::pair(urgency_of(line), times_[line.entry]); });
+    }
+  }
+
+ private:
+  [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
+  [[nodiscard]] const Source& source_of(std::size_t i) const { return chart_.sources[at(i).source]; }
+  [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return source_of(i).hospital; }
+  std::vector<Line>& lines(Section section) { return chart_.sections.at(static_cast<std::size_t>(section)); }
+
+  [[nodiscard]] Texts keys_of(const Entry& entry) const {
+    if (entry.is_nameless || entry.kind >= Kind::document) return {};
+    // What an alert or a directive says is in its words, whatever its code.
+    const bool is_by_words = entry.kind <= Kind::implant && !is_observed(entry);
+    Texts keys = is_by_words ? Texts{"name|" + lower_case(entry.name) + entry.value} : merge_keys(chart_, entry);
+    std::string scope = std::to_string(static_cast<int>(entry.kind)) + "\n" + entry.specimen;
+    if (entry.kind == Kind::immunization) scope += "\n" + entry.time;
+    if (is_observed(entry) && keys.front().starts_with("name|")) scope += "\n" + entry.unit;
+    for (std::string& key : keys) key.append("\n").append(scope);
+    return keys;
+  }
+
+  void add_to_group(std::size_t i) {
+    constexpr std::size_t most_tried = 8;
+    const Texts keys = keys_of(at(i));
+    std::size_t group = groups_.size();
+    for (const std::string& key : keys) {
+      for (const std::size_t candidate : by_key_[key]) {
+        if (group == groups_.size() && !has_contrary_codes(at(groups_[candidate].front()), at(i))) group = candidate;
+      }
+    }
+    if (group == groups_.size()) groups_.emplace_back();
+    groups_[group].push_back(i);
+    for (const std::string& key : keys) {
+      Group& known = by_key_[key];
+      if (known.size() < most_tried && std::ranges::find(known, group) == known.end()) known.push_back(group);
+    }
+  }
+
+  // Returns the latest moment at which an ending may have happened.
+  [[nodiscard]] Seconds latest_end(std::size_t i) const {
+    const Entry& entry = at(i);
+    if (entry.end) return *entry.end;
+    if (entry.lineage.updated) return std::max(*entry.lineage.updated, times_[i]);
+    return entry.ends_earlier_version ? std::max(source_of(i).written, times_[i]) : times_[i];
+  }
+  // An order's date is when it began, so a stopped order does not speak against the order that took its place.
+  [[nodiscard]] bool is_successor(std::size_t order, std::size_t ending) const {
+    return is_order(at(order)) && is_order(at(ending)) && times_[order] > times_[ending];
+  }
+  [[nodiscard]] bool ends(std::size_t ending, std::size_t i) const {
+    if (is_dispense(at(i))) return latest_end(ending) >= times_[i];
+    if (hospital_of(ending) != hospital_of(i) || !at(i).not_understood.empty()) return false;
+    // Stopping one order leaves another one for the same medicine in force.
+    const auto is_distinct = [](const Entry& order) {
+      return is_order(order) && (!order.lineage.id.empty() || !order.lineage.identifiers.empty());
+    };
+    if (is_distinct(at(ending)) && is_distinct(at(i))) return false;
+    const Seconds when =
+        std::max({times_[ending], at(ending).end.value_or(times_[ending]), at(ending).lineage.asserted.value_or(times_[ending])});
+    const Seconds stated = std::max(times_[i], at(i).lineage.asserted.value_or(times_[i]));
+    return when != stated ? when > stated : ending > i && at(ending).source != at(i).source;
+  }
+  [[nodiscard]] bool contradicts(std::size_t ending, std::size_t i) const {
+    if (hospital_of(ending) == hospital_of(i)) return latest_end(ending) >= times_[i] && !is_successor(i, ending);
+    // An illness can come back after it has resolved.
+    return at(i).kind == Kind::allergy || at(ending).status != Status::past || latest_end(ending) >= times_[i] ||
+           newest_[ending] == newest_[i];
+  }
+
+  void add_lines(const Group& group) {
+    Group rest, forbidding;
+    for (const std::size_t i : group) (at(i).status == Status::forbidden ? forbidding : rest).push_back(i);
+    if (!forbidding.empty()) add_line(Section::alerts, {forbidding.front(), {}, {}}, forbidding);
+    if (rest.empty()) return;
+    Line line = is_observed(at(rest.front())) ? observed_line(rest) : reconciled_line(rest);
+    const bool is_in_force = at(line.entry).status <= Status::paused;
+    if (is_in_force && !forbidding.empty()) line.conflicts.insert(line.conflicts.begin(), forbidding.front());
+    if (const auto found = retractions_.find(newest_[line.entry]); found != retractions_.end())
+      line.conflicts.push_back(found->second.front());
+    line.conflicts.resize(std::min(line.conflicts.size(), most_conflicts));
+    const Section section = section_of(line.entry);
+    add_line(section, std::move(line), rest);
+  }
+
+  // A test that was cancelled, or has no value yet, does not hide the last value.
+  [[nodiscard]] Line observed_line(const Group& group) const {
+    const auto has_value = [&](std::size_t i) { return at(i).status <= Status::past && !at(i).value.empty(); };
+    const auto newest = std::ranges::find_if(group, has_value);
+    Line line{newest == group.end() ? group.front() : *newest, {}, {}};
+    for (const std::size_t i : group) {
+      const bool differs = has_value(i) && times_[i] == times_[line.entry] && at(i).value != at(line.entry).value;
+      if (differs) line.conflicts.push_back(i);
+    }
+    return line;
+  }
+
+  [[nodiscard]] Line reconciled_line(const Group& group) const {
+    std::map<std::string, std::size_t> endings;  // each hospital's last
+    for (const std::size_t i : group) {
+      if (!is_ending(at(i))) continue;
+      std::size_t& last = endings.emplace(hospital_of(i), i).first->second;
+      if (latest_end(i) > latest_end(last)) last = i;
+    }
+    Group in_force;
+    for (const std::size_t i : group) {
+      const bool is_ended = std::ranges::any_of(endings, [&](const auto& ending) { return ends(ending.second, i); });
+      if (at(i).status == Status::current && !is_ended) in_force.push_back(i);
+    }
+    if (in_force.empty()) return {ended_head(group, endings), {}, {}};
+    // A dispense rarely has the dose.
+    const auto telling = std::ranges::find_if(in_force, [&](std::size_t i) { return !is_dispense(at(i)); });
+    Line line{telling == in_force.end() ? in_force.front() : *telling, {}, {}};
+    for (const auto& [hospital, ending] : endings) {
+      if (contradicts(ending, line.entry)) line.conflicts.push_back(ending);
+    }
+    std::vector<const std::vector<Facts>*> doses{&at(line.entry).doses};
+    for (const std::size_t i : in_force) {
+      const bool is_known = std::ranges::any_of(doses, [&](const auto* known) { return *known == at(i).doses; });
+      if (at(i).doses.empty() || is_known || doses.size() > most_conflicts) continue;
+      doses.push_back(&at(i).doses);
+      line.conflicts.push_back(i);
+    }
+    return line;
+  }
+
+  // Chooses what heads a line in which nothing is in force: the last ending, unless the thing happened again since.
+  [[nodiscard]] std::size_t ended_head(const Group& group, const std::map<std::string, std::size_t>& endings) const {
+    const auto last_other = std::ranges::find_if(group, [&](std::size_t i) { return at(i).status != Status::current; });
+    std::optional<std::size_t> last;
+    for (const auto& [hospital, ending] : endings) {
+      if (!last || latest_end(ending) > latest_end(*last)) last = ending;
+    }
+    if (!last) return *last_other;
+    const bool must_be_seen = at(*last).status == Status::paused || !at(*last).reason.empty();
+    return must_be_seen || latest_end(*last) >= times_[*last_other] ? *last : *last_other;
+  }
+
+  [[nodiscard]] Section medicine_section(std::size_t i) const {
+    const Status status = at(i).status;
+    if (status == Status::current) return Section::medicines;
+    if (status == Status::paused) return Section::paused_medicines;
+    if (status == Status::planned) return Section::planned_medicines;
+    // The reason for a stop, such as a bleed, matters for years.
+    const bool has_reason = status == Status::stopped && !at(i).reason.empty();
+    const bool is_recent = status != Status::cancelled && latest_end(i) + recently >= chart_.now;
+    return has_reason || is_recent ? Section::stopped_medicines : Section::past_medicines;
+  }
+  [[nodiscard]] Section section_of(std::size_t i) const {
+    const bool is_in_force = at(i).status == Status::current;
+    switch (at(i).kind) {
+      case Kind::alert: return is_in_force ? Section::alerts : Section::other;
+      case Kind::directive: return is_in_force ? Section::directives : Section::other;
+      case Kind::implant: return is_in_force ? Section::implants : Section::other;
+      case Kind::pregnancy: return is_in_force ? Section::pregnancy : Section::past_problems;
+      case Kind::allergy: return is_in_force ? Section::allergies : Section::past_allergies;
+      case Kind::medicine: return medicine_section(i);
+      case Kind::problem: return is_in_force ? Section::problems : Section::past_problems;
+      case Kind::result: return at(i).status == Status::cancelled ? Section::other : Section::results;
+      case Kind::vital_sign: return at(i).status == Status::cancelled ? Section::other : Section::vital_signs;
+      case Kind::procedure: return is_in_force ? Section::procedures : Section::other;
+      case Kind::immunization: return is_in_force ? Section::immunizations : Section::other;
+      case Kind::document: return Section::documents;
+      default: return Section::other;
+    }
+  }
+
+  void add_line(Section section, Line line, const Group& group) {
+    for (const std::size_t i : group) {
+      if (i == line.entry) continue;
+      line.merged.push_back(i);
+      chart_.fates[i] = Fate::merged;
+    }
+    lines(section).push_back(std::move(line));
+  }
+
+  // A denial goes when anything that it denies is there, unless it has a note, which may say anything.
+  void outweigh_denials(std::vector<Line>& section) {
+    const auto is_denial_line = [&](const Line& line) { return at(line.entry).is_denial; };
+    if (std::ranges::all_of(section, is_denial_line)) return;
+    std::erase_if(section, [&](const Line& line) {
+      const auto is_plain = [&](std::size_t i) { return at(i).is_denial && at(i).notes.empty(); };
+      if (!is_plain(line.entry) || !std::ranges::all_of(line.merged, is_plain)) return false;
+      chart_.fates[line.entry] = Fate::outweighed;
+      for (const std::size_t i : line.merged) chart_.fates[i] = Fate::outweighed;
+      return true;
+    });
+  }
+
+  [[nodiscard]] int urgency_of(const Line& line) const {
+    const Entry& entry = at(line.entry);
+    if (entry.is_denial) return -1;
+    return entry.kind == Kind::allergy ? static_cast<int>(criticality_of(chart_, line)) : static_cast<int>(is_critical(entry.flag));
+  }
+
+  Chart& chart_;
+  const std::vector<std::size_t>& newest_;
+  std::vector<Seconds> times_ = [this] {
+    std::vector<Seconds> all;
+    all.reserve(chart_.entries.size());
+    for (const Entry& entry : chart_.entries) all.push_back(chart_.time_of(entry));
+    return all;
+  }();
+  std::vector<Group> groups_;
+  std::unordered_map<std::string, Group> by_key_;  // indexes of groups_
+  std::map<std::size_t, Group> retractions_;       // entries in error, by their resources' newest versions
+};
+
+}  // namespace
+
+void merge_entries(Chart& chart) { Merger(chart).merge(); }
+
+}  // namespace caduceus::clinical

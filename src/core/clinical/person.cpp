@@ -1,0 +1,258 @@
+#include "core/clinical/person.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <set>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/terminology.h"
+
+namespace caduceus::clinical {
+namespace {
+
+// Latin letters with accents, in the order of Unicode: from this one on, up to the next, they stand for the plain letter.
+struct Accented {
+  char32_t first;
+  char plain;
+};
+constexpr std::array accented{
+    Accented{0xc0, 'a'},   Accented{0xc7, 'c'},   Accented{0xc8, 'e'},   Accented{0xcc, 'i'},   Accented{0xd0, 'd'},
+    Accented{0xd1, 'n'},   Accented{0xd2, 'o'},   Accented{0xd9, 'u'},   Accented{0xdd, 'y'},   Accented{0xde, 't'},
+    Accented{0xdf, 's'},   Accented{0xe0, 'a'},   Accented{0xe7, 'c'},   Accented{0xe8, 'e'},   Accented{0xec, 'i'},
+    Accented{0xf0, 'd'},   Accented{0xf1, 'n'},   Accented{0xf2, 'o'},   Accented{0xf9, 'u'},   Accented{0xfd, 'y'},
+    Accented{0xfe, 't'},   Accented{0xff, 'y'},   Accented{0x100, 'a'},  Accented{0x106, 'c'},  Accented{0x10e, 'd'},
+    Accented{0x112, 'e'},  Accented{0x11c, 'g'},  Accented{0x124, 'h'},  Accented{0x128, 'i'},  Accented{0x134, 'j'},
+    Accented{0x136, 'k'},  Accented{0x139, 'l'},  Accented{0x143, 'n'},  Accented{0x14c, 'o'},  Accented{0x154, 'r'},
+    Accented{0x15a, 's'},  Accented{0x162, 't'},  Accented{0x168, 'u'},  Accented{0x174, 'w'},  Accented{0x176, 'y'},
+    Accented{0x179, 'z'},  Accented{0x17f, 's'},  Accented{0x1ea0, 'a'}, Accented{0x1eb8, 'e'}, Accented{0x1ec8, 'i'},
+    Accented{0x1ecc, 'o'}, Accented{0x1ee4, 'u'}, Accented{0x1ef2, 'y'},
+};
+constexpr char32_t end_of_latin_1 = 0x180, vietnamese = 0x1ea0, end_of_vietnamese = 0x1efa;
+
+char32_t code_point(std::string_view character) {
+  const auto first = static_cast<unsigned char>(character.front());
+  if (character.size() == 1) return first;
+  char32_t code = first & (0xffU >> (character.size() + 1));
+  for (const char c : character.substr(1)) code = code << 6U | (static_cast<unsigned char>(c) & 0x3fU);
+  return code;
+}
+
+bool has_accent(char32_t c) { return (c >= accented.front().first && c < end_of_latin_1) || (c >= vietnamese && c < end_of_vietnamese); }
+bool is_left_out(char32_t c) {
+  const bool is_accent_alone = c >= 0x300 && c < 0x370;
+  return (c >= '0' && c <= '9') || c == '\'' || c == 0x2019 || is_accent_alone;
+}
+bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 0x180 && (c < 0x2000 || c >= 0x2070) && c != 0x3000 && c != 0x30fb); }
+// Names in these characters are written without a space between their parts.
+bool is_east_asian(char32_t c) { return c >= 0x2e80; }
+
+// Returns the words of a name without case and accents. A run of East Asian characters is one word.
+std::vector<std::u32string> words_of(std::string_view name) {
+  std::vector<std::u32string> words(1);
+  while (!name.empty()) {
+    const std::size_t size = character_size(name);
+    char32_t c = size == 0 ? U'0' : code_point(name.substr(0, size));  // what is no UTF-8 is left out, too
+    name.remove_prefix(std::max<std::size_t>(size, 1));
+    if (is_left_out(c)) continue;
+    if (c >= 'A' && c <= 'Z') c += 'a' - 'A';
+    if (c == 0xdf) words.back() += U's';  // ß is ss
+    if (has_accent(c)) c = static_cast<char32_t>(std::prev(std::ranges::upper_bound(accented, c, {}, &Accented::first))->plain);
+    const bool is_letter_here = is_letter(c) && c != 0xff0c;
+    if (!is_letter_here || (!words.back().empty() && is_east_asian(words.back().back()) != is_east_asian(c))) words.emplace_back();
+    if (is_letter_here) words.back() += c;
+  }
+  std::erase(words, std::u32string());
+  return words;
+}
+
+// Returns the ways to write an East Asian name without spaces: as it stands, and with the last word first.
+std::array<std::u32string, 2> unspaced(const std::vector<std::u32string>& words) {
+  std::u32string all;
+  for (const std::u32string& word : words) all += word;
+  return {all, words.back() + all.substr(0, all.size() - words.back().size())};
+}
+
+bool is_east_asian_name(std::string_view name) {
+  const std::vector<std::u32string> words = words_of(name);
+  return !words.empty() && std::ranges::all_of(words, [](const std::u32string& word) { return is_east_asian(word.front()); });
+}
+
+Identifier identifier_from(const std::string& token) {
+  const std::size_t bar = token.find('|');
+  return bar == std::string::npos ? Identifier{{}, token, {}} : Identifier{token.substr(0, bar), token.substr(bar + 1), {}};
+}
+
+std::string without_percent(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const std::string digits(text.substr(i + 1, 2));
+    const bool is_escape = text[i] == '%' && digits.size() == 2 && digits.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
+    plain += is_escape ? static_cast<char>(std::strtol(digits.c_str(), nullptr, 16)) : text[i];
+    i += is_escape ? 2 : 0;
+  }
+  return plain;
+}
+
+// Says whether one of two dates contradicts the other: 1950 agrees with 1950-02-02.
+bool is_other_date(const std::string& one, const std::string& other) { return !one.starts_with(other) && !other.starts_with(one); }
+
+struct Numbers {
+  bool agree = false;
+  bool differ = false;  // in a system of which no number agrees
+};
+Numbers compare_numbers(const Person& known, const Person& seen, std::span<const std::string> named_systems) {
+  std::set<std::string> agreeing, differing;
+  for (const Identifier& one : seen.identifiers) {
+    if (!identifies(one, named_systems)) continue;
+    // A number of an unknown kind may be that of a visit, and change with each.
+    const bool is_record_number = !named_systems.empty() || one.type == "MR" || one.value.starts_with("caduceus:") ||
+                                  lower_case(one.system).find("mrn") != std::string::npos;
+    for (const Identifier& other : known.identifiers) {
+      if (other.system != one.system || !identifies(other, named_systems)) continue;
+      if (other.value == one.value) agreeing.insert(one.system);
+      if (other.value != one.value && is_record_number) differing.insert(one.system);
+    }
+  }
+  return {!agreeing.empty() || (!known.id.empty() && known.id == seen.id), !std::ranges::includes(agreeing, differing)};
+}
+
+}  // namespace
+
+std::string human_name(const Value& name) {
+  if (std::string text = first_of({name.text(), name["text"].text()}); !text.empty()) return text;
+  const std::string family = name["family"].text();
+  std::string given, unspaced_given;
+  for (const Value& one : name["given"].list()) {
+    given += one.text() + " ";
+    unspaced_given += one.text();
+  }
+  return is_east_asian_name(family + unspaced_given) ? family + unspaced_given : one_line(given + family);
+}
+
+Person person_of(const Value& patient) {
+  constexpr std::size_t most_names = 16, most_identifiers = 64, longest_name = 256, longest_date = 10;
+  Person person{{}, patient["birthDate"].text().substr(0, longest_date), lower_case(patient["gender"].text()), {}, patient["id"].text()};
+  if (!seconds_of(person.birth_date)) person.birth_date.clear();
+  person.sex = person.sex == "f" ? "female" : person.sex == "m" ? "male" : person.sex;
+  if (!is_among(person.sex, {"female", "male", "other"})) person.sex.clear();
+  for (const std::string_view use : {"official", "usual", "", "nickname", "temp", "anonymous", "maiden", "old"}) {
+    for (const Value& one : patient["name"].list()) {
+      if (one["use"].raw() == use && person.names.size() < most_names) person.names.push_back(shown_text(human_name(one), longest_name));
+    }
+  }
+  if (person.names.empty()) person.names.push_back(shown_text(human_name(patient["name"]), longest_name));
+  std::erase(person.names, "");
+  for (const Value& one : patient["identifier"].list()) {
+    if (one["value"].raw().empty() || one["use"].raw() == "old" || person.identifiers.size() == most_identifiers) continue;
+    person.identifiers.push_back({one["system"].text(), one["value"].text(), one["type"]["coding"]["code"].text()});
+  }
+  return person;
+}
+
+Texts warnings_about(const Formatter& format, const Value& patient) {
+  Texts all;
+  const std::string died = patient["deceasedDateTime"].text();
+  if (!died.empty())
+    all.push_back(format.say({"A record says that the patient died on {0}.", "有病历记载患者已于 {0} 死亡。"}, {shown_time(died)}));
+  if (patient["deceasedBoolean"].is_true())
+    all.push_back(format.say({"A record says that the patient has died.", "有病历记载患者已死亡。"}));
+  const bool is_replaced =
+      std::ranges::any_of(patient["link"].list(), [](const Value& link) { return link["type"].raw() == "replaced-by"; });
+  if (is_replaced || patient["active"].raw() == "false") {
+    all.push_back(format.say({"A hospital has closed or merged its file of this patient, so records may be filed elsewhere.",
+                              "有医院已停用或合并该患者的档案，部分病历可能另行归档。"}));
+  }
+  return all;
+}
+
+Person person_behind(const std::string& reference, const std::string& identifier) {
+  constexpr std::string_view by_id = "Patient/", by_identifier = "Patient?identifier=";
+  Person person;
+  if (!identifier.empty()) person.identifiers.push_back(identifier_from(identifier));
+  if (const std::size_t at = reference.find(by_identifier); at != std::string::npos) {
+    const std::string_view query = std::string_view(reference).substr(at + by_identifier.size());
+    person.identifiers.push_back(identifier_from(without_percent(query.substr(0, query.find('&')))));
+  } else if (const std::size_t start = reference.find(by_id); start != std::string::npos) {
+    const std::string id = reference.substr(start + by_id.size());
+    person.id = id.substr(0, id.find('/'));
+  }
+  return person;
+}
+
+std::vector<Person> subjects_of(const Resources& record) {
+  std::vector<Person> all;
+  std::set<std::string> seen;
+  for (const Resource& one : record.all()) {
+    const Value& resource = *one.value;
+    const Value& subject = resource["subject"].is_null() ? resource["patient"] : resource["subject"];
+    const std::string identifier =
+        subject["identifier"].is_null() ? "" : subject["identifier"]["system"].text() + "|" + subject["identifier"]["value"].text();
+    if (resource["resourceType"].raw() == "Patient") {
+      if (one.value == one.container) all.push_back(person_of(resource));
+    } else if (const Value& found = record.find(subject, one); found["resourceType"].raw() == "Patient") {
+      if (subject["reference"].raw().starts_with('#')) all.push_back(person_of(found));
+    } else if (found.is_null() && seen.insert(subject["reference"].text() + " " + identifier).second) {
+      if (Person person = person_behind(subject["reference"].text(), identifier); person != Person{}) all.push_back(std::move(person));
+    }
+  }
+  return all;
+}
+
+bool is_same_name(std::string_view one, std::string_view other) {
+  if (one == other) return true;
+  const std::vector<std::u32string> ours = words_of(one), theirs = words_of(other);
+  if (!is_east_asian_name(one) || !is_east_asian_name(other)) return std::ranges::is_permutation(ours, theirs);
+  const auto a = unspaced(ours), b = unspaced(theirs);
+  return a[0] == b[0] || a[1] == b[0] || a[0] == b[1];
+}
+
+bool identifies(const Identifier& identifier, std::span<const std::string> named_systems) {
+  if (identifier.system.empty() || identifier.value.empty()) return false;
+  if (identifier.system == "urn:ietf:rfc:3986") return identifier.value.starts_with("caduceus:");
+  if (!named_systems.empty()) return std::ranges::find(named_systems, identifier.system) != named_systems.end();
+  std::string digits = lower_case(identifier.value);
+  std::erase_if(digits, [](char c) { return c == '-' || c == ' ' || c == '.'; });
+  const bool is_placeholder = digits.find_first_not_of('0') == std::string::npos || is_among(digits, {"unknown", "none", "n/a"}) ||
+                              (digits.size() > 5 && digits.find_first_not_of(digits.front()) == std::string::npos);
+  const std::string system = lower_case(identifier.system);
+  const auto is_named = [&](std::string_view part) { return system.find(part) != std::string::npos; };
+  const bool is_shared = system == "urn:oid:2.16.840.1.113883.4.1" || is_named("ssn") || is_named("insur") || is_named("member");
+  return !is_placeholder && (identifier.type == "MR" || (!is_shared && is_among(identifier.type, {"", "PI", "PT"})));
+}
+
+Match compare(const Person& known, const Person& seen, std::span<const std::string> named_systems) {
+  if (is_other_date(known.birth_date, seen.birth_date)) return Match::other_birth_date;
+  const Numbers numbers = compare_numbers(known, seen, named_systems);
+  if (numbers.differ) return Match::other_number;
+  const bool has_same_name = std::ranges::any_of(known.names, [&](const std::string& name) {
+    return std::ranges::any_of(seen.names, [&](const std::string& other) { return is_same_name(name, other); });
+  });
+  const bool has_other_name = !has_same_name && !known.names.empty() && !seen.names.empty();
+  const bool has_other_sex = !known.sex.empty() && !seen.sex.empty() && known.sex != seen.sex;
+  if (!has_other_name && !has_other_sex) return numbers.agree ? Match::same_number : has_same_name ? Match::same_name : Match::unknown;
+  if (numbers.agree && known.birth_date.size() == 10 && known.birth_date == seen.birth_date) return Match::other_spelling;
+  return has_other_name ? Match::other_name : Match::other_sex;
+}
+
+std::string age_of(const Formatter& format, const std::string& birth_date, Seconds now) {
+  const auto born = seconds_of(birth_date);
+  if (!born || *born > now + one_day) return {};
+  const std::string today = day_at(now), birthday = day_at(*born);
+  const auto months_in = [](const std::string& day) {
+    return 12 * std::strtol(day.c_str(), nullptr, 10) + std::strtol(day.c_str() + 5, nullptr, 10);
+  };
+  const long months = months_in(today) - months_in(birthday) - (today.substr(8) < birthday.substr(8) ? 1 : 0);
+  const Seconds days = std::max<Seconds>(0, (now - *born) / one_day);
+  const std::string age = months >= 24  ? format.say({"{0} years", "{0} 岁"}, {std::to_string(months / 12)})
+                          : months >= 2 ? format.say({"{0} months", "{0} 个月"}, {std::to_string(months)})
+                                        : format.say({days == 1 ? "{0} day" : "{0} days", "{0} 天"}, {std::to_string(days)});
+  return birth_date.size() == 10 ? age : format.say({"about {0}", "约 {0}"}, {age});
+}
+
+std::string described(const Formatter& format, const Person& person) {
+  const std::string born = person.birth_date.empty() ? "" : format.say({"born {0}", "{0} 出生"}, {person.birth_date});
+  return format.list({person.name(), born, format.code(person.sex)});
+}
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,233 @@
+#include "core/clinical/presentation.h"
+
+#include <algorithm>
+#include <set>
+
+namespace caduceus::clinical {
+namespace {
+
+constexpr auto headings = std::to_array<SectionHeading>({
+    {"alerts", {"Alerts", "警示"}},
+    {"directives", {"Advance directives", "预立医疗指示"}},
+    {"implants", {"Implants and devices", "植入物与器械"}},
+    {"pregnancy", {"Pregnancy", "妊娠"}},
+    {"allergies", {"Allergies", "过敏"}},
+    {"medicines", {"Medicines", "用药"}},
+    {"paused_medicines", {"Paused medicines", "暂停的用药"}},
+    {"stopped_medicines", {"Stopped or recently finished medicines", "已停用或近期结束的用药"}},
+    {"problems", {"Problems", "疾病"}},
+    {"results", {"Results", "检验检查结果"}},
+    {"not_understood", {"Not fully understood: open the record", "未能完全解析，请查看原病历"}},
+    {"vital_signs", {"Vital signs and other observations", "生命体征及其他观察"}},
+    {"planned_medicines", {"Proposed or planned medicines", "建议或计划的用药"}},
+    {"past_medicines", {"Past medicines", "既往用药"}},
+    {"past_allergies", {"Allergies that were ruled out or have ended", "已排除或已消退的过敏"}},
+    {"past_problems", {"Past or ruled-out problems", "既往或已排除的疾病"}},
+    {"immunizations", {"Vaccinations", "疫苗接种"}},
+    {"procedures", {"Procedures", "手术与操作"}},
+    {"documents", {"Letters and reports", "文书与报告"}},
+    {"other", {"Other entries", "其他条目"}},
+});
+static_assert(headings.size() == section_count);
+
+// Removes what SNOMED CT adds for programs: "Sinusitis (disorder)" is sinusitis.
+std::string without_tag(std::string name) {
+  for (const std::string_view tag :
+       {" (disorder)", " (procedure)", " (finding)", " (situation)", " (event)", " (substance)", " (product)", " (regime/therapy)"}) {
+    if (name.ends_with(tag)) name.resize(name.size() - tag.size());
+  }
+  return name;
+}
+
+Tone tone_of(const ShownEntry& shown) {
+  const Entry& entry = *shown.entry;
+  if (entry.status == Status::forbidden) return Tone::danger;
+  if (entry.status > Status::paused) return Tone::ended;
+  const bool is_urgent = entry.kind <= Kind::directive || shown.criticality == Criticality::high || is_critical(entry.flag);
+  if (is_urgent && !entry.is_denial) return Tone::danger;
+  const bool is_allergy = entry.kind == Kind::allergy && !entry.is_denial;
+  return is_allergy || entry.flag != Flag::none || entry.status == Status::paused || !shown.warnings.empty() ? Tone::warning : Tone::plain;
+}
+
+std::string dosages_text(const Formatter& format, const Entry& entry) {
+  Texts all;
+  for (const Facts& dose : entry.doses) {
+    Texts parts;
+    for (const Fact& part : dose) parts.push_back(format.labelled(lower_case(part.label), part.value));
+    all.push_back(format.clauses(parts));
+  }
+  return joined(all, " | ");
+}
+
+// Completes an entry whose name, criticality and warnings are set.
+ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
+  const Entry& entry = *shown.entry;
+  if (shown.criticality == Criticality::high && entry.status == Status::current) {
+    shown.labels.push_back(format.say({"dangerous, high risk", "危险，可危及生命"}));
+  }
+  shown.labels.insert(shown.labels.end(), entry.labels.begin(), entry.labels.end());
+  if (!entry.not_understood.empty()) {
+    shown.warnings.push_back(format.say(
+        {"Not understood, and it may change the meaning: {0}. Open the record.", "以下内容无法解析，可能改变其含义：{0}。请查看原病历。"},
+        {format.list(entry.not_understood)}));
+  }
+  shown.facts = entry.facts;
+  const std::string detail = first_of({entry.value, format.list(reactions)});
+  const std::string site = entry.specimen.empty() ? "" : format.say({", {0}", "，{0}"}, {entry.specimen});
+  const std::string reason = entry.reason.empty() ? "" : format.labelled(format.say({"reason", "原因"}), entry.reason);
+  if (!reason.empty()) shown.labels.push_back(reason);
+  shown.headline = format.labelled(format.labelled(entry.type_name, without_tag(shown.name)) + site, detail);
+  const std::string labels = shown.labels.empty() ? "" : format.say({" ({0})", "（{0}）"}, {format.clauses(shown.labels)});
+  const std::string sentence = format.labelled(format.labelled(entry.type_name, shown.name) + site, detail) + labels;
+  shown.text = joined({sentence, dosages_text(format, entry), joined(shown.warnings, " ")}, " — ");
+  shown.tone = tone_of(shown);
+  return shown;
+}
+
+}  // namespace
+
+ShownEntry shown_entry(const Formatter& format, const Entry& entry) {
+  ShownEntry shown;
+  shown.entry = &entry;
+  shown.name = entry.name;
+  shown.criticality = entry.criticality;
+  return finished(format, std::move(shown), entry.reactions);
+}
+
+SectionHeading heading_of(Section section) { return headings.at(static_cast<std::size_t>(section)); }
+
+ChartPresenter::ChartPresenter(const Chart& chart) : chart_(chart), format_(chart.language) {
+  for (const Coverage& one : chart.coverage) {
+    completeness_.push_back(one.text);
+    is_complete_ = is_complete_ && !one.is_gap;
+  }
+  account_for_sources();
+  account_for_entries();
+}
+
+void ChartPresenter::note(std::size_t count, Wording wording, bool is_gap) {
+  if (count == 0) return;
+  completeness_.push_back(format_.say(wording, {std::to_string(count)}));
+  is_complete_ = is_complete_ && !is_gap;
+}
+
+void ChartPresenter::account_for_sources() {
+  const auto count = [&](const auto& is_one) { return static_cast<std::size_t>(std::ranges::count_if(chart_.sources, is_one)); };
+  const auto with = [&](Content content) { return count([&](const Source& one) { return one.feeds_chart() && one.content == content; }); };
+  completeness_.push_back(format_.say({"Records summarised: {0}.", "已汇总病历：{0} 份。"}, {std::to_string(with(Content::fhir))}));
+  note(with(Content::not_fetched), {"Records not fetched, and not in this summary: {0}.", "尚未取得、未纳入摘要的病历：{0} 份。"}, true);
+  note(with(Content::document),
+       {"Letters or pictures not in this summary: {0}. Open them to read them.", "未纳入摘要的文书或图片：{0} 份，请打开阅读。"}, true);
+  note(with(Content::unreadable), {"Records that could not be read: {0}.", "无法读取的病历：{0} 份。"}, true);
+  note(count([](const Source& one) { return one.lacks_correction; }),
+       {"Records left out because they were corrected, with the correction missing here: {0}.",
+        "已被更正、但此处缺少更正件的病历：{0} 份，未纳入摘要。"},
+       true);
+  note(count([](const Source& one) { return one.status == RecordStatus::withdrawn; }),
+       {"Records left out because their authors withdrew them: {0}.", "已被书写医生撤回、未纳入摘要的病历：{0} 份。"}, false);
+  note(count([](const Source& one) { return one.status == RecordStatus::unknown && one.content == Content::fhir; }),
+       {"Records that their hospital has not confirmed as current: {0}.", "医院尚未确认仍然有效的病历：{0} 份。"}, true);
+}
+
+void ChartPresenter::account_for_entries() {
+  std::size_t unread = 0, in_error = 0;
+  for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+    const Entry& entry = chart_.entries[i];
+    in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;
+    if (chart_.fates[i] > Fate::merged) continue;
+    unread += entry.has_unread_text ? 1U : 0U;
+    const bool may_mention = entry.kind != Kind::allergy && entry.status <= Status::forbidden && !is_denial_phrase(entry.name);
+    if (may_mention && mentions_allergy(entry.type + entry.name + entry.value + entry.reason)) is_allergy_mentioned_ = true;
+  }
+  note(unread, {"Letters and reports inside records whose text is not in this summary: {0}.", "病历内正文未纳入摘要的文书或报告：{0} 份。"},
+       true);
+  note(chart_.lines(Section::not_understood).size(), {"Entries not fully understood: {0}.", "未能完全解析的条目：{0} 条。"}, true);
+  note(in_error, {"Entries left out because they were entered in error: {0}.", "因录入有误而未纳入的条目：{0} 条。"}, false);
+}
+
+std::string ChartPresenter::patient_line() const {
+  const Person& patient = chart_.patient;
+  const std::string born = patient.birth_date.empty() ? format_.say({"birth date not recorded", "出生日期未记录"})
+                                                      : format_.say({"born {0}", "{0} 出生"}, {patient.birth_date});
+  return format_.list({first_of({patient.name(), format_.say({"Name not recorded", "姓名未记录"})}), born,
+                       age_of(format_, patient.birth_date, chart_.now),
+                       first_of({format_.code(patient.sex), format_.say({"sex not recorded", "性别未记录"})})});
+}
+
+Texts ChartPresenter::patient_warnings() const {
+  Texts all = chart_.patient_warnings;
+  for (const Person& other : chart_.others) {
+    all.push_back(
+        format_.say({"Some records name another person: {0}. Check whose they are.", "部分病历写的是另一人：{0}。请核对病历归属。"},
+                    {described(format_, other)}));
+  }
+  return all;
+}
+
+std::string ChartPresenter::date_of(const Entry& entry) const {
+  const Source& source = chart_.sources[entry.source];
+  return first_of({entry.time, source.date, source.written == 0 ? "" : day_at(source.written)});
+}
+
+std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other) const {
+  const Source& source = chart_.sources[other.source];
+  const bool is_further = source.hospital == chart_.sources[head.source].hospital && other.status == head.status;
+  const std::string where = format_.list({source.name, shown_time(date_of(other))});
+  return format_.say(is_further ? Wording{"Also recorded ({0}): {1}.", "另有记录（{0}）：{1}。"}
+                                : Wording{"Conflict ({0}): {1}.", "记录冲突（{0}）：{1}。"},
+                     {where, shown_entry(format_, other).text});
+}
+
+ShownEntry ChartPresenter::shown(const Line& line) const {
+  constexpr std::size_t most_names = 8;
+  const Entry& entry = chart_.entries[line.entry];
+  ShownEntry shown;
+  shown.entry = &entry;
+  shown.criticality = criticality_of(chart_, line);
+  // A code may be more general than we know, so no wording that was merged under it is hidden.
+  Texts names, reactions = entry.reactions;
+  std::set<std::string> seen;
+  const auto add_name = [&](const Entry& one) {
+    const bool has_room = names.size() < most_names || entry.kind == Kind::allergy;
+    if (one.is_named && has_room && seen.insert(lower_case(without_tag(one.name))).second) names.push_back(one.name);
+  };
+  add_name(entry);
+  for (const std::size_t i : line.merged) {
+    const Entry& other = chart_.entries[i];
+    if (entry.value.empty() || names.empty()) add_name(other);
+    reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
+  }
+  shown.name = first_of({joined(names, " / "), entry.name});
+  for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
+  if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete_)) {
+    shown.warnings.push_back(
+        entry.kind == Kind::allergy && is_allergy_mentioned_
+            ? format_.say({"Do not rely on this: other entries mention an allergy.", "请勿据此判断：其他条目提到了过敏。"})
+            : format_.say({"Do not rely on this: some records are unread or missing.", "请勿据此判断：部分病历未读取或缺失。"}));
+  }
+  return finished(format_, std::move(shown), reactions);
+}
+
+std::string ChartPresenter::empty_text(Section section) const {
+  if (section != Section::allergies && section != Section::medicines && section != Section::problems) return {};
+  if (section == Section::allergies && is_allergy_mentioned_) {
+    return format_.say({"None is recorded as such, but other entries mention an allergy.", "没有专门的过敏记录，但其他条目提到了过敏。"});
+  }
+  return format_.say(
+      {"Nothing was found in these records. That does not mean that there is none.", "这些病历中未找到相关记录，但这并不表示没有。"});
+}
+
+std::string status_text(const Formatter& format, RecordStatus status) {
+  switch (status) {
+    case RecordStatus::corrected:
+      return format.say(
+          {"Corrected: a later record replaces this one. Do not rely on it.", "已更正：本病历已被新病历取代，请勿据此诊疗。"});
+    case RecordStatus::withdrawn: return format.say({"Withdrawn by its author. Do not rely on it.", "已被书写医生撤回，请勿据此诊疗。"});
+    case RecordStatus::unknown:
+      return format.say({"The hospital has not confirmed that this record is still current.", "医院尚未确认本病历是否仍然有效。"});
+    case RecordStatus::current: break;
+  }
+  return {};
+}
+
+}  // namespace caduceus::clinical

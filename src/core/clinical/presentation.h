@@ -1,0 +1,87 @@
+// Puts a chart, or one record, into words. Commands, web apps and the IPS show these texts and add none of their own.
+#pragma once
+
+#include "core/clinical/chart.h"
+
+namespace caduceus::clinical {
+
+enum class Tone : std::uint8_t { plain, warning, danger, ended };
+
+// An entry with all that its line says.
+struct ShownEntry {
+  const Entry* entry = nullptr;
+  std::string name;      // with the other names under which it was recorded
+  std::string headline;  // "Penicillin: anaphylaxis", "Sodium: 112 mmol/L"
+  std::string text;      // all of it in one sentence, for whoever shows nothing else
+  Texts labels;
+  Texts warnings;  // conflicts, and what was not understood
+  Facts facts;
+  Criticality criticality = Criticality::not_stated;
+  Tone tone = Tone::plain;
+};
+
+// Shows an entry by itself, as in the view of its record.
+[[nodiscard]] ShownEntry shown_entry(const Formatter& format, const Entry& entry);
+
+struct SectionHeading {
+  std::string_view key;  // for programs: "paused_medicines"
+  Wording title;
+};
+[[nodiscard]] SectionHeading heading_of(Section section);
+
+class ChartPresenter {
+ public:
+  // REQUIRES: the chart outlives the presenter.
+  explicit ChartPresenter(const Chart& chart);
+
+  [[nodiscard]] const Chart& chart() const { return chart_; }
+  [[nodiscard]] const Formatter& format() const { return format_; }
+
+  // Returns name, birth date, age and sex on one line, and says which of them no record states.
+  [[nodiscard]] std::string patient_line() const;
+  [[nodiscard]] Texts patient_warnings() const;
+
+  [[nodiscard]] ShownEntry shown(const Line& line) const;
+  // Returns an entry's time as FHIR writes it, or else the day of its record.
+  [[nodiscard]] std::string date_of(const Entry& entry) const;
+  // Returns what a section says when it has no lines. Empty: it is not shown then.
+  [[nodiscard]] std::string empty_text(Section section) const;
+
+  // Returns sentences on what the chart covers, and on everything that it does not.
+  [[nodiscard]] const Texts& completeness() const { return completeness_; }
+  // Says whether every record was read and understood, and every hospital has answered.
+  [[nodiscard]] bool is_complete() const { return is_complete_; }
+  // Says whether a denial, such as "No known allergy", may stand without a warning.
+  [[nodiscard]] bool is_denial_safe() const { return is_complete_ && !is_allergy_mentioned_; }
+
+ private:
+  void account_for_sources();
+  void account_for_entries();
+  void note(std::size_t count, Wording wording, bool is_gap);
+  [[nodiscard]] std::string conflict_text(const Entry& head, const Entry& other) const;
+
+  const Chart& chart_;
+  Formatter format_;
+  Texts completeness_;
+  bool is_complete_ = true;
+  bool is_allergy_mentioned_ = false;  // by an entry that is no allergy
+};
+
+// Returns what a reader must know of a record that is not current. Empty for one that is.
+[[nodiscard]] std::string status_text(const Formatter& format, RecordStatus status);
+
+// The view of one record: its entries as they were written, in sections.
+struct ViewSection {
+  std::string_view key;
+  std::string title;
+  bool is_folded = false;
+  std::vector<Entry> entries;  // a report has its results as parts
+};
+struct RecordView {
+  Facts facts;  // whose it is, and its visit
+  std::vector<ViewSection> sections;
+};
+// REQUIRES: the record outlives the view, whose attachments point into it.
+[[nodiscard]] RecordView view_of(const Resources& record, const Formatter& format, Seconds now);
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,387 @@
+#include "core/clinical/terminology.h"
+
+#include <algorithm>
+#include <array>
+
+namespace caduceus::clinical {
+namespace {
+
+struct System {
+  std::string_view uri, oid, name;
+};
+constexpr std::string_view snomed = "http://snomed.info/sct", loinc = "http://loinc.org";
+constexpr auto systems = std::to_array<System>({
+    {snomed, "urn:oid:2.16.840.1.113883.6.96", "SNOMED CT"},
+    {loinc, "urn:oid:2.16.840.1.113883.6.1", "LOINC"},
+    {"http://www.nlm.nih.gov/research/umls/rxnorm", "urn:oid:2.16.840.1.113883.6.88", "RxNorm"},
+    {"http://hl7.org/fhir/sid/ndc", "urn:oid:2.16.840.1.113883.6.69", "NDC"},
+    {"http://hl7.org/fhir/sid/cvx", "urn:oid:2.16.840.1.113883.12.292", "CVX"},
+    {"http://hl7.org/fhir/sid/icd-10", "urn:oid:2.16.840.1.113883.6.3", "ICD-10"},
+    {"http://hl7.org/fhir/sid/icd-10-cm", "urn:oid:2.16.840.1.113883.6.90", "ICD-10-CM"},
+    {"http://hl7.org/fhir/sid/icd-9-cm", "urn:oid:2.16.840.1.113883.6.103", "ICD-9-CM"},
+    {"http://www.whocc.no/atc", "urn:oid:2.16.840.1.113883.6.73", "ATC"},
+});
+
+std::string canonical_system(std::string system) {
+  if (system.starts_with("https://")) system.erase(4, 1);
+  if (system.ends_with('/')) system.pop_back();
+  const auto* const known = std::ranges::find(systems, std::string_view(system), &System::oid);
+  return known == systems.end() ? system : std::string(known->uri);
+}
+
+struct Term {
+  std::string_view code;
+  Wording meaning;
+};
+
+constexpr auto fhir_terms = std::to_array<Term>({
+    // Statuses and intents.
+    {"active", {"active", "有效"}},
+    {"inactive", {"inactive", "已失效"}},
+    {"recurrence", {"recurrence", "复发"}},
+    {"relapse", {"relapse", "复发"}},
+    {"remission", {"in remission", "缓解期"}},
+    {"resolved", {"resolved", "已痊愈"}},
+    {"confirmed", {"confirmed", "已确认"}},
+    {"unconfirmed", {"unconfirmed", "未确认"}},
+    {"provisional", {"suspected, provisional", "疑似"}},
+    {"differential", {"possible, differential diagnosis", "可能，待鉴别"}},
+    {"refuted", {"refuted, ruled out", "已排除"}},
+    {"entered-in-error", {"entered in error", "录入有误"}},
+    {"completed", {"completed", "已完成"}},
+    {"finished", {"finished", "已完成"}},
+    {"final", {"final", "最终结果"}},
+    {"amended", {"amended", "已修订"}},
+    {"appended", {"amended", "已补充"}},
+    {"corrected", {"corrected", "已更正"}},
+    {"preliminary", {"preliminary", "初步结果"}},
+    {"registered", {"no result yet", "尚无结果"}},
+    {"partial", {"partial, preliminary", "部分结果"}},
+    {"in-progress", {"in progress", "进行中"}},
+    {"planned", {"planned", "已计划"}},
+    {"plan", {"planned", "已计划"}},
+    {"proposal", {"proposed, not ordered", "仅为建议，未开医嘱"}},
+    {"proposed", {"proposed", "拟议中"}},
+    {"option", {"an option, not ordered", "备选方案，未开医嘱"}},
+    {"preparation", {"in preparation", "准备中"}},
+    {"not-done", {"not done", "未执行"}},
+    {"not-taken", {"not taken", "未服用"}},
+    {"not-started", {"not started", "未开始"}},
+    {"intended", {"intended, not started", "计划使用，尚未开始"}},
+    {"scheduled", {"scheduled", "已安排"}},
+    {"on-hold", {"paused", "已暂停"}},
+    {"stopped", {"stopped", "已停用"}},
+    {"cancelled", {"cancelled", "已取消"}},
+    {"declined", {"declined", "已拒绝"}},
+    {"rejected", {"rejected", "已拒绝"}},
+    {"revoked", {"revoked", "已撤销"}},
+    {"draft", {"draft", "草稿"}},
+    {"superseded", {"replaced by a newer version", "已被新版本取代"}},
+    {"unknown", {"unknown", "未知"}},
+    // Severity and interpretation.
+    {"mild", {"mild", "轻度"}},
+    {"moderate", {"moderate", "中度"}},
+    {"severe", {"severe", "重度"}},
+    {"intolerance", {"intolerance", "不耐受"}},
+    {"POS", {"positive", "阳性"}},
+    {"NEG", {"negative", "阴性"}},
+    {"DET", {"detected", "检出"}},
+    {"ND", {"not detected", "未检出"}},
+    {"IND", {"indeterminate", "无法判定"}},
+    {"R", {"resistant", "耐药"}},
+    {"S", {"susceptible", "敏感"}},
+    // Classes of encounters.
+    {"AMB", {"outpatient visit", "门诊"}},
+    {"EMER", {"emergency", "急诊"}},
+    {"IMP", {"hospital stay", "住院"}},
+    {"ACUTE", {"hospital stay", "住院"}},
+    {"NONAC", {"hospital stay", "住院"}},
+    {"OBSENC", {"observation", "留观"}},
+    {"VR", {"by phone or video", "远程诊疗"}},
+    // People and directives.
+    {"female", {"female", "女"}},
+    {"male", {"male", "男"}},
+    {"other", {"other", "其他"}},
+    {"dnr", {"Do not resuscitate", "不予心肺复苏"}},
+    {"acd", {"Advance directive", "预立医疗指示"}},
+    {"adr", {"Advance directive", "预立医疗指示"}},
+    {"hcd", {"Health care directive", "医疗指示"}},
+    {"polst", {"Orders for life-sustaining treatment", "维持生命治疗医嘱"}},
+    // Times of the day, meals and days.
+    {"MORN", {"in the morning", "早晨"}},
+    {"MORN.early", {"in the early morning", "清晨"}},
+    {"MORN.late", {"in the late morning", "上午"}},
+    {"NOON", {"at noon", "中午"}},
+    {"AFT", {"in the afternoon", "下午"}},
+    {"AFT.early", {"in the early afternoon", "午后"}},
+    {"AFT.late", {"in the late afternoon", "下午晚些时候"}},
+    {"EVE", {"in the evening", "晚上"}},
+    {"EVE.early", {"in the early evening", "傍晚"}},
+    {"EVE.late", {"in the late evening", "晚间"}},
+    {"NIGHT", {"at night", "夜间"}},
+    {"PHS", {"after falling asleep", "入睡后"}},
+    {"HS", {"before sleep", "睡前"}},
+    {"WAKE", {"after waking", "起床后"}},
+    {"C", {"with a meal", "随餐"}},
+    {"CM", {"with breakfast", "早餐时"}},
+    {"CD", {"with lunch", "午餐时"}},
+    {"CV", {"with dinner", "晚餐时"}},
+    {"AC", {"before meals", "饭前"}},
+    {"ACM", {"before breakfast", "早餐前"}},
+    {"ACD", {"before lunch", "午餐前"}},
+    {"ACV", {"before dinner", "晚餐前"}},
+    {"PC", {"after meals", "饭后"}},
+    {"PCM", {"after breakfast", "早餐后"}},
+    {"PCD", {"after lunch", "午餐后"}},
+    {"PCV", {"after dinner", "晚餐后"}},
+    {"mon", {"Mondays", "周一"}},
+    {"tue", {"Tuesdays", "周二"}},
+    {"wed", {"Wednesdays", "周三"}},
+    {"thu", {"Thursdays", "周四"}},
+    {"fri", {"Fridays", "周五"}},
+    {"sat", {"Saturdays", "周六"}},
+    {"sun", {"Sundays", "周日"}},
+    // Timings that have a code of their own.
+    {"QD", {"once a day", "每日 1 次"}},
+    {"BID", {"twice a day", "每日 2 次"}},
+    {"TID", {"3 times a day", "每日 3 次"}},
+    {"QID", {"4 times a day", "每日 4 次"}},
+    {"QOD", {"every other day", "隔日 1 次"}},
+    {"Q1H", {"every hour", "每小时 1 次"}},
+    {"Q2H", {"every 2 hours", "每 2 小时 1 次"}},
+    {"Q3H", {"every 3 hours", "每 3 小时 1 次"}},
+    {"Q4H", {"every 4 hours", "每 4 小时 1 次"}},
+    {"Q6H", {"every 6 hours", "每 6 小时 1 次"}},
+    {"Q8H", {"every 8 hours", "每 8 小时 1 次"}},
+    {"AM", {"every morning", "每天早晨"}},
+    {"PM", {"every afternoon", "每天下午"}},
+    {"BED", {"at bedtime", "睡前"}},
+    {"WK", {"once a week", "每周 1 次"}},
+    {"MO", {"once a month", "每月 1 次"}},
+});
+
+// The numbers are SNOMED CT's, and the words are those of the IPS code system for absent and unknown data.
+constexpr auto denials = std::to_array<Term>({
+    {"716186003", {"No known allergy", "无已知过敏"}},
+    {"160244002", {"No known allergy", "无已知过敏"}},
+    {"no-known-allergies", {"No known allergy", "无已知过敏"}},
+    {"409137002", {"No known drug allergy", "无已知药物过敏"}},
+    {"no-known-medication-allergies", {"No known drug allergy", "无已知药物过敏"}},
+    {"429625007", {"No known food allergy", "无已知食物过敏"}},
+    {"no-known-food-allergies", {"No known food allergy", "无已知食物过敏"}},
+    {"428607008", {"No known environmental allergy", "无已知环境过敏"}},
+    {"no-known-environmental-allergies", {"No known environmental allergy", "无已知环境过敏"}},
+    {"716184000", {"No known latex allergy", "无已知乳胶过敏"}},
+    {"1003774007", {"No known latex allergy", "无已知乳胶过敏"}},
+    {"428197003", {"No known insect allergy", "无已知昆虫过敏"}},
+    {"no-allergy-info", {"No information about allergies", "无过敏相关信息"}},
+    {"787481004", {"No known medicines", "无已知用药"}},
+    {"no-known-medications", {"No known medicines", "无已知用药"}},
+    {"no-medication-info", {"No information about medicines", "无用药相关信息"}},
+    {"160245001", {"No known problems", "无已知疾病"}},
+    {"no-known-problems", {"No known problems", "无已知疾病"}},
+    {"no-problem-info", {"No information about problems", "无疾病相关信息"}},
+    {"787483001", {"No known devices", "无已知植入物或器械"}},
+    {"no-known-devices", {"No known devices", "无已知植入物或器械"}},
+    {"no-device-info", {"No information about devices", "无植入物或器械相关信息"}},
+});
+
+// These are SNOMED CT's and LOINC's, whose codes never look alike.
+constexpr auto pregnancy_terms = std::to_array<Term>({
+    {"82810-3", {"Pregnancy status", "妊娠状态"}},
+    {"11449-6", {"Pregnancy status", "妊娠状态"}},
+    {"11778-8", {"Estimated date of delivery", "预产期"}},
+    {"11779-6", {"Estimated date of delivery", "预产期"}},
+    {"11780-4", {"Estimated date of delivery", "预产期"}},
+    {"77386006", {"Pregnant", "妊娠"}},
+    {"72892002", {"Normal pregnancy", "正常妊娠"}},
+    {"47200007", {"High-risk pregnancy", "高危妊娠"}},
+    {"65147003", {"Twin pregnancy", "双胎妊娠"}},
+    {"60001007", {"Not pregnant", "未妊娠"}},
+});
+constexpr auto directive_terms = std::to_array<Term>({
+    {"304253006", {"Do not resuscitate", "不予心肺复苏"}},
+    {"304252001", {"For resuscitation", "同意心肺复苏"}},
+    {"304251008", {"Resuscitation status", "心肺复苏意愿"}},
+    {"75320-2", {"Advance directive", "预立医疗指示"}},
+    {"42348-3", {"Advance directive", "预立医疗指示"}},
+    {"84095-9", {"Do not resuscitate", "不予心肺复苏"}},
+});
+
+std::optional<Wording> meaning_in(std::span<const Term> terms, std::string_view code) {
+  const auto found = std::ranges::find(terms, code, &Term::code);
+  return found == terms.end() ? std::nullopt : std::optional(found->meaning);
+}
+
+// A local system may use the same number for something else.
+bool is_standard(const Code& code) {
+  return code.system.empty() || code.system == snomed || code.system == loinc ||
+         code.system.find("hl7.org/fhir/uv/ips") != std::string::npos;
+}
+bool is_in(std::span<const Term> terms, const Code& code) { return is_standard(code) && meaning_in(terms, code.code); }
+bool is_icd(const Code& code, std::initializer_list<std::string_view> prefixes) {
+  const auto begins = [&](std::string_view prefix) { return code.code.starts_with(prefix); };
+  return lower_case(code.system).find("icd") != std::string::npos && std::ranges::any_of(prefixes, begins);
+}
+
+// Returns a phrase in lower case, without SNOMED CT's tag and a final stop.
+std::string plain_phrase(const std::string& text) {
+  std::string phrase = lower_case(text);
+  for (const std::string_view ending : {" (situation)", " (finding)", ".", "。"}) {
+    if (phrase.ends_with(ending)) phrase.resize(phrase.size() - ending.size());
+  }
+  return phrase;
+}
+
+}  // namespace
+
+std::span<const Value> codings_of(const Value& coded) { return coded["coding"].is_null() ? coded.list() : coded["coding"].list(); }
+
+std::string written_name(const Value& coded) {
+  std::string name = coded["text"].text();
+  for (const Value& coding : codings_of(coded)) {
+    if (name.empty()) name = coding["display"].text();
+  }
+  return name;
+}
+
+std::vector<Code> codes_of(const Value& coded) {
+  constexpr std::size_t most_codes = 32;
+  std::vector<Code> all;
+  for (const Value& coding : codings_of(coded)) {
+    std::string code = coding["code"].text();
+    if (!code.empty() && all.size() < most_codes) all.push_back({canonical_system(coding["system"].text()), std::move(code)});
+  }
+  return all;
+}
+
+std::string status_code(const Value& status) {
+  const auto as_code = [](const std::string& text) {
+    std::string code = lower_case(text);
+    std::ranges::replace_if(code, [](char c) { return c == ' ' || c == '_'; }, '-');
+    return code;
+  };
+  Texts said{status.text()};
+  for (const Value& coding : codings_of(status)) said.push_back(coding["code"].text());
+  for (const Value& coding : codings_of(status)) said.push_back(coding["display"].text());
+  said.push_back(status["text"].text());
+  std::erase(said, "");
+  const auto known = std::ranges::find_if(said, [&](const std::string& text) { return meaning_of(as_code(text)).has_value(); });
+  return said.empty() ? std::string() : as_code(known == said.end() ? said.front() : *known);
+}
+
+bool has_code(const Value& concepts, std::initializer_list<std::string_view> codes) {
+  return std::ranges::any_of(concepts.list(), [&](const Value& coded) {
+    return std::ranges::any_of(codings_of(coded), [&](const Value& coding) { return is_among(coding["code"].raw(), codes); });
+  });
+}
+
+std::string system_name(const std::string& system) {
+  const std::string uri = canonical_system(system);
+  const auto* const known = std::ranges::find(systems, std::string_view(uri), &System::uri);
+  if (known != systems.end()) return std::string(known->name);
+  return uri.find("hl7.org/") != std::string::npos && uri.find("/sid/") == std::string::npos ? std::string() : system;
+}
+
+std::optional<Wording> meaning_of(std::string_view code) { return meaning_in(fhir_terms, code); }
+
+std::optional<Wording> meaning_of(const std::string& system, const std::string& code) {
+  for (const auto terms : std::array<std::span<const Term>, 3>{denials, pregnancy_terms, directive_terms}) {
+    if (is_in(terms, {canonical_system(system), code})) return meaning_in(terms, code);
+  }
+  // One and the same letter means different things in HL7's many code systems.
+  const bool is_own = is_among(system.substr(system.rfind('/') + 1), {"v3-ActCode", "v3-GTSAbbreviation", "v3-ObservationInterpretation"});
+  return is_own || (system_name(system).empty() && code.size() > 2) ? meaning_of(code) : std::nullopt;
+}
+
+bool is_specific(const Code& code) {
+  const bool is_absent = code.system.ends_with("NullFlavor") || code.system.ends_with("data-absent-reason");
+  const bool is_general =
+      is_among(lower_case(code.code),
+               {"416098002", "419199007", "414285001", "609328004", "418038007", "419511003", "420134006", "426232007", "59037007",
+                "235719002", "410942007", "105590001", "373873005", "763158003", "261665006", "74964007",  "64572001",  "404684003",
+                "unknown",   "unk",       "other",     "oth",       "n/a",       "na",        "0"});
+  return !is_absent && !is_general && !is_icd(code, {"T78", "T88.7", "Z88", "Z91.0", "R69"});
+}
+
+bool is_denial_phrase(const std::string& text) {
+  const std::string phrase = plain_phrase(text);
+  const auto is_it = [&](const Term& term) {
+    return phrase == term.meaning.chinese || phrase == lower_case(std::string(term.meaning.english));
+  };
+  return std::ranges::any_of(denials, is_it) || is_among(phrase, {"nka",
+                                                                  "nkda",
+                                                                  "nkfa",
+                                                                  "no allergy",
+                                                                  "no allergies",
+                                                                  "no known allergies",
+                                                                  "no known drug allergies",
+                                                                  "no known medication allergies",
+                                                                  "no known food allergies",
+                                                                  "no known environmental allergies",
+                                                                  "no known drug allergies (nkda)",
+                                                                  "nil known",
+                                                                  "none known",
+                                                                  "denies allergies",
+                                                                  "no known medications",
+                                                                  "无过敏",
+                                                                  "无过敏史",
+                                                                  "无药物过敏",
+                                                                  "无药物过敏史",
+                                                                  "无食物过敏史",
+                                                                  "无已知过敏史",
+                                                                  "否认过敏",
+                                                                  "否认过敏史",
+                                                                  "否认药物过敏",
+                                                                  "否认药物过敏史",
+                                                                  "否认食物过敏",
+                                                                  "否认食物过敏史",
+                                                                  "否认药物及食物过敏史",
+                                                                  "否认食物及药物过敏史",
+                                                                  "否认药物、食物过敏史",
+                                                                  "否认食物、药物过敏史"});
+}
+
+bool is_denial(const Value& coded) {
+  const std::string text = coded["text"].text();
+  if (!text.empty() && is_denial_phrase(text)) {
+    // A standard code beside the phrase may name a real allergen.
+    return std::ranges::none_of(codes_of(coded), [](const Code& code) {
+      const bool is_well_known = std::ranges::find(systems, std::string_view(code.system), &System::uri) != systems.end();
+      return is_well_known && is_specific(code) && !is_in(denials, code);
+    });
+  }
+  const auto codings = codings_of(coded);
+  return std::ranges::any_of(codings, [&](const Value& coding) {
+    const std::vector<Code> codes = codes_of(coding);
+    const std::string display = coding["display"].text();
+    const bool denies = codes.empty() ? codings.size() == 1 && is_denial_phrase(display) : is_in(denials, codes.front());
+    return denies && (text.empty() || plain_phrase(text) == plain_phrase(display));
+  });
+}
+
+bool mentions_allergy(const std::string& text) {
+  const std::string words = lower_case(text);
+  constexpr auto signs =
+      std::to_array<std::string_view>({"allerg", "anaphyla", "intoleran", "hypersensitiv", "adverse reaction", "z88", "过敏", "過敏"});
+  return std::ranges::any_of(signs, [&](std::string_view sign) { return words.find(sign) != std::string::npos; });
+}
+
+bool is_pregnancy(const Value& coded) {
+  const auto is_one = [](const Code& code) {
+    return is_in(pregnancy_terms, code) || is_icd(code, {"Z32.1", "Z33", "Z34", "Z35", "Z3A", "O09"});
+  };
+  return std::ranges::any_of(codes_of(coded), is_one) ||
+         is_among(plain_phrase(written_name(coded)), {"pregnant", "pregnancy", "pregnancy status", "妊娠", "怀孕", "妊娠状态"});
+}
+
+bool is_directive(const Value& coded) {
+  const auto is_one = [](const Code& code) {
+    return is_in(directive_terms, code) || is_icd(code, {"Z66"}) || is_among(code.code, {"adr", "dnr", "acd", "hcd", "polst"});
+  };
+  return std::ranges::any_of(codes_of(coded), is_one) ||
+         is_among(plain_phrase(written_name(coded)),
+                  {"dnr", "dnacpr", "do not resuscitate", "advance directive", "不予心肺复苏", "生前预嘱"});
+}
+
+}  // namespace caduceus::clinical

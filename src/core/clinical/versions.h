@@ -1,0 +1,17 @@
+// Finds the versions of one resource among a chart's entries, and lets the newest decide.
+#pragma once
+
+#include "core/clinical/chart.h"
+
+namespace caduceus::clinical {
+
+// Marks the entries that a newer version supersedes. Returns for each entry the index of its resource's newest version.
+// A hospital's last version stays if it contradicts another hospital's newer one: that is a conflict, and is shown.
+// REQUIRES: the entries are in the order in which their records were written.
+[[nodiscard]] std::vector<std::size_t> reconcile_versions(Chart& chart);
+
+// Returns what entries are merged by: their specific codes, or else their wording. A code without a system counts
+// within its hospital only.
+[[nodiscard]] Texts merge_keys(const Chart& chart, const Entry& entry);
+
+}  // namespace caduceus::clinical
