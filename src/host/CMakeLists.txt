@@ -16,15 +16,15 @@ set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};$
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
 
 caduceus_library(fhir
-  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h fhir/summary.h
+  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
           fhir/validate.h fhir/visits.h
-  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/ips.cpp fhir/json_text.cpp fhir/names.cpp fhir/references.cpp
-          fhir/resource.cpp fhir/schema.S fhir/summary.cpp fhir/validate.cpp fhir/visits.cpp
-  USES base nlohmann_json::nlohmann_json)
+  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
+          fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp
+  USES base clinical nlohmann_json::nlohmann_json)
 
 caduceus_test(fhir
   SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
-          fhir/summary_test.cpp fhir/validate_test.cpp fhir/visits_test.cpp
+          fhir/validate_test.cpp fhir/visits_test.cpp
   USES fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 
@@ -97,11 +97,11 @@ caduceus_library(records
   HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/key_issuer.h records/record_access.h
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
-          records/record_vault.h records/record_vault_parts.h records/record_visits.h records/share_keeper.h
+          records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
-          records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/share_keeper.cpp
+          records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
   USES hospital_roles runtime)
 
 caduceus_test(records CHEAP_ARGON2

@@ -1,31 +1,32 @@
 caduceus_library(roles
-  HEADERS access_log.h emergency_reasons.h handover_request.h letter.h mailbox.h newcomer.h newcomer_request.h record_request.h
-          sealed_backup.h tables.h vault_request.h
-  SOURCES access_log.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp sealed_backup.cpp tables.cpp vault_request.cpp
-  USES med sup)
+  HEADERS access_log.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
+          newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h vault_request.h
+  SOURCES access_log.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
+          sealed_backup.cpp tables.cpp vault_request.cpp
+  USES med sup clinical)
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
-          hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h
+          hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
-          hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp
+          hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
   USES roles)
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
-          doctor/vault_opening.h
+          doctor/doctor_statuses.h doctor/vault_opening.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
-          doctor/vault_opening.cpp
+          doctor/doctor_statuses.cpp doctor/vault_opening.cpp
   USES roles)
 
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
-          patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h
+          patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
   SOURCES patient/patient.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
-          patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp
+          patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
   USES roles)
 
 caduceus_test(roles

@@ -5,6 +5,7 @@
 //   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion
 //   patient → doctor    Reply, Ack                                 SealedGrant, GrantDenied
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply
+//   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read
 #pragma once
 
 #include <variant>
@@ -14,6 +15,7 @@
 #include "core/crypto/sealing_key.h"
 #include "core/roles/access_log.h"
 #include "core/roles/mailbox.h"
+#include "core/roles/record_status.h"
 
 namespace caduceus::roles {
 
@@ -139,7 +141,7 @@ struct NotedRecord {
 };
 
 using LetterContent = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
-                                   ErasureReceipt, DisputeReply, NotedRecord>;
+                                   ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses>;
 
 struct Letter {
   Identity from;

@@ -52,6 +52,8 @@ std::optional<RecordRequest> for_protocol_1(RecordRequest request) {
   return request;
 }
 
+bool needs_protocol_3(const RecordRequest& request) { return request.index() >= RecordRequest(AskStatuses{}).index(); }
+
 }  // namespace caduceus::roles
 
 template struct caduceus::Codec<caduceus::roles::RecordRequest>;

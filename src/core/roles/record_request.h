@@ -7,6 +7,7 @@
 #include "core/crypto/vault.h"
 #include "core/med/signing.h"
 #include "core/roles/handover_request.h"
+#include "core/roles/history_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
 #include "core/sup/state_entries.h"
@@ -246,9 +247,15 @@ using RecordRequest =
     std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
                  CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
-                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder>;
+                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
+                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
+// Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
+[[nodiscard]] bool needs_protocol_3(const RecordRequest& request);
+// Returns a request that every release decodes: earlier ones refuse it, and later ones answer by ProtocolNumber. It works
+// through a public gateway, too, where no TLS handshake tells the release.
+[[nodiscard]] constexpr AskPart protocol_probe() { return {{}, UINT32_MAX, UINT32_MAX}; }
 
 struct Done {  // what was asked for is on disk
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
@@ -357,9 +364,10 @@ struct RecordList {
   static auto fields(auto& self, auto visit) { return visit(self.records, self.is_all); }
 };
 
-using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
-                                    sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
-                                    PatientNames, NetworkFiles, HandedPart, HolderAnswer>;
+using RecordResponse =
+    std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
+                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
+                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

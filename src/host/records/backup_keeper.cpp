@@ -23,13 +23,6 @@ void BackupKeeper::name_also(const std::string& address) {
   if (!decode<decltype(elsewhere_)>(encode(elsewhere_))) elsewhere_.items.pop_back();  // it is too long, or one too many
 }
 
-void BackupKeeper::start() {
-  roles::WriteSet step = context_.step();
-  roles::forget_old_backups(step, limits_, most_forgotten, context_.now());
-  if (!step.writes().empty()) context_.write(step, [] {});
-  context_.after(std::chrono::hours(1), [this] { start(); });
-}
-
 void BackupKeeper::connected(PeerId peer) {
   callers_.emplace(peer, context_.transport().network_of(peer));
   context_.after(longest_visit, [this, peer] {

@@ -16,9 +16,6 @@ class BackupKeeper {
   // Adds the records port of a hospital that has joined to those that are named.
   void name_also(const std::string& address);
 
-  // Begins to forget old backups.
-  void start();
-
   // Says whether one more caller is served.
   [[nodiscard]] bool has_place() const { return callers_.size() < most_callers; }
   void connected(PeerId peer);
@@ -37,7 +34,6 @@ class BackupKeeper {
   static constexpr std::uint64_t least_cost = 4096;  // of a request
   static constexpr std::uint64_t daily_cost = 256U << 20U;  // of a network
   static constexpr std::size_t most_networks = 4096;
-  static constexpr std::size_t most_forgotten = 1024;  // in an hour
 
   RecordContext& context_;
   decltype(roles::FoundBackup::elsewhere) elsewhere_;

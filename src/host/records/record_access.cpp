@@ -35,6 +35,19 @@ Checked<void> check_still_in_time(RecordContext& context, const Licence& licence
   return check_still_licensed(context, licence);
 }
 
+void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then) {
+  const auto known = context.step().get(roles::med_accounts, patient);
+  if (known) return then(context.chains().keyslots_of(*known));
+  // Her visit was kept by release 0.1.0, which kept no account.
+  context.work([&context, patient](RecordContext::Worker& /*own*/) { return context.chains().account_of(context.net(), patient); },
+               [&context, patient, then = std::move(then)](const Identity& account) {
+                 roles::WriteSet step = context.step();
+                 step.put(roles::med_accounts, patient, account);
+                 context.write(step, [] {});
+                 then(context.chains().keyslots_of(account));
+               });
+}
+
 Bytes about_emergency(const TransactionHash& htxu) { return encode(std::pair(Byte{5}, htxu)); }
 
 ConsentedAccess::ConsentedAccess(RecordContext& context, GrantRequest request, HospitalView view, std::shared_ptr<const roles::Visit> visit,

@@ -26,6 +26,9 @@ struct StandingOnSup {
 // Checks the same of an emergency that SUP committed at this time. Errors: also Reject::emergency_expired.
 [[nodiscard]] Checked<void> check_still_in_time(RecordContext& context, const Licence& licence, Time committed);
 
+// Calls `then` on the loop with the keyslots that MED names for the patient.
+void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then);
+
 // Names the turn that the requests under one tx_ur take.
 [[nodiscard]] Bytes about_emergency(const TransactionHash& htxu);
 

@@ -94,20 +94,7 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
     context_.work([this, asked](RecordContext::Worker& own) { return check(*asked, own.random); },
                   [this, call, asked](const Checked<void>& allowed) { decide(call, asked, allowed); });
   };
-  return has_tokens ? find_keyslots(patient, go_on) : go_on({});
-}
-
-void RecordAnswers::find_keyslots(const Identity& patient, std::function<void(std::vector<Bytes32>)> then) {
-  const auto known = context_.step().get(roles::med_accounts, patient);
-  if (known) return then(context_.chains().keyslots_of(*known));
-  // Her visit was kept by release 0.1.0, which kept no account.
-  context_.work([this, patient](RecordContext::Worker& /*own*/) { return context_.chains().account_of(context_.net(), patient); },
-                [this, patient, then = std::move(then)](const Identity& account) {
-                  roles::WriteSet step = context_.step();
-                  step.put(roles::med_accounts, patient, account);
-                  context_.write(step, [] {});
-                  then(context_.chains().keyslots_of(account));
-                });
+  return has_tokens ? find_keyslots(context_, patient, go_on) : go_on({});
 }
 
 Checked<void> RecordAnswers::check(Asked& asked, Rng& random) const {

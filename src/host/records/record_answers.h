@@ -31,8 +31,6 @@ class RecordAnswers {
 
   void consent(const RecordCall& call, GrantRequest request);
   void emergency(const RecordCall& call, EmergencyRequest request);
-  // Calls `then` on the loop with the keyslots that MED names for the patient.
-  void find_keyslots(const Identity& patient, std::function<void(std::vector<Bytes32>)> then);
   // Checks the right and reads, on a worker.
   [[nodiscard]] Checked<void> check(Asked& asked, Rng& random) const;
   // Refuses, or has the use on disk and then gives.

@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "host/net/callers.h"
 #include "host/runtime/stored_value.h"
@@ -19,7 +20,8 @@ constexpr std::size_t most_mail = 4U << 20U;
 constexpr std::size_t most_swept = 256;
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
-using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord>;
+using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
+                           std::pair<Identity, roles::StatedStatus>>;
 
 // Reads what a letter says. Runs on a worker.
 // Errors: Reject::record_erased, hospital_busy.
@@ -43,6 +45,9 @@ Checked<roles::LetterContent> content_of(RecordContext& context, const Known& kn
   if (const auto* noted = std::get_if<roles::NotedRecord>(&known)) {
     if (noted->note == roles::RecordNote{}) return reject(Reject::record_erased);  // since the notice was made
     return *noted;
+  }
+  if (const auto* status = std::get_if<std::pair<Identity, roles::StatedStatus>>(&known)) {
+    return roles::sign_statuses(context.ppub(), context.keys().keys.signing, status->first, {status->second}, context.now(), rng);
   }
   return std::get<roles::DisputeReply>(known);
 }
@@ -129,6 +134,32 @@ void RecordLetters::on(RecordCall call, const roles::TellAgain& /*ask*/) {
   });
 }
 
+void RecordLetters::on(RecordCall call, const roles::AskLetters& ask) {
+  if (call.caller.role != Role::patient) return context_.refuse(call, Reject::caller_other);
+  const roles::WriteSet step = context_.step();
+  std::vector<Draft> drafts;
+  std::uint64_t bytes = 0;
+  for (const TransactionHash& subject : ask.subjects.items) {
+    if (bytes + roles::RecordNotice::most_inline > most_mail) break;
+    for (const roles::Notice& notice : roles::notices_about(step, call.caller, subject)) {
+      if (!party_of(notice)) continue;
+      drafts.push_back(draft(drafts.size() + 1, notice));
+      const auto* const record = std::get_if<roles::HeldRecord>(&drafts.back().known);
+      if (record != nullptr && record->size <= roles::RecordNotice::most_inline) bytes += record->size;
+    }
+  }
+  context_.write(step, [this, call, drafts = std::move(drafts)]() mutable {
+    context_.work([this, drafts = std::move(drafts)](RecordContext::Worker& own) { return write(drafts, own.random); },
+                  [this, call](Written written) {
+                    roles::MailList list;
+                    for (auto& [number, letter] : written.letters) {
+                      if (letter) list.envelopes.items.push_back({number, *std::move(letter)});
+                    }
+                    context_.answer(call, list);
+                  });
+  });
+}
+
 void RecordLetters::send_soon() {
   if (std::exchange(will_look_, true)) return;
   // A letter about what a crash takes back would contradict those after it. When this empty step is on disk, all
@@ -163,6 +194,7 @@ Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
     CHECK(dispute.has_value());
     return dispute->said.reply_to;
   }
+  if (std::holds_alternative<roles::NewStatus>(notice.what)) return context_.party_of(notice.patient);
   if (const auto visit = context_.visit_of(notice.patient)) return (*visit)->card.party();
   const auto card = context_.step().get(roles::slot_cards, notice.patient);
   if (!card) return reject(Reject::visit_unknown);
@@ -170,29 +202,41 @@ Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
 }
 
 std::optional<RecordLetters::Draft> RecordLetters::draft(std::uint64_t number) {
-  const roles::WriteSet step = context_.step();
-  const auto notice = step.get(roles::notices, number);
+  const auto notice = context_.step().get(roles::notices, number);
   if (!notice) return std::nullopt;
-  auto to = party_of(*notice);
-  CHECK(to.has_value());  // Only patients who were here, or left a keyslot, have notices.
-  if (const auto* record = std::get_if<roles::NewRecord>(&notice->what)) {
+  // A replica that was restored may not have caught up with a doctor's account yet.
+  if (std::holds_alternative<roles::NewStatus>(notice->what) && !party_of(*notice)) return std::nullopt;
+  return draft(number, *notice);
+}
+
+RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Notice& notice) {
+  const roles::WriteSet step = context_.step();
+  auto to = party_of(notice);
+  CHECK(to.has_value());  // Only doctors with an account, and patients who were here or left a keyslot, have notices.
+  if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), *std::move(held)};
   }
-  if (const auto* access = std::get_if<roles::NewAccess>(&notice->what)) {
+  if (const auto* access = std::get_if<roles::NewAccess>(&notice.what)) {
     if (auto at_hand = entries_.extract(access->number)) return Draft{number, *std::move(to), std::move(at_hand.mapped())};
     auto entry = step.get(roles::log_entries, access->number);
     CHECK(entry.has_value());
     return Draft{number, *std::move(to), *std::move(entry)};
   }
-  if (const auto* receipt = std::get_if<roles::ErasureReceipt>(&notice->what)) return Draft{number, *std::move(to), *receipt};
-  if (const auto* noted = std::get_if<roles::NewNote>(&notice->what)) {
+  if (const auto* receipt = std::get_if<roles::ErasureReceipt>(&notice.what)) return Draft{number, *std::move(to), *receipt};
+  if (const auto* noted = std::get_if<roles::NewNote>(&notice.what)) {
     const auto held = step.get(roles::held_records, noted->htxm);
     CHECK(held.has_value());
     return Draft{number, *std::move(to), roles::NotedRecord{noted->htxm, held->note.value.value_or(roles::RecordNote{})}};
   }
-  return Draft{number, *std::move(to), std::get<roles::DisputeReply>(notice->what)};
+  if (const auto* status = std::get_if<roles::NewStatus>(&notice.what)) {
+    const auto held = step.get(roles::held_records, status->htxm);
+    CHECK(held.has_value());
+    return Draft{number, *std::move(to),
+                 std::pair(held->patient, roles::PatientFile(step, context_.self(), held->patient).status_of(*held))};
+  }
+  return Draft{number, *std::move(to), std::get<roles::DisputeReply>(notice.what)};
 }
 
 void RecordLetters::send(const Identity& patient, Line& line) {

@@ -21,6 +21,7 @@ class RecordLetters {
   void on(RecordCall call, const roles::Collect& collect);
   void on(RecordCall call, const roles::Discard& discard);
   void on(RecordCall call, const roles::TellAgain& ask);
+  void on(RecordCall call, const roles::AskLetters& ask);
 
   // Looks for new notices once all that was written up to now is on disk.
   void send_soon();
@@ -65,6 +66,7 @@ class RecordLetters {
   void look_for_new(std::uint64_t end);  // of the notices that are on disk
   void send(const Identity& patient, Line& line);
   [[nodiscard]] std::optional<Draft> draft(std::uint64_t number);
+  [[nodiscard]] Draft draft(std::uint64_t number, const roles::Notice& notice);
   [[nodiscard]] Checked<roles::Party> party_of(const roles::Notice& notice);
   [[nodiscard]] Written write(const std::vector<Draft>& drafts, Rng& rng) const;  // a worker's
   void leave(const Identity& patient, Written written);

@@ -16,15 +16,17 @@ struct Decoded {
   std::optional<Checked<roles::AccessRequest>> access;
 };
 
-Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const roles::AskRecords& call) {
-  TRY(const SecretBytes opened, open_sealed(sealing, roles::request_use, call.request));
+Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const SealedTo& request) {
+  TRY(const SecretBytes opened, open_sealed(sealing, roles::request_use, request));
   return decode<roles::AccessRequest>(opened.expose());
 }
 
 Decoded decode_request(const SealingKey& sealing, ByteView content) {
   Decoded decoded{decode<roles::NumberedRequest>(content), {}};
   if (!decoded.request) return decoded;
-  if (const auto* call = std::get_if<roles::AskRecords>(&decoded.request->request)) decoded.access = open_access(sealing, *call);
+  if (const auto* call = std::get_if<roles::AskRecords>(&decoded.request->request)) decoded.access = open_access(sealing, call->request);
+  if (const auto* call = std::get_if<roles::AskEmergencyList>(&decoded.request->request))
+    decoded.access = open_access(sealing, call->request);
   return decoded;
 }
 
@@ -47,6 +49,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       visits_(*context_),
       deliveries_(*context_, letters_),
       answers_(*context_, streams_, letters_),
+      history_(*context_, letters_),
       vault_(*context_, letters_, [this] { return has_room(); }),
       backings_(*context_),
       disputes_(*context_, letters_),
@@ -77,7 +80,6 @@ void RecordServer::start(Transport& transport) {
   answers_.start();
   vault_.start();
   publisher_.start();
-  backups_.start();
   shares_.start();
 }
 
@@ -157,6 +159,9 @@ void RecordServer::ask(PeerId from, const Identity& caller, Bytes frame) {
                      if (!has_room_for(decoded->request->request)) return context_->refuse(call, Reject::hospital_busy);
                      if (decoded->access) {
                        if (!*decoded->access) return context_->refuse(call, decoded->access->error());
+                       if (const auto* list = std::get_if<roles::AskEmergencyList>(&decoded->request->request)) {
+                         return history_.on(std::move(call), **std::move(decoded->access), list->proof);
+                       }
                        return answers_.on(std::move(call), **std::move(decoded->access));
                      }
                      dispatch(std::move(call), std::move(decoded->request->request));
@@ -188,7 +193,10 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](roles::Upload& one) { deliveries_.on(std::move(call), std::move(one)); },
                  [&](roles::Deliver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
-                 [&](const roles::AskPart& one) { streams_.on(std::move(call), one); },
+                 [&](const roles::AskPart& one) {
+                   if (encode(one) == encode(roles::protocol_probe())) return context_->answer(call, roles::ProtocolNumber{});
+                   streams_.on(std::move(call), one);
+                 },
                  [&](const roles::AskOwn& one) { streams_.on(std::move(call), one); },
                  [&](const roles::RetireTokens& one) { answers_.on(std::move(call), one); },
 
@@ -221,7 +229,16 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::AskVaultHolder& one) { vault_.on(std::move(call), std::move(one)); },
 
-                 [&](const roles::AskRecords& /*one*/) { CHECK(false); },  // was opened before it came here
+                 [&](const roles::AskStatuses& one) { history_.on(std::move(call), one); },
+                 [&](const roles::SetExclusion& one) { history_.on(std::move(call), one); },
+                 [&](const roles::AskHistory& one) { history_.on(std::move(call), one); },
+                 [&](const roles::NameSystems& one) { history_.on(std::move(call), one); },
+                 [&](const roles::AskRegister& one) { history_.on(std::move(call), one); },
+                 [&](const roles::AskLetters& one) { letters_.on(std::move(call), one); },
+
+                 // These were opened before they came here.
+                 [&](const roles::AskRecords& /*one*/) { CHECK(false); },
+                 [&](const roles::AskEmergencyList& /*one*/) { CHECK(false); },
              },
              request);
 }

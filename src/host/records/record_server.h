@@ -8,6 +8,7 @@
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
 #include "host/records/record_deliveries.h"
+#include "host/records/record_history.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
@@ -73,6 +74,7 @@ class RecordServer final : public TransportEvents {
   RecordVisits visits_;
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
+  RecordHistory history_;
   RecordVault vault_;
   RecordBackings backings_;
   RecordDisputes disputes_;

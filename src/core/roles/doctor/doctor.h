@@ -6,6 +6,7 @@
 //   patient_names.h       remembers whose card is whose, and what other systems call her
 //   doctor_grants.h       asks a patient, receives her grants, fetches records with them (§4, §6); remembers what was
 //                         read, when and by which right
+//   doctor_statuses.h     remembers which of these records were corrected or withdrawn since (§5)
 //   doctor_cases.h        reads without consent: backed by the hospital, opened by biometrics (§7)
 //
 // What leaves is a request to a hospital (record_request.h), or a letter in the outbox.
@@ -41,6 +42,8 @@ struct DoctorLetter {
 inline constexpr Table<std::uint64_t, DoctorLetter> doctor_outbox{40};
 inline constexpr Table<Byte, std::uint64_t> doctor_outbox_next{41};  // one, under 0
 inline constexpr Table<Identity, Card> doctor_patients{42};
+// Table 57 has accounts of hospitals as SUP proved them: keys, and the hospital itself.
+inline constexpr Table<Identity, Party> proven_accounts{57};
 
 // Verifies a patient's card and keeps it. Her relay may change, her key may not.
 // Errors: signature_other_key, and those of verify() of a card.

@@ -2,6 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+
+#include "core/clinical/terminology.h"
+#include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus::roles {
 namespace {
@@ -17,14 +21,6 @@ std::vector<RecordPlace> in_order(std::vector<RecordPlace> places) {
   std::ranges::sort(places);
   places.erase(std::ranges::unique(places).begin(), places.end());
   return places;
-}
-
-// Whether a keyword speaks of an allergy. Too many are better than one too few: it only decides what stands first.
-bool looks_like_allergy(std::string_view keyword) {
-  constexpr std::array<std::string_view, 7> signs{"allerg", "anaphyla", "intoleran", "hypersensitiv", "adverse reaction", "过敏", "過敏"};
-  std::string text(keyword);
-  for (char& one : text) one = one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one;
-  return std::ranges::any_of(signs, [&](std::string_view sign) { return text.find(sign) != std::string::npos; });
 }
 
 // Returns the first day in a keyword, as 2026-03-01; empty when there is none.
@@ -74,6 +70,35 @@ EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identi
   begun.terms = {EmergencyKind::open, self.identity(), self.hospital(), hur, {}, reason, now};
   step.put(doctor_cases, begun.htxu(), begun);
   return begun;
+}
+
+void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, EmergencyList list, Time now) {
+  note_statuses(step, from.hospital, list.ended.items, now);
+  std::vector<IndexEntry>& entries = opened.entries.items;
+  std::map<TransactionHash, std::size_t> known;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (entries[i].hospital == from.hospital) known.emplace(entries[i].htxm, i);
+  }
+  from.state = ListState::answered;
+  from.as_of = now;
+  from.is_all = list.is_all;
+  from.documents.items.clear();
+  for (ListedRecord& one : list.current.items) {
+    if (one.entry.hospital != from.hospital) continue;
+    if (!one.is_fhir) from.documents.items.push_back(one.entry.place);
+    if (const auto found = known.find(one.entry.htxm); found != known.end()) {
+      // The index may have the place of before a re-admission, or a token that has been retired.
+      entries[found->second].place = one.entry.place;
+      entries[found->second].token = std::move(one.entry.token);
+    } else if (entries.size() < most_entries) {
+      known.emplace(one.entry.htxm, entries.size());
+      from.newer.items.push_back(one.entry.place);
+      entries.push_back(std::move(one.entry));
+    } else {
+      from.is_all = false;
+    }
+  }
+  step.put(doctor_cases, opened.htxu(), opened);
 }
 
 Checked<EmergencyReading> begin_reading(WriteSet& step, const DoctorSelf& self, const TransactionHash& of_case, const Identity& hospital,
@@ -216,7 +241,8 @@ std::vector<const IndexEntry*> most_urgent_first(const EmergencyCase& opened) {
   };
   std::vector<Ranked> ranked;
   for (const IndexEntry& entry : opened.entries.items) {
-    const bool is_allergy = std::ranges::any_of(entry.keywords.items, [](const auto& one) { return looks_like_allergy(one.value); });
+    const bool is_allergy =
+        std::ranges::any_of(entry.keywords.items, [](const auto& one) { return clinical::mentions_allergy(one.value); });
     ranked.push_back({is_allergy, date_of(first_keyword(entry)), entry.place, &entry});
   }
   std::ranges::stable_sort(ranked, std::greater(), [](const Ranked& one) { return std::tuple(one.is_allergy, one.date, one.place); });

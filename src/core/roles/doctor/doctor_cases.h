@@ -18,6 +18,24 @@ namespace caduceus::roles {
 constexpr std::size_t most_entries = 4096;
 constexpr std::uint64_t case_life = 86'400'000;  // ms
 
+enum class ListState : std::uint8_t { no_answer = 1, older_release = 2, answered = 3 };
+constexpr bool is_known(ListState state) { return state >= ListState::no_answer && state <= ListState::answered; }
+
+// A hospital that has an entry of its own in the index, and what came of asking it for its list.
+struct CaseHospital {
+  Identity hospital;
+  SecretKey token;  // τ_A
+  ListState state = ListState::no_answer;
+  Time as_of;  // of its last answer
+  bool is_all = true;
+  List<RecordPlace, most_entries> newer;      // records that the index lacks
+  List<RecordPlace, most_entries> documents;  // records that are not FHIR
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.hospital, self.token, self.state, self.as_of, self.is_all, self.newer, self.documents);
+  }
+};
+
 // A patient's index that a doctor opens, kept by the htxU of its opening.
 struct EmergencyCase {
   Identity patient;
@@ -25,10 +43,11 @@ struct EmergencyCase {
   EmergencyTerms terms;  // of the opening
   Bytes32 nonce{};
   std::optional<sup::Committed> committed;
-  List<IndexEntry, most_entries> entries;  // once it was opened
+  List<IndexEntry, most_entries> entries;  // once it was opened, with what hospitals' lists have added
+  Tail<List<CaseHospital, most_entries>> hospitals{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries);
+    return visit(self.patient, self.account, self.terms, self.nonce, self.committed, self.entries, self.hospitals);
   }
   [[nodiscard]] TransactionHash htxu() const { return hash_of(terms); }
 };
@@ -62,6 +81,10 @@ inline constexpr Table<TransactionHash, AskedReading> doctor_asked_readings{51};
 // Does the same under this nonce, which is a guess's id for a keyslot of version 3 (§13).
 [[nodiscard]] EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identity& patient, const Identity& account,
                                           std::uint16_t reason, Time now, const Bytes32& nonce);
+
+// Adds a hospital's list to the case, and notes which records have ended. An entry of the index that the list lacks stays,
+// so that a hospital cannot hide a record. REQUIRES: `from` is one of the case's hospitals.
+void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, EmergencyList list, Time now);
 
 // Begins to read records of a case that one hospital keeps. It is on disk before it is backed.
 // Errors: Reject::request_unknown (no such case), record_unknown (not in the case), policy_records (none, or more than

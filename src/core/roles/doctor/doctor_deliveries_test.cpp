@@ -145,21 +145,5 @@ TEST_F(DoctorWritten, a_refusal_says_what_becomes_of_the_delivery) {
   EXPECT_EQ(meaning(Reject::note_records), RefusedDelivery::is_over);
 }
 
-TEST(patient_names, are_compared_as_people_write_them) {
-  EXPECT_TRUE(is_same_name("Johnnie679 Hermiston71", "HERMISTON, Johnnie"));
-  EXPECT_TRUE(is_same_name("José Núñez", "Nunez Jose"));
-  EXPECT_TRUE(is_same_name("Jose\u0301 Nu\u0301n\u0303ez", "José Núñez"));
-  EXPECT_TRUE(is_same_name("Strauß", "Strauss"));
-  EXPECT_TRUE(is_same_name("Łukasz Żak", "lukasz zak"));
-  EXPECT_TRUE(is_same_name("Nguyễn Ánh", "Nguyen Anh"));
-  EXPECT_TRUE(is_same_name("Mary O'Brien-Smith", "Mary O’Brien Smith"));
-  EXPECT_TRUE(is_same_name("王 小明", "小明王"));
-  EXPECT_FALSE(is_same_name("王小明", "王小红"));
-  EXPECT_FALSE(is_same_name("Luna McCullough", "Johnnie Hermiston"));
-  EXPECT_FALSE(is_same_name("Ann Lee", "Anna Lee"));
-  EXPECT_FALSE(is_same_name("Ann Lee", "Ann Lee Lee"));
-  EXPECT_TRUE(is_same_name("\xff", "\xfe")) << "what is no UTF-8 names nobody";
-}
-
 }  // namespace
 }  // namespace caduceus::roles

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/roles/doctor/doctor_statuses.h"
+
 namespace caduceus::roles {
 namespace {
 
@@ -87,6 +89,13 @@ Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Ca
 
 Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng) {
   TRY(const Letter letter, open_letter(self.sealing, envelope));
+  if (const auto* const statuses = std::get_if<SignedStatuses>(&letter.content)) {
+    const auto hospital = step.get(proven_accounts, letter.from);
+    if (!hospital || letter.from.role != Role::hospital) return reject(Reject::letter_kind);
+    TRY_VOID(verify(self.ppub, hospital->key, *statuses));
+    note_statuses(step, letter.from, statuses->records.items, statuses->time);
+    return Received::status;
+  }
   const auto card = step.get(doctor_patients, letter.from);
   if (!card) return reject(Reject::agreement_unknown);
   TRY_VOID(verify(self.ppub, card->patient, letter));

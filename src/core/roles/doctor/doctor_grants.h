@@ -93,7 +93,7 @@ inline constexpr Table<Byte, Time> doctor_mail_read{56};  // when the relay was 
 // Errors: Reject::letter_kind (no patient writes such), agreement_unknown (from nobody whom the doctor wrote to),
 // grant_factors (not a title for each record), request_unknown (a grant's id that another patient used), and as
 // open_letter(), verify(), Initiator::receive() and open_grant().
-enum class Received : std::uint8_t { agreement, grant, denial, repeat };
+enum class Received : std::uint8_t { agreement, grant, denial, repeat, status };
 [[nodiscard]] Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng);
 
 [[nodiscard]] std::vector<ReceivedGrant> received_grants(const WriteSet& step);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/identity.h"
+#include "core/roles/history_request.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
@@ -9,10 +10,6 @@ namespace caduceus::roles {
 // Whose card it is, in words: a card has no human name, so the agent remembers the one that came with her first
 // records.
 inline constexpr Table<Identity, Text<1, 256>> patient_names{54};
-
-// Says whether two names can be one person's, as people write them: letters without case and accents, words in any order, Chinese, Japanese
-// and Korean characters in any order, too. Digits, which test data appends to names, and apostrophes do not count.
-[[nodiscard]] bool is_same_name(std::string_view one, std::string_view other);
 
 // An identifier as FHIR has it. Two systems may both have a patient 123.
 struct PatientNumber {
@@ -32,5 +29,26 @@ inline constexpr Table<Identity, PatientNumbers> patient_numbers{91};
 [[nodiscard]] std::optional<Identity> patient_of(const WriteSet& step, const PatientNumber& number);
 // Remembers that these numbers are hers, unless one is another patient's.
 void learn_numbers(WriteSet& step, const Identity& patient, const std::vector<PatientNumber>& numbers);
+
+// What a record that the doctor wrote says of its patient. Records that were written against a warning say nothing here.
+struct PatientFacts {
+  Text<0, 256> name;
+  Text<0, 10> birth_date;
+  Text<0, 16> sex;
+  PatientNumbers numbers;
+  bool gave_name = false;  // the agent knows the patient by this name from records, and not from a person
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.sex, self.numbers, self.gave_name); }
+};
+// Tables 93 to 95. The last two hold what the doctor's hospital has said (AskRegister).
+inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{93};  // by patient and htxM
+inline constexpr Table<Byte, IdentifierSystems> named_systems{94};  // one, under 0
+inline constexpr Table<Identity, Text<0, 10>> registered_births{95};
+
+[[nodiscard]] std::vector<PatientFacts> facts_of(const WriteSet& step, const Identity& patient);
+// Remembers what a record says, and takes its name if the patient has none yet.
+void learn_facts(WriteSet& step, const Identity& patient, const TransactionHash& htxm, PatientFacts facts);
+// Forgets the name and the numbers that only this record gave, since it was corrected or withdrawn.
+void forget_facts(WriteSet& step, const Identity& patient, const TransactionHash& htxm);
 
 }  // namespace caduceus::roles

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/med/state.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -120,6 +121,7 @@ Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::s
     step.erase(bodies_in_doubt, uploads[i].body);
     notify(step, {delivery.patient, NewRecord{htxm}});
     if (note.value) notify(step, {delivery.patient, NewNote{htxm}});
+    if (note.value && note.value->replaces) notify_readers(step, *note.value->replaces);
     bytes += uploads[i].size;
   }
   const Delivered answer{batch, n};

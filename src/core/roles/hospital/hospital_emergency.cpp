@@ -1,6 +1,7 @@
 
 #include "core/roles/hospital/hospital_emergency.h"
 
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -59,6 +60,13 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
     return read;
   }
   read.records = records_at(step, patient, request.scope.records.items, request.time);
+  const PatientFile file(step, self, patient);
+  for (auto& [htxm, record] : read.records) {
+    if (record.is_erased) continue;
+    // Releases that know no status would show a withdrawn record as current.
+    record.is_erased = file.is_excluded(record) || file.status_of(record).state == RecordState::withdrawn;
+    if (file.is_excluded(record)) htxm = {};
+  }
   TRY_VOID(check_any_is_here(read.records));
   read.forms.takes_unbound = !step.get(retired_tokens, patient);
   return read;

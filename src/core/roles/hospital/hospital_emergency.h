@@ -40,6 +40,7 @@ struct EmergencyRead {
   TokenForms forms;  // whoever asks MED adds the keyslots
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
+// A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.
 // Errors: those of check_committed(), keyslot_unknown, keyslot_version (her slot is opened by §13), emergency_limit, and those of
 // check_any_is_here().
 [[nodiscard]] Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <set>
 
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
 
 namespace caduceus::roles {
@@ -105,12 +106,9 @@ void tell_again(WriteSet& step, const Identity& patient, std::span<const std::ui
     return true;
   });
   for (const TransactionHash& htxm : records) {
-    Notice notice{patient, NewRecord{htxm}};
-    if (auto receipt = step.get(erasure_receipts, htxm)) notice.what = *std::move(receipt);
-    if (!under_way.contains(encode(notice))) notify(step, notice);
-    const auto record = step.get(held_records, htxm);
-    const Notice note{patient, NewNote{htxm}};
-    if (record && record->note.value && !under_way.contains(encode(note))) notify(step, note);
+    for (const Notice& notice : notices_about(step, patient, htxm)) {
+      if (!under_way.contains(encode(notice))) notify(step, notice);
+    }
   }
 }
 

@@ -61,11 +61,17 @@ struct NewNote {
   static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
 
+// A record that a doctor has read was corrected or withdrawn. This notice is addressed to that doctor.
+struct NewStatus {
+  TransactionHash htxm{};
+  static auto fields(auto& self, auto visit) { return visit(self.htxm); }
+};
+
 // What a hospital has to tell its patients (docs/protocol.md §5–§7): each is a letter to be written and left at the
 // patient's relay. A notice is on disk with what it tells of, and goes once the relay has the letter.
 struct Notice {
   Identity patient;
-  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote> what;
+  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote, NewStatus> what;
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.what); }
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
@@ -270,6 +271,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
     end_grants(step, one);
+    for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
     step.erase(readmissions, one);
     step.put(replaced_patients, one, patient);
     step.erase(replaced_patients, patient);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -83,7 +84,10 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   record->is_erased = true;
   record->title = {};
   record->factor = {};
-  record->note = {};
+  // Erasing a correction must not make the corrected record current again.
+  if (record->note.value) record->note.value->keywords = {};
+  if (record->note.value == RecordNote{}) record->note = {};
+  step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
   step.put(table, receipt.htxm, *record);
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);

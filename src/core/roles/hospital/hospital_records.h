@@ -18,7 +18,7 @@ struct HeldRecord {
   std::uint64_t size = 0;  // of the EMR
   Secret<Scalar> factor;  // s_α^j
   Blob<0, 65'536> proof;  // InBundle of its bundle, once there is one
-  bool is_erased = false;  // then title, factor, note and bytes are gone
+  bool is_erased = false;  // then title, factor, keywords and bytes are gone
   Tail<RecordNote> note{};  // the writer's, if he wrote one
 
   static auto fields(auto& self, auto visit) {

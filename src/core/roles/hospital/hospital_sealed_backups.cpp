@@ -24,27 +24,9 @@ Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBack
   const std::uint64_t others = step.get(sealed_backup_bytes, only).value_or(0) - (before ? size_of(before->backup) : 0);
   const std::uint64_t all = others + size_of(backup);
   if (all > limits.bytes) return reject(Reject::backups_full);
-  if (before) step.erase(sealed_backup_days, {before->day, locator});
-  step.put(sealed_backup_days, {day_of(now), locator}, only);
   step.put(sealed_backup_bytes, only, all);
   step.put(sealed_backups, locator, HeldBackup{day_of(now), std::move(backup)});
   return {};
-}
-
-void forget_old_backups(WriteSet& step, const BackupLimits& limits, std::size_t most, Time now) {
-  std::vector<std::pair<std::uint32_t, Bytes32>> old;
-  step.for_each_under(sealed_backup_days, {}, [&](const std::pair<std::uint32_t, Bytes32>& one, Byte /*value*/) {
-    if (old.size() == most || one.first + limits.days > day_of(now)) return false;
-    old.push_back(one);
-    return true;
-  });
-  for (const auto& one : old) {
-    const auto held = step.get(sealed_backups, one.second);
-    const std::uint64_t all = step.get(sealed_backup_bytes, only).value_or(0);
-    if (held) step.put(sealed_backup_bytes, only, all - size_of(held->backup));
-    step.erase(sealed_backups, one.second);
-    step.erase(sealed_backup_days, one);
-  }
 }
 
 }  // namespace caduceus::roles

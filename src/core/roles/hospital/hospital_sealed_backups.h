@@ -1,5 +1,6 @@
 // A hospital's part in patients' sealed backups (docs/protocol.md, "Recovery"): it keeps the newest one under each
-// locator, and knows neither whose it is nor what is in it.
+// locator, and knows neither whose it is nor what is in it. So it cannot tell when the records of its owner end, and keeps
+// it for good.
 #pragma once
 
 #include "core/roles/sealed_backup.h"
@@ -8,8 +9,7 @@
 namespace caduceus::roles {
 
 struct BackupLimits {
-  std::uint64_t bytes = 16ULL << 30U;  // of all together
-  std::uint32_t days = 400;            // that one stays without being renewed
+  std::uint64_t bytes = 64ULL << 30U;  // of all together
 };
 
 struct HeldBackup {
@@ -18,16 +18,13 @@ struct HeldBackup {
   static auto fields(auto& self, auto visit) { return visit(self.day, self.backup); }
 };
 
-// Tables 6 to 8.
+// Tables 6 and 8. Table 7 has the days of backups that earlier releases kept, and nobody reads it.
 inline constexpr Table<Bytes32, HeldBackup> sealed_backups{6};                          // by locator
-inline constexpr Table<std::pair<std::uint32_t, Bytes32>, Byte> sealed_backup_days{7};  // the day and the locator: 0
 inline constexpr Table<Byte, std::uint64_t> sealed_backup_bytes{8};                     // one, under 0: of all together
 
 [[nodiscard]] std::optional<SealedBackup> backup_at(const WriteSet& step, const Bytes32& locator);
 // Keeps a backup in the place of an older one. The same one again changes nothing. REQUIRES: verify(backup).
 // Errors: Reject::backup_older, backups_full.
 [[nodiscard]] Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBackup backup, Time now);
-// Forgets backups that nobody has renewed for too long, at most so many.
-void forget_old_backups(WriteSet& step, const BackupLimits& limits, std::size_t most, Time now);
 
 }  // namespace caduceus::roles

@@ -12,7 +12,7 @@ struct hospital_sealed_backups : testing::Test {
   SeededRng rng{1};
   BackupKeys ann = BackupKeys::of(RecoveryCode(rng.bytes<16>()));
   BackupKeys bea = BackupKeys::of(RecoveryCode(rng.bytes<16>()));
-  BackupLimits limits{3 * SealedBackup::least, 400};
+  BackupLimits limits{3 * SealedBackup::least};
   MemoryTables tables;
 
   [[nodiscard]] SealedBackup backup(const BackupKeys& of, std::uint64_t number, std::size_t size = 10) {
@@ -23,11 +23,6 @@ struct hospital_sealed_backups : testing::Test {
     auto kept = keep_backup(step, limits, one, now);
     if (kept) tables.apply(step);
     return kept;
-  }
-  void forget(Time now, std::size_t most = 100) {
-    WriteSet step(tables);
-    forget_old_backups(step, limits, most, now);
-    tables.apply(step);
   }
   [[nodiscard]] std::uint64_t number_of(const BackupKeys& whose) const {
     const auto there = backup_at(WriteSet(tables), whose.locator());
@@ -60,21 +55,10 @@ TEST_F(hospital_sealed_backups, newcomers_are_refused_when_there_is_no_room) {
   EXPECT_TRUE(keep(backup(bea, 2, 40'000)));
 }
 
-TEST_F(hospital_sealed_backups, are_forgotten_when_nobody_renews_them) {
-  ASSERT_TRUE(keep(backup(ann, 1)));
+TEST_F(hospital_sealed_backups, stay_when_nobody_renews_them) {
   ASSERT_TRUE(keep(backup(bea, 1)));
-  ASSERT_TRUE(keep(backup(ann, 2), first_backup_time + 30 * day));
-  forget(first_backup_time + 399 * day);
+  ASSERT_TRUE(keep(backup(ann, 1), first_backup_time + 30 * 365 * day));
   EXPECT_EQ(number_of(bea), 1U);
-  forget(first_backup_time + 400 * day);
-  EXPECT_EQ(number_of(bea), 0U);
-  EXPECT_EQ(number_of(ann), 2U);
-  EXPECT_EQ(bytes(), SealedBackup::least);
-  forget(first_backup_time + 430 * day, 0);
-  EXPECT_EQ(number_of(ann), 2U) << "not more at once than is allowed";
-  forget(first_backup_time + 430 * day);
-  EXPECT_EQ(number_of(ann), 0U);
-  EXPECT_EQ(bytes(), 0U);
 }
 
 }  // namespace

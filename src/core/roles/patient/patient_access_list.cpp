@@ -5,7 +5,6 @@
 #include <set>
 
 #include "core/crypto/hash.h"
-#include "core/roles/patient/patient_matching.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -138,14 +137,13 @@ std::vector<Access> accesses_of(const WriteSet& step) {
   std::set<TransactionHash> in_log;
   const std::vector<LoggedAccess> entries = logged_accesses(step);
   const GrantUses uses(step, entries);
-  // Each holder of a quorum logs the opening that they make together (§13). An entry with a concern always stands alone.
-  const bool has_quorums = has_matching_slot(step);
+  // Each holder of a quorum (§13), and each hospital that lists its records, logs the one opening. An entry with a concern always stands alone.
   std::set<std::pair<TransactionHash, Identity>> openings;
   for (const LoggedAccess& entry : entries) {
     Access one = access_of(step, uses, entry);
     if (one.htxu) in_log.insert(*one.htxu);
     const bool is_plain_opening = one.emergency == EmergencyKind::open && one.concern == AccessConcern::none;
-    if (has_quorums && is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
+    if (is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
     add(std::move(one));
   }
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/crypto/hash.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
 
 namespace caduceus::roles::patient {
@@ -36,10 +38,10 @@ Checked<med::PutEntry> entry_of(const WriteSet& step, const MedAccount& account,
   return med::PutEntry{seal_entry(vault.key, account.index_key(), entry_id(vault.key, n), record.version, entry, rng)};
 }
 
-// Finds what is not to be in the index though MED has it: records that were erased, or that a later record of their hospital corrects or
+// Finds what is not to be in the index though MED has it: records that were erased or excluded, or that a later record of their hospital corrects or
 // withdraws, once MED has that one; and those that do nothing but withdraw another.
 std::set<TransactionHash> replaced_records(const WriteSet& step) {
-  std::set<TransactionHash> all;
+  std::set<TransactionHash> all = excluded_records(step);
   step.for_each_under(held_records, {}, [&](const RecordName& /*name*/, const HeldRecord& record) {
     if (record.erased) all.insert(record.htxm());
     return true;
@@ -74,9 +76,33 @@ void make_old(WriteSet& step, const VaultKey& vault, const TransactionHash& htxm
   step.erase(indexed_records, htxm);
 }
 
+std::vector<Identity> hospitals_with_entries(const WriteSet& step) {
+  std::vector<Identity> all;
+  step.for_each_under(hospital_entries, {}, [&](const Identity& hospital, const HospitalEntry& /*entry*/) {
+    all.push_back(hospital);
+    return true;
+  });
+  return all;
+}
+
+// Returns the token that a hospital's entry is to have. Nothing: there is to be no entry.
+std::optional<SecretKey> wanted_token(const WriteSet& step, const Vault& vault, const Identity& hospital) {
+  const auto visit = visit_at(step, hospital);
+  const bool is_uninformed = std::ranges::any_of(exclusions_to_tell(step, hospital), &Exclusion::is_excluded);
+  if (!visit || step.get(departures, hospital) || is_uninformed || is_excluded(step, hospital, subject_of(hospital))) return std::nullopt;
+  return list_token(visit->factors(), vault.slot.hash());
+}
+Bytes32 name_of_token(const std::optional<SecretKey>& token) {
+  return token ? mac(*token, {as_bytes("entry")}) : hash({as_bytes("no entry")});
+}
+
 // Makes old entries of all, so that the index begins anew.
 void retire_entries(WriteSet& step, const VaultKey& before) {
   for (const auto& [htxm, record] : all_indexed(step)) make_old(step, before, htxm, record);
+  for (const Identity& hospital : hospitals_with_entries(step)) {
+    step.put(old_entries, hospital_entry_id(before, hospital), TransactionHash{});
+    step.erase(hospital_entries, hospital);
+  }
   step.erase(next_entry, only);
 }
 
@@ -213,6 +239,42 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
     if (record.has_slot_token) remember_token_slot(step, vault->slot.hash());
   }
   return {};
+}
+
+std::vector<Identity> hospital_entries_due(const WriteSet& step) {
+  const auto vault = vault_of(step);
+  if (!vault) return {};
+  std::set<Identity> all;
+  for (const Identity& hospital : visited(step)) all.insert(hospital);
+  for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
+  std::vector<Identity> due;
+  for (const Identity& hospital : all) {
+    const HospitalEntry entry = step.get(hospital_entries, hospital).value_or(HospitalEntry{});
+    const bool waits = entry.call && step.get(calls, *entry.call);
+    if (!waits && entry.confirmed != name_of_token(wanted_token(step, *vault, hospital))) due.push_back(hospital);
+  }
+  return due;
+}
+
+void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const Identity& hospital,
+                           const std::optional<SealedEntry>& stored, Rng& rng) {
+  const auto vault = vault_of(step);
+  CHECK(vault.has_value());
+  auto token = wanted_token(step, *vault, hospital);
+  const Bytes32 wanted = name_of_token(token);
+  if (token) remember_token_slot(step, vault->slot.hash());
+  auto there = stored ? open_entry(vault->key, account.index_key(), *stored) : reject(Reject::record_unknown);
+  if (stored ? there && name_of_token(std::move(there->token)) == wanted : !token) {
+    step.put(hospital_entries, hospital, HospitalEntry{wanted, {}});
+    return;
+  }
+  const EntryId id = hospital_entry_id(vault->key, hospital);
+  med::IndexOperation operation = med::DeleteEntry{id};
+  if (token) {
+    const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
+    operation = med::PutEntry{seal_entry(vault->key, account.index_key(), id, stored ? stored->version + 1 : 1, entry, rng)};
+  }
+  step.put(hospital_entries, hospital, HospitalEntry{{}, calls_after(step, account, next, rng).add(operation)});
 }
 
 void leave_out_replaced(WriteSet& step) {

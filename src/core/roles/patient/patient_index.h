@@ -81,6 +81,16 @@ inline constexpr Table<Byte, std::uint32_t> next_entry{79};  // one, under 0
 inline constexpr Table<std::uint64_t, med::SignedCall> calls{80};  // by number, until a final block has them
 inline constexpr Table<EntryId, TransactionHash> old_entries{82};  // that are to go, each with its record
 
+// What the wallet knows of a hospital's entry, which holds the token of that hospital's list (docs/protocol.md §7).
+struct HospitalEntry {
+  Bytes32 confirmed{};  // names what a final block was seen to have
+  std::optional<std::uint64_t> call;  // that was made since
+
+  static auto fields(auto& self, auto visit) { return visit(self.confirmed, self.call); }
+};
+// Table 112. No backup has it: MED says it again.
+inline constexpr Table<Identity, HospitalEntry> hospital_entries{112};
+
 // Her account on MED.
 struct MedAccount {
   const NetworkId& net;
@@ -105,7 +115,7 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 
 // Lists the records that are to get an entry. A final block of MED has them, since what no doctor signed is never there; they were not erased, and
-// no later record corrects or withdraws them.
+// no later record corrects or withdraws them, and the patient has not excluded them.
 [[nodiscard]] std::vector<HeldRecord> records_to_index(const WriteSet& step);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
@@ -125,7 +135,14 @@ struct RecordToIndex {
 // number of the account's call after MED's newest final block. Errors: Reject::keyslot_unknown (no biometrics enrolled), and factors_of()'s.
 [[nodiscard]] Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const RecordToIndex> records,
                                       std::size_t most, Rng& rng);
-// Makes old entries of those whose records were erased, corrected or withdrawn.
+// Lists the hospitals whose entries are to be compared with MED. A linked hospital has an entry, unless the patient has
+// excluded it, or it does not know yet of an exclusion: it would list what is excluded.
+[[nodiscard]] std::vector<Identity> hospital_entries_due(const WriteSet& step);
+// Makes the call that writes or deletes a hospital's entry, unless `stored`, which a final block has, is right.
+// REQUIRES: biometrics are enrolled.
+void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const Identity& hospital,
+                           const std::optional<SealedEntry>& stored, Rng& rng);
+// Makes old entries of those whose records were erased, corrected, withdrawn or excluded.
 void leave_out_replaced(WriteSet& step);
 // Lists the old entries that are to go now: all, once the new slot is on its way to MED; before that, as many as leave no room for the new ones.
 [[nodiscard]] std::vector<EntryId> entries_to_delete(const WriteSet& step);

@@ -26,10 +26,10 @@ void settle_notes(WriteSet& step, const Identity& hospital) {
   }
 }
 
-// Says whether the entry is of an opening by a quorum, and another holder has told her of that.
+// Says whether the entry is of an opening that another hospital has reported already.
 bool is_known_opening(const WriteSet& step, const SignedLogEntry& entry) {
   const auto* const request = std::get_if<EmergencyRequest>(&entry.entry.request);
-  if (request == nullptr || request->kind != EmergencyKind::open || !has_matching_slot(step)) return false;
+  if (request == nullptr || request->kind != EmergencyKind::open) return false;
   return std::ranges::any_of(logged_accesses(step),
                              [&](const LoggedAccess& one) { return one.consented() == nullptr && one.emergency().htxu == request->htxu; });
 }

@@ -44,7 +44,7 @@ inline constexpr Table<Byte, Recovery> recoveries{87};  // one, under 0, once sh
 
 [[nodiscard]] inline std::optional<Recovery> recovery_of(const WriteSet& step) { return step.get(recoveries, only); }
 
-// Returns a hash of what must not be lost: agreements, the keyslot, grants and disputes.
+// Returns a hash of what must not be lost: agreements, the keyslot, grants, exclusions and disputes.
 [[nodiscard]] Bytes32 essentials_of(const Tables& tables);
 
 // Shows of a wallet's tables what goes into a sealed backup.

@@ -1,0 +1,24 @@
+// Remembers what hospitals have signed about the status of records that the doctor has read (docs/protocol.md §5).
+#pragma once
+
+#include "core/roles/doctor/doctor.h"
+
+namespace caduceus::roles {
+
+struct KnownStatus {
+  StatedStatus status;
+  Time as_of;
+
+  static auto fields(auto& self, auto visit) { return visit(self.status, self.as_of); }
+};
+
+// Table 92, by the hospital that keeps the record, and its htxM: no hospital has a say in another one's records.
+inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{92};
+
+// Takes a hospital's word. A record that has ended never becomes current again, whatever arrives late.
+// REQUIRES: the hospital's signature was verified, or the word came under the keys of its answer.
+void note_statuses(WriteSet& step, const Identity& hospital, std::span<const StatedStatus> statuses, Time as_of);
+// Says whether the record is known to be corrected or withdrawn.
+[[nodiscard]] bool has_ended(const WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
+
+}  // namespace caduceus::roles

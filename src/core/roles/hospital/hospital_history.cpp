@@ -1,0 +1,184 @@
+#include "core/roles/hospital/hospital_history.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/logged_entry.h"
+
+namespace caduceus::roles {
+namespace {
+
+// Returns who has asked for which of the patient's records, by the access log.
+std::set<std::pair<Identity, RecordPlace>> readings_of(const WriteSet& step, const Identity& patient) {
+  constexpr Table<std::uint64_t, LoggedEntry> unverified_entries{log_entries.id};
+  std::vector<std::uint64_t> numbers;
+  step.for_each_under(log_of_patients, encode(patient), [&](const auto& /*key*/, std::uint64_t number) {
+    numbers.push_back(number);
+    return true;
+  });
+  std::set<std::pair<Identity, RecordPlace>> all;
+  for (const std::uint64_t number : numbers) {
+    const auto entry = step.get(unverified_entries, number);
+    CHECK(entry.has_value());
+    if (const auto* const granted = std::get_if<LoggedGrantRequest>(&entry->request)) {
+      for (const RecordPlace& place : granted->records.items) all.emplace(granted->licence.licence.doctor, place);
+    } else {
+      const auto& emergency = std::get<LoggedEmergencyRequest>(entry->request);
+      for (const RecordPlace& place : emergency.scope.records.items) all.emplace(emergency.licence.licence.doctor, place);
+    }
+  }
+  return all;
+}
+
+ListedRecord listed(const HeldRecord& record, const Identity& hospital, const Bytes32& slot) {
+  constexpr std::size_t keyword_room = 512;  // bytes: the longest list fits into one answer
+  std::vector<std::string> words;
+  if (record.note.value) {
+    for (const auto& word : record.note.value->keywords.items) words.push_back(word.value);
+  }
+  return {{{index_keywords(record.title.value, record.terms.written, words, keyword_room)},
+           hash_of(record.terms),
+           hospital,
+           record.place,
+           emergency_token(record.factor, slot)},
+          record.media_type.value.starts_with("application/fhir+json")};
+}
+
+}  // namespace
+
+PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient) : hospital_(std::move(hospital)) {
+  std::vector<TransactionHash> all;
+  step.for_each_under(records_by_place, encode(patient), [&](const auto& /*place*/, const TransactionHash& htxm) {
+    all.push_back(htxm);
+    return true;
+  });
+  for (const TransactionHash& htxm : all) {
+    auto record = step.get(held_records, htxm);
+    CHECK(record.has_value());
+    const auto& note = record->note.value;
+    if (note && note->replaces) revisions_.add(htxm, *note->replaces, note->withdraws);
+    records_.push_back(*std::move(record));
+  }
+  for (const Exclusion& one : exclusions_of(step, patient)) {
+    if (one.is_excluded) excluded_.insert(one.subject);
+  }
+}
+
+bool PatientFile::is_excluded(const HeldRecord& record) const {
+  const auto is_chosen = [&](const Bytes32& subject) { return excluded_.contains(subject); };
+  return !excluded_.empty() && std::ranges::any_of(subjects_of(record.terms, hospital_, revisions_), is_chosen);
+}
+
+EmergencyList PatientFile::emergency_list(const Bytes32& slot) const {
+  EmergencyList list;
+  for (const HeldRecord& record : std::views::reverse(records_)) {
+    if (record.terms.doctor == desk() || is_excluded(record)) continue;
+    const StatedStatus status = status_of(record);
+    const bool is_listed = status.state == RecordState::current && !record.is_erased;
+    if ((is_listed ? list.current.items.size() : list.ended.items.size()) == EmergencyList::most) {
+      list.is_all = false;
+    } else if (is_listed) {
+      list.current.items.push_back(listed(record, hospital_, slot));
+    } else if (has_ended(status.state)) {
+      list.ended.items.push_back(status);
+    }
+  }
+  return list;
+}
+
+std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskStatuses& ask) {
+  const auto readings = readings_of(step, ask.patient);
+  std::optional<PatientFile> file;
+  std::vector<StatedStatus> all;
+  for (const TransactionHash& htxm : ask.records.items) {
+    const auto record = step.get(held_records, htxm);
+    if (!record || record->patient != ask.patient || !readings.contains({doctor, record->place})) continue;
+    if (!file) file.emplace(step, hospital, ask.patient);
+    all.push_back(file->status_of(*record));
+  }
+  return all;
+}
+
+void notify_readers(WriteSet& step, const TransactionHash& htxm) {
+  const auto record = step.get(held_records, htxm);
+  CHECK(record.has_value());
+  for (const auto& [doctor, place] : readings_of(step, record->patient)) {
+    if (place == record->place) notify(step, {doctor, NewStatus{htxm}});
+  }
+}
+
+Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request, const Bytes32& proof) {
+  for (const Bytes32& slot : slots) {
+    const Bytes32 expected = list_proof(list_token(visit.agreement.factors(), slot), request);
+    if (declassify(equal_in_constant_time(proof, expected)) != 0) return slot;
+  }
+  return reject(Reject::emergency_marks);
+}
+
+std::optional<LogEntry> record_listing(WriteSet& step, const EmergencyRequest& request, Time now) {
+  const TransactionHash& htxu = request.htxu;
+  if (step.get(listed_emergencies, htxu) || step.get(comparison_attempts, htxu) || step.get(emergency_memories, htxu)) return std::nullopt;
+  step.put(listed_emergencies, htxu, Byte{1});
+  LogEntry entry = AccessLog(step).add(request.scope.patient, request, now);
+  notify(step, {request.scope.patient, NewAccess{entry.number}});
+  return entry;
+}
+
+Checked<void> set_exclusion(WriteSet& step, const Identity& patient, const Exclusion& exclusion) {
+  const auto before = step.get(excluded_subjects, {patient, exclusion.subject});
+  if (!before && exclusions_of(step, patient).size() >= Exclusion::most) return reject(Reject::too_long);
+  if (!before || before->time <= exclusion.time) step.put(excluded_subjects, {patient, exclusion.subject}, exclusion);
+  return {};
+}
+
+std::vector<Exclusion> exclusions_of(const WriteSet& step, const Identity& patient) {
+  std::vector<Exclusion> all;
+  step.for_each_under(excluded_subjects, encode(patient), [&](const auto& /*key*/, const Exclusion& one) {
+    all.push_back(one);
+    return true;
+  });
+  return all;
+}
+
+History history_of(const WriteSet& step, const Identity& patient, const AskHistory& ask) {
+  History history;
+  const Bytes first = ask.after ? encode(std::pair(patient, *ask.after)) : encode(patient);
+  step.for_each_from(records_by_place, encode(patient), first, [&](const auto& key, const TransactionHash& htxm) {
+    if (ask.after == key.second) return true;
+    history.is_all = history.records.items.size() < History::most;
+    if (history.is_all) history.records.items.push_back({key.second, htxm, false, false});
+    return history.is_all;
+  });
+  for (History::Record& one : history.records.items) {
+    const auto record = step.get(held_records, one.htxm);
+    CHECK(record.has_value());
+    one.has_note = record->note.value.has_value();
+    one.is_erased = record->is_erased;
+  }
+  if (!history.is_all) return history;
+  step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) {
+    history.erased.items.push_back(key.second);
+    return history.erased.items.size() < History::most_erased;
+  });
+  history.exclusions.items = exclusions_of(step, patient);
+  history.accesses = step.get(log_heads_of_patients, patient).value_or(LogHead{}).number;
+  return history;
+}
+
+std::vector<Notice> notices_about(const WriteSet& step, const Identity& patient, const TransactionHash& subject) {
+  if (const auto dispute = step.get(held_disputes, subject); dispute && dispute->said.patient == patient && dispute->is_answered) {
+    return {{patient, DisputeReply{subject, {dispute->answer->value}}}};
+  }
+  const auto record = step.get(held_records, subject);
+  if (!record || record->patient != patient) return {};
+  std::vector<Notice> all{{patient, NewRecord{subject}}};
+  if (auto receipt = step.get(erasure_receipts, subject)) all.front().what = *std::move(receipt);
+  if (record->note.value) all.push_back({patient, NewNote{subject}});
+  return all;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,114 @@
+#include "host/records/record_history.h"
+
+#include "host/records/record_access.h"
+
+namespace caduceus {
+
+struct RecordHistory::Listing {
+  EmergencyRequest request;
+  Bytes32 proof{};
+  EmergencyView view;
+  std::shared_ptr<const roles::Visit> visit;  // null for a patient who was never here
+  std::vector<Bytes32> slots{};               // that MED names
+  Bytes32 slot{};                             // under which the proof was made
+  std::optional<AcceptedEmergency> accepted{};
+};
+
+void RecordHistory::on(RecordCall call, const roles::AskStatuses& ask) {
+  if (call.caller.role != Role::doctor) return context_.refuse(call, Reject::caller_other);
+  const roles::WriteSet step = context_.step();
+  context_.write(
+      step, [this, call, patient = ask.patient, now = context_.now(), all = roles::statuses_for(step, context_.self(), call.caller, ask)] {
+        context_.work(
+            [this, patient, now, all](RecordContext::Worker& own) {
+              return roles::sign_statuses(context_.ppub(), context_.keys().keys.signing, patient, all, now, own.random);
+            },
+            [this, call](const roles::SignedStatuses& statuses) { context_.answer(call, statuses); });
+      });
+}
+
+void RecordHistory::on(RecordCall call, roles::AccessRequest request, const Bytes32& proof) {
+  auto* const opening = std::get_if<EmergencyRequest>(&request);
+  if (opening == nullptr || opening->kind != EmergencyKind::open) return context_.refuse(call, Reject::emergency_kind);
+  auto view = emergency_view(context_, call.caller, *opening);
+  if (!view) return context_.refuse(call, view.error());
+  if (const auto committed = check_committed(context_.self(), *opening, *view); !committed) return context_.refuse(call, committed.error());
+  const Identity patient = opening->scope.patient;
+  const auto listing =
+      std::make_shared<Listing>(Listing{*std::move(opening), proof, *std::move(view), context_.visit_of(patient).value_or(nullptr)});
+  const auto go_on = [this, call, listing](std::vector<Bytes32> slots) {
+    listing->slots = std::move(slots);
+    context_.work([this, listing](RecordContext::Worker& own) { return check(*listing, own.random); },
+                  [this, call, listing](const Checked<void>& allowed) {
+                    return allowed ? give(call, listing) : context_.refuse(call, allowed.error());
+                  });
+  };
+  return listing->visit ? find_keyslots(context_, patient, go_on) : go_on({});
+}
+
+// A list is not limited in number as keyslots are, so nothing of its requests has to be remembered.
+Checked<void> RecordHistory::check(Listing& listing, Rng& random) const {
+  TRY(listing.accepted, AcceptedEmergency::check(context_.ppub(), context_.keys().keys, listing.request, {}, listing.view, {}, random));
+  // An unknown patient gets the answer that a wrong token does (R22).
+  if (!listing.visit) return reject(Reject::emergency_marks);
+  TRY(listing.slot, roles::slot_of_proof(*listing.visit, listing.slots, listing.request, listing.proof));
+  return {};
+}
+
+void RecordHistory::give(const RecordCall& call, const std::shared_ptr<Listing>& listing) {
+  const EmergencyRequest& request = listing->request;
+  const auto still = check_still_in_time(context_, request.licence.licence, listing->view.committed->committed);
+  if (!still) return context_.refuse(call, still.error());
+  roles::WriteSet step = context_.step();
+  const auto file = std::make_shared<const roles::PatientFile>(step, context_.self(), request.scope.patient);
+  auto logged = roles::record_listing(step, request, context_.now());
+  context_.write(step, [this, call, listing, file, entry = std::move(logged)]() mutable {
+    if (entry) letters_.send(*std::move(entry));
+    listing->accepted->persisted();
+    context_.work(
+        [listing, file](RecordContext::Worker& /*own*/) {
+          return listing->accepted->answer_keyslot(encode_secret(file->emergency_list(listing->slot)).expose());
+        },
+        [this, call](const Checked<Answer>& answer) {
+          return answer ? context_.answer(call, *answer) : context_.refuse(call, answer.error());
+        });
+  });
+}
+
+void RecordHistory::on(RecordCall call, const roles::SetExclusion& request) {
+  if (request.patient != call.caller || request.hospital != context_.self()) return context_.refuse(call, Reject::caller_other);
+  const auto visit = context_.visit_of(call.caller);
+  if (!visit) return context_.refuse(call, visit.error());
+  context_.work([this, visit = *visit,
+                 request](RecordContext::Worker& /*own*/) { return roles::verify(context_.ppub(), visit->card.patient, request); },
+                [this, call, request](const Checked<void>& verified) {
+                  roles::WriteSet step = context_.step();
+                  const auto kept = verified ? roles::set_exclusion(step, request.patient, request.exclusion) : verified;
+                  if (!kept) return context_.refuse(call, kept.error());
+                  context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+                });
+}
+
+void RecordHistory::on(RecordCall call, const roles::AskHistory& ask) {
+  if (const auto visit = context_.visit_of(call.caller); !visit) return context_.refuse(call, visit.error());
+  const roles::WriteSet step = context_.step();
+  context_.write(step, [this, call, history = roles::history_of(step, call.caller, ask)] { context_.answer(call, history); });
+}
+
+void RecordHistory::on(RecordCall call, const roles::NameSystems& order) {
+  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+  roles::WriteSet step = context_.step();
+  step.put(roles::identifier_systems, Byte{0}, order.systems);
+  context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+}
+
+void RecordHistory::on(RecordCall call, const roles::AskRegister& ask) {
+  const auto allowed = call.caller == context_.self() ? Checked<void>() : context_.check_own_doctor(call.caller);
+  if (!allowed) return context_.refuse(call, allowed.error());
+  const roles::WriteSet step = context_.step();
+  roles::Register known{step.get(roles::identifier_systems, Byte{0}).value_or(roles::IdentifierSystems{}), {}};
+  if (const auto name = ask.patient ? step.get(roles::names_of_patients, *ask.patient) : std::nullopt) known.born = name->born;
+  context_.answer(call, known);
+}
+
+}  // namespace caduceus
