@@ -3,6 +3,7 @@
 // The whole story is told in this language and at this width; with the others each page is opened.
 import { forTest } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { exclusions, withdrawnRecord } from './pages/chart.mjs';
 import { consent, filmOfCard, handOver } from './pages/consent.mjs';
 import { atTheDesk } from './pages/desk.mjs';
 import { emergency } from './pages/emergency.mjs';
@@ -44,7 +45,7 @@ async function openPages() {
 
 const pagesOf = (her) => ({
   [patient]: [['accesses'], ['records'], ['records', 'h1:1.1'], ['records', 'summary'], ['sharing'], ['sharing', 'give'], ['emergency'], ['safety']],
-  [doctor]: [['patients'], ['patients', her], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
+  [doctor]: [['patients'], ['patients', her], ['patients', her, 'chart'], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
   [desk]: [
     ['today'], ['patients'], ['patients', her], ['patients', 'invite'], ['patients', 'readmit', her], ['doctors'], ['doctors', 'invite'], ['records'], ['log'],
     ['today', 'members'],
@@ -71,6 +72,8 @@ async function main() {
   await step('a card and a summary are handed over', handOver);
   await step('consent', consent);
   await step('the desk', atTheDesk);
+  await step('a withdrawn record', withdrawnRecord);
+  await step('exclusions from emergency access', exclusions);
   await step('an emergency', emergency);
   for (const { page } of Object.values(people)) await page.context().close();
   for (const other of screens.filter(({ locale, width }) => locale !== screen.locale || width !== screen.width)) {

@@ -1,5 +1,5 @@
 // Dates, numbers and sizes as people write them where they live.
-import { language, locale } from "./words/language.ts";
+import { locale } from "./words/language.ts";
 
 const formatters = new Map<string, Intl.DateTimeFormat | Intl.NumberFormat | Intl.RelativeTimeFormat>();
 
@@ -50,23 +50,12 @@ export function formatNumber(value: number, digits = 3): string {
   return formatter(`number ${digits}`, () => new Intl.NumberFormat(locale(), { maximumFractionDigits: digits })).format(value);
 }
 
-// Returns "US$12.50". A currency that is none stands behind the number.
-export function formatMoney(amount: number, currency: string): string {
-  if (!/^[A-Z]{3}$/.test(currency)) return `${formatNumber(amount, 2)} ${currency}`.trim();
-  return formatter(`money ${currency}`, () => new Intl.NumberFormat(locale(), { style: "currency", currency })).format(amount);
-}
-
 // Returns "1.4 MB".
 export function formatSize(bytes: number): string {
   const units = ["byte", "kilobyte", "megabyte", "gigabyte"] as const;
   const step = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), units.length - 1);
   const options = { style: "unit", unit: units[step], unitDisplay: "short", maximumFractionDigits: 1 } as const;
   return formatter(`size ${step}`, () => new Intl.NumberFormat(locale(), options)).format(bytes / 1000 ** step);
-}
-
-// Puts texts behind each other, with the language's comma. Empty ones are left out.
-export function joined(texts: readonly string[]): string {
-  return texts.filter(Boolean).join(language() === "zh" ? "，" : ", ");
 }
 
 // Returns a list of words: "penicillin, latex and nuts".

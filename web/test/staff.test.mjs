@@ -13,7 +13,7 @@ const { cardInText, ownerOf, plainName, shortId } = await load("doctor/identity.
 const { titled } = await load("doctor/title.ts");
 const { newAnswers } = await load("doctor/home.tsx");
 const { join } = await load("doctor/reading.tsx");
-const { found, keywordsOf, mostUrgent } = await load("doctor/emergency_case.tsx");
+const { found, keywordsOf, unreadForSummary } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
 const { nameIn, whoIsMeant, withNames } = await load("desk/people.ts");
 const { daysOf } = await load("desk/log.tsx");
@@ -73,7 +73,6 @@ test("the newest answer comes first, and what she gave unasked before all", () =
 });
 
 const record = (place, more) => ({ hospital: "h1", place, title: place, ...more });
-const line = (text, date) => ({ text, date, hospital: "h1", place: "1.1" });
 
 test("a later reading adds what it brought, and takes what came from the missing", () => {
   const first = { records: [record("1.1")], missing: [record("1.2", { why: "h1 does not answer" }), record("1.3", { why: "erased" })] };
@@ -89,28 +88,24 @@ test("a later reading adds what it brought, and takes what came from the missing
   assert.equal(join(undefined, first), first);
 });
 
-test("summaries of several readings are one, the newest line first", () => {
-  const summary = (...allergies) => ({ records: [], missing: [], summary: { allergies, medicines: [], problems: [] } });
-  const joined = join(summary(line("Latex", "2019"), line("Nuts", "")), summary(line("Penicillin", "2024-03-01"), line("Latex", "2019")));
-  assert.deepEqual(
-    joined.summary.allergies.map((one) => one.text),
-    ["Penicillin", "Latex", "Nuts"],
-  );
-  assert.equal(join(summary(line("Latex", "2019")), { records: [], missing: [] }).summary.allergies.length, 1, "it stays");
-});
-
 const entry = (place, title, ...keywords) => {
   const date = /^\d{4}-\d\d-\d\d/.exec(title)?.[0] ?? "";
   return { hospital: "h1", place, title, date, keywords: date ? [title, ...keywords] : keywords };
 };
 
-test("what names allergies and medicines is read first", () => {
+test("the summary needs every record that the program marks, with or without keywords", () => {
+  const marked = (place, for_summary) => ({ ...entry(place, "2026-03-14 Check-up"), for_summary });
+  const entries = [marked("1.1", true), marked("1.2", false), marked("1.3", true)];
+  assert.deepEqual(unreadForSummary(entries), ["h1:1.1", "h1:1.3"]);
+  assert.deepEqual(unreadForSummary(entries, ["h1:1.1"]), ["h1:1.3"]);
+});
+
+test("an emergency's records are found by their keywords", () => {
   const entries = [
     entry("1.1", "2026-03-14 Check-up", "Penicillin G", "Asthma"),
     entry("1.2", "2026-03-05 Discharge letter"),
     entry("1.3", "asthma, eczema", "asthma", "eczema"), // as release 0.1.0 wrote them
   ];
-  assert.deepEqual(mostUrgent(entries), ["h1:1.1", "h1:1.3"]);
   assert.deepEqual(keywordsOf(entries[0]), ["Penicillin G", "Asthma"]);
   assert.deepEqual(
     found(entries, " PENI ").map((one) => one.place),

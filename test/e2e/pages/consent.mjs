@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import encodeQR from '../../../web/node_modules/qr/index.js';
+import { openSource, seesBanner } from './chart.mjs';
 import { formula, long, markup, rightToLeft } from './person.mjs';
 import { doctor, patient } from './town.mjs';
 
@@ -54,7 +55,8 @@ async function photographCard(net, she, he) {
 async function saveSummary(net, she) {
   await she.follow('Records');
   await she.follow('One-page summary');
-  await she.sees('Penicillin');
+  await seesBanner(she);
+  await openSource(she);
   await she.look();
   const { name, path } = await she.saves(() => she.press('Save as a file (IPS)'));
   expect(name.replace(/ \d{4}-\d\d-\d\d\.json$/, '') === she.reads('Health summary'), name);
@@ -129,8 +131,9 @@ async function read(he) {
   await he.press('Read now');
   await he.press(markup);
   await he.sees('She sleeps badly.');
-  await he.sees('Penicillin');
+  await seesBanner(he);
   await he.look();
+  await openSource(he);
 }
 
 async function takeBack(net, she, he) {

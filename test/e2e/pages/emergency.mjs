@@ -1,5 +1,6 @@
 // She is unconscious, and a doctor reads. She sees it, says that it was not right, and gets the desk's answer.
 import { expect } from '../../../tools/demo/story.mjs';
+import { chartSection, expectNotInChart, hiddenTitle, openSource, seesBanner, withdrawnAllergy } from './chart.mjs';
 import { recover } from './desk.mjs';
 import { openHerPage } from './consent.mjs';
 import { long, markup } from './person.mjs';
@@ -15,6 +16,8 @@ async function setUp(she, scan) {
   await she.sees('Emergency access is set up.');
   await she.sees('It takes several hospitals together');
   await she.seesNoMore('would not be found yet');
+  await she.unfold('What a doctor would see first');
+  await seesBanner(she);
   await she.look();
 }
 
@@ -32,16 +35,21 @@ async function open(he, scan, pin) {
   await he.field('The scan of her eye or finger').setInputFiles(scan);
   await he.field('Your PIN').waitFor();
   await he.press('Open her records');
-  await he.sees('Still missing: what it is and Your PIN');
+  await he.sees('Still missing: the reason and your PIN');
   await he.page.getByRole('radio', { name: he.reads('Unconscious') }).check();
   await he.look();
   await he.fill('Your PIN', '000000');
   await he.press('Open her records');
   await he.sees('not the PIN that you chose');
-  await openWithPin(he, pin);
-  await he.page.locator('section.bad', { hasText: he.reads('Allergies') }).getByText('Penicillin').waitFor();
+  const { entries } = await openWithPin(he, pin);
+  expect(!JSON.stringify(entries).includes(hiddenTitle), `a hidden record is listed: ${JSON.stringify(entries)}`);
+  await chartSection(he, 'allergies').getByText('Penicillin').first().waitFor();
+  await seesBanner(he);
   await he.sees('High blood pressure');
+  await expectNotInChart(he, withdrawnAllergy);
   await he.look();
+  await he.page.reload(); // the agent has the chart, so it is there again without a PIN
+  await openSource(he);
 }
 
 async function object(she) {

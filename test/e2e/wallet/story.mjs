@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
+import { chartSection, openSource, seesBanner } from '../pages/chart.mjs';
 import { openWithPin } from '../pages/emergency.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, examples } from '../pages/town.mjs';
@@ -115,7 +116,14 @@ export async function records(net, her) {
   expect(readFileSync((await she.saves(() => she.press('Download'))).path).equals(scan), 'another scan came');
   her.figures['70 MiB, ms'] = (await she.lastCall('content')).ms;
   await she.page.goto(`${net.origin}/wallet/#/records/summary`);
-  await she.sees('Penicillin');
+  await seesBanner(she);
+  await openSource(she);
+  await openRecord(she, 'A picture');
+  await she.press('Hide in emergencies');
+  await she.confirm('Yes, hide');
+  await she.sees('has confirmed this.');
+  await she.press('Stop hiding');
+  await she.button('Hide in emergencies').waitFor();
 
   await until('all records are confirmed', async () => (await she.lastCall('sync')).report?.anchored === (await she.lastCall('records')).report.records.length);
   await openRecord(she, 'First check-up');
@@ -135,7 +143,8 @@ async function openInEmergency(net, { phone, wrong, card }, scan) {
   await onDuty.field('The scan of her eye or finger').setInputFiles(scan);
   await onDuty.page.getByRole('radio', { name: 'Unconscious' }).check();
   const opened = await openWithPin(onDuty, net.pin);
-  await onDuty.page.locator('section.bad', { hasText: 'Allergies' }).getByText('Penicillin').waitFor();
+  await chartSection(onDuty, 'allergies').getByText('Penicillin').first().waitFor();
+  await seesBanner(onDuty);
   await onDuty.page.close();
   return opened;
 }

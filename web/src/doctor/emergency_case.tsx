@@ -1,11 +1,14 @@
 // An open emergency of a patient who cannot speak: what can kill her first, then her records.
 import { useState } from "preact/hooks";
-import { formatDay, formatTime } from "../format.ts";
+import { formatTime } from "../format.ts";
 import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
+import { ChartView } from "../records/chart_view.tsx";
+import { addressOf } from "../route.ts";
 import { say } from "../words/doctor.ts";
+import { SourcePage, useChart } from "./chart.tsx";
 import { patientName, RecordTitle } from "./names.tsx";
-import { call, type Case, type IndexEntry, type Summary, type SummaryLine, useReport } from "./operations.ts";
-import { Missing, nameOf, read, type Reading, SideBySide, useReading } from "./reading.tsx";
+import { call, type Case, type HospitalAnswer, type IndexEntry, type Received, useReport } from "./operations.ts";
+import { Missing, nameOf, read, SideBySide, useReading } from "./reading.tsx";
 
 // Returns what an entry of her emergency index says beside its title. An old one has no title of its own, but keywords
 // alone, and no date.
@@ -13,10 +16,10 @@ export function keywordsOf(entry: IndexEntry): string[] {
   return entry.date ? entry.keywords.slice(1) : entry.keywords;
 }
 
-// Returns the records that name allergies, medicines, illnesses or what was done: an entry has these as keywords. The
-// others, such as letters and pictures, tell nothing that can be summed up.
-export function mostUrgent(entries: readonly IndexEntry[]): string[] {
-  return entries.filter((entry) => keywordsOf(entry).length > 0).map(nameOf);
+// Returns the records that the summary needs and that are not among those in `have`.
+export function unreadForSummary(entries: readonly IndexEntry[], have: readonly string[] = []): string[] {
+  const held = new Set(have);
+  return entries.filter((entry) => entry.for_summary && !held.has(nameOf(entry))).map(nameOf);
 }
 
 // Returns the entries with a word, the newest first.
@@ -30,7 +33,8 @@ export function found(entries: readonly IndexEntry[], text: string): IndexEntry[
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
-async function fetchRecords(id: string, records: readonly string[]): Promise<Reading> {
+async function fetchRecords(id: string, records: readonly string[]): Promise<Received> {
+  if (records.length === 0) return { records: [], missing: [] };
   const input = { case: id, out: `emergency-${id.slice(0, 16)}`, pin: pins.get(id) };
   return (await call("emergency-read", { ...input, records: [...records] })).report;
 }
@@ -44,14 +48,24 @@ export function readMostUrgent(id: string, pin: string): void {
   if (pin) pins.set(id, pin);
   void read(id, async () => {
     const { report } = await call("emergency-cases", { offline: true });
-    const records = mostUrgent(report.cases.find((one) => one.case === id)?.entries ?? []);
-    return records.length > 0 ? fetchRecords(id, records) : { records: [], missing: [] };
+    return fetchRecords(id, unreadForSummary(report.cases.find((one) => one.case === id)?.entries ?? []));
   });
 }
 
-export function EmergencyCase({ id }: { id: string }) {
+// Asks the hospitals for their lists again, and reads what they add to the summary.
+function askHospitalsAgain(id: string, have: readonly string[]): Promise<void> {
+  return read(id, async () => {
+    const { report, troubles } = await call("emergency-refresh", { case: id });
+    openingTroubles.set(id, troubles);
+    return fetchRecords(id, unreadForSummary(report.entries, have));
+  });
+}
+
+// With a `record`, shows only that one.
+export function EmergencyCase({ id, record }: { id: string; record?: string }) {
   const { report } = useReport("emergency-cases", { offline: true });
   const opened = report?.cases.find((one) => one.case === id);
+  if (opened && record) return <SourcePage scope={{ case: id }} patient={opened.patient} record={record} up={["emergency", id]} />;
   if (opened) return <Opened of={opened} />;
   return (
     <Page title={say("emergency")} up={["emergency"]}>
@@ -62,27 +76,45 @@ export function EmergencyCase({ id }: { id: string }) {
 
 function Opened({ of }: { of: Case }) {
   const { reading, isBusy, error, progress } = useReading(of.case);
-  const urgent = mostUrgent(of.entries);
+  const { chart, isLoading, error: chartError } = useChart({ case: of.case });
+  const records = chart?.records ?? reading?.records ?? [];
+  const have = [...records, ...(reading?.records ?? [])].map(nameOf); // the chart follows a reading a moment later
+  const unread = unreadForSummary(of.entries, have);
+  const isIdle = !isBusy && !isLoading;
   // What the index says of a record that a hospital does not give may save her, too.
   const keywords = new Map(of.entries.map((entry) => [nameOf(entry), keywordsOf(entry).join("; ")]));
   return (
-    <Page title={patientName(of.patient_name, of.patient)} up={["emergency"]} lead={say("case_open", { time: formatTime(of.until) })}>
+    <Page
+      title={patientName(chart?.summary.patient.name || of.patient_name, of.patient)}
+      up={["emergency"]}
+      lead={say("case_open", { time: formatTime(of.until) })}
+    >
       <NeedsPin id={of.case} />
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
       {error && <Notice tone="bad">{error}</Notice>}
-      {reading?.summary && <Summed of={reading.summary} />}
-      {!reading?.summary && !isBusy && urgent.length > 0 && (
-        <Button kind="danger" onPress={() => readRecords(of.case, urgent)}>
-          {say("show_summary")}
-        </Button>
+      <Troubles of={{ error: chartError }} />
+      <div class="actions">
+        {isIdle && unread.length > 0 && (
+          <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
+            {chart ? say("complete_summary", { n: unread.length }) : say("show_summary")}
+          </Button>
+        )}
+        {isIdle && of.hospitals.some((one) => one.state === "no_answer" || one.state === "not_asked") && (
+          <Button onPress={() => askHospitalsAgain(of.case, have)}>{say("ask_hospitals_again")}</Button>
+        )}
+      </div>
+      {chart ? (
+        <ChartView of={chart.summary} sourceAddress={(record) => addressOf("emergency", of.case, record)} />
+      ) : (
+        <HospitalAnswers of={of.hospitals} />
       )}
-      {urgent.length === 0 && <Notice>{say("no_summary")}</Notice>}
+      {!chart && !of.entries.some((entry) => entry.for_summary) && <Notice>{say("no_summary")}</Notice>}
       {reading && (
         <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
       )}
-      {reading && <SideBySide of={reading.records} />}
+      <SideBySide of={records} patient={of.patient} />
       <Troubles of={{ troubles: openingTroubles.get(of.case) }} />
-      <Records of={of} have={reading?.records.map(nameOf) ?? []} isBusy={isBusy} />
+      <Records of={of} have={have} isBusy={isBusy} />
     </Page>
   );
 }
@@ -100,31 +132,16 @@ function NeedsPin({ id }: { id: string }) {
   return <TextField label={say("pin")} hint={say("pin_again")} type="password" value={pin} onValue={take} />;
 }
 
-function Summed({ of }: { of: Summary }) {
+function HospitalAnswers({ of: answers }: { of: readonly HospitalAnswer[] }) {
+  if (answers.length === 0) return null;
   return (
-    <div class="summary">
-      <Lines title={say("allergies")} of={of.allergies} isAlarming />
-      <Lines title={say("medicines")} of={of.medicines} />
-      <Lines title={say("problems")} of={of.problems} />
-      <p class="quiet">{say("summary_limits")}</p>
-    </div>
-  );
-}
-
-function Lines({ title, of, isAlarming }: { title: string; of: readonly SummaryLine[]; isAlarming?: boolean }) {
-  return (
-    <section class={`card ${isAlarming && of.length > 0 ? "bad" : ""}`}>
-      <h2>{title}</h2>
-      {of.length === 0 && <p>{say("nothing_found")}</p>}
-      <ul class="items">
-        {of.map((line) => (
-          <li key={`${line.text} ${nameOf(line)}`}>
-            <strong dir="auto">{line.text}</strong>
-            <span class="hint">{[line.date && formatDay(line.date.slice(0, 10)), line.hospital].filter(Boolean).join(" · ")}</span>
-          </li>
-        ))}
-      </ul>
-    </section>
+    <Notice tone={answers.every((one) => one.state === "answered") ? "info" : "warning"}>
+      {answers.map((one) => (
+        <p key={one.hospital} dir="auto">
+          {one.text}
+        </p>
+      ))}
+    </Notice>
   );
 }
 
@@ -155,7 +172,9 @@ function Records({ of, have, isBusy }: { of: Case; have: readonly string[]; isBu
           <li key={nameOf(entry)}>
             <Tick
               label={<RecordTitle text={entry.title} />}
-              hint={[entry.hospital, ...(entry.date ? keywordsOf(entry) : [])].join(" · ")}
+              hint={[entry.hospital, ...(entry.is_newer ? [say("newer_than_index")] : []), ...(entry.date ? keywordsOf(entry) : [])].join(
+                " · ",
+              )}
               isTicked={chosen.includes(nameOf(entry))}
               onTick={(isTicked) => tick(entry, isTicked)}
             />

@@ -30,7 +30,7 @@ export function EmergencyOpen({ patient }: { patient?: string }) {
       !owner && !text.trim() && say("who_she_is"),
       scans.length === 0 && say("a_scan"),
       !reason && say("a_reason"),
-      hasPin && !pin && say("pin"),
+      hasPin && !pin && say("a_pin"),
     ];
     const missing = lacks.filter((one) => one !== false);
     if (missing.length > 0 || !reason) throw new Error(say("still_missing", { what: formatList(missing) }));

@@ -1,14 +1,15 @@
 // What a patient lets him read, and what came of it.
 import { formatTime } from "../format.ts";
-import { Button, Card, Empty, Notice, Page, Progress } from "../parts/index.ts";
+import { Button, Card, Empty, Notice, Page, Progress, Troubles } from "../parts/index.ts";
 import { go } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
+import { ConsentedChart, useChart } from "./chart.tsx";
 import { patientName, RecordTitle } from "./names.tsx";
-import { call, type Grant, useReport } from "./operations.ts";
-import { Missing, read, type Reading, readingOf, SideBySide, useReading } from "./reading.tsx";
+import { call, type Grant, type Received, useReport } from "./operations.ts";
+import { Missing, read, SideBySide, useReading } from "./reading.tsx";
 
 // Asks the hospital, which uses the grant once. What lies in the folder already costs nothing.
-async function fetchRecords(grant: Grant, records?: string[]): Promise<Reading> {
+async function fetchRecords(grant: Grant, records?: string[]): Promise<Received> {
   return (await call("fetch", { grant: grant.grant, out: `grant-${grant.grant.slice(0, 16)}`, records })).report;
 }
 
@@ -70,9 +71,11 @@ export function GrantPage({ patient, id }: { patient: string; id: string }) {
   const { report } = useReport("grants", { offline: true });
   const { reading, isBusy, error, progress } = useReading(id);
   const grant = report?.grants.find((one) => one.grant === id);
-  // What other grants of hers brought stands beside it: two hospitals can be compared.
-  const hers = readingOf((report?.grants ?? []).filter((one) => one.patient === patient).map((one) => one.grant));
-  const name = grant && patientName(grant.patient_name, patient);
+  // The chart includes what other grants brought, so two hospitals can be compared.
+  const { chart, error: chartError } = useChart({ known: patient });
+  const records = chart?.records ?? reading?.records ?? [];
+  const granted = records.filter((one) => one.hospital === grant?.hospital && grant.records.includes(one.place));
+  const name = grant && patientName(chart?.summary.patient.name || grant.patient_name, patient);
   const readAgain = (missing?: string[]) => void (grant && read(id, () => fetchRecords(grant, missing)));
   return (
     <Page
@@ -83,9 +86,11 @@ export function GrantPage({ patient, id }: { patient: string; id: string }) {
       {isBusy && <Progress text={progress || say("fetching")} />}
       {error && <Notice tone="bad">{error}</Notice>}
       {report && !grant && <Empty title={say("no_grant")} />}
+      <Troubles of={{ error: chartError }} />
       {reading && <Missing of={reading.missing} again={grant?.state === "in_force" ? readAgain : undefined} />}
-      {reading && <SideBySide of={hers?.records ?? []} first={reading.records} />}
-      {grant && !reading && !isBusy && <GrantCard of={grant} />}
+      {grant && !reading && !isBusy && granted.length < grant.records.length && <GrantCard of={grant} />}
+      {chart && <ConsentedChart of={chart} patient={patient} />}
+      <SideBySide key={granted.length > 0} of={records} patient={patient} first={granted} />
     </Page>
   );
 }

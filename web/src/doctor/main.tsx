@@ -3,6 +3,7 @@ import "./style.css";
 import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { Agent } from "./agent.tsx";
+import { ChartPage, SourcePage } from "./chart.tsx";
 import { Home, newAnswers, useSeen } from "./home.tsx";
 import { Ask, PatientPage } from "./patient.tsx";
 import { EmergencyCase } from "./emergency_case.tsx";
@@ -18,11 +19,15 @@ function ofPatient([patient, what, id]: readonly string[]) {
   if (what === "write") return <Write patient={patient} />;
   if (what === "correct" && id) return <Write patient={patient} corrects={id} />;
   if (what === "read" && id) return <GrantPage patient={patient} id={id} />;
+  if (what === "chart" && id)
+    return <SourcePage scope={{ known: patient }} patient={patient} record={id} up={["patients", patient, "chart"]} />;
+  if (what === "chart") return <ChartPage patient={patient} />;
   return <PatientPage patient={patient} />;
 }
 
-function ofEmergency([id, patient]: readonly string[]) {
-  return !id || id === "open" ? <EmergencyOpen patient={patient} /> : <EmergencyCase id={id} />;
+// "open" may be followed by a patient, and a case by one of its records.
+function ofEmergency([id, which]: readonly string[]) {
+  return !id || id === "open" ? <EmergencyOpen patient={which} /> : <EmergencyCase id={id} record={which} />;
 }
 
 function Doctor() {

@@ -1,6 +1,7 @@
 // What the pages ask a doctor's agent for, and what it reports (docs/commands.md).
 import { client } from "../api.ts";
 import { reports } from "../live.ts";
+import type { Chart, RecordStatus, Shown } from "../records/chart.ts";
 
 // A patient: by the card that was just handed over, or as one whose card the agent was shown before.
 export type Who = { patient: string } | { known: string };
@@ -55,6 +56,8 @@ export type ReceivedRecord = {
   title: string;
   file: string;
   verified: boolean;
+  status: RecordStatus;
+  status_text: string; // empty if it is current
 };
 
 export type MissingRecord = { hospital: string; place: string; title: string; why: string; reason: string };
@@ -88,18 +91,32 @@ export type Check = {
   patient: string;
   name: string;
   names: string[]; // that stand in the files
+  person: string; // the name, birth date and sex that the files state
   fits: boolean;
+  warnings: string[]; // doubts although the files fit
   why: string;
   records: PlannedRecord[];
   refused: { source: string; why: string; resource?: string }[]; // is left out
   failed: { source: string; why: string }[]; // files that give no record: nothing is written with one of them
 };
 
-export type SummaryLine = { text: string; date: string; hospital: string; place: string };
-export type Summary = { allergies: SummaryLine[]; medicines: SummaryLine[]; problems: SummaryLine[] };
+// The records that a chart covers: those of an emergency, or all that the doctor may read of a patient.
+export type ChartScope = { case: string } | { known: string };
+export type HeldChart = { summary: Chart; records: ReceivedRecord[] };
 
-// What her emergency index says of a record.
-export type IndexEntry = { hospital: string; place: string; title: string; date: string; keywords: string[] };
+// What the emergency index, or a hospital's list, says of a record.
+export type IndexEntry = {
+  hospital: string;
+  place: string;
+  title: string;
+  date: string;
+  keywords: string[];
+  for_summary: boolean;
+  is_newer: boolean; // it was written after the patient's index was last updated
+};
+
+// Whether a hospital listed its records in an emergency.
+export type HospitalAnswer = { hospital: string; state: "answered" | "no_answer" | "older_release" | "not_asked"; text: string };
 
 export type Case = {
   case: string;
@@ -108,6 +125,7 @@ export type Case = {
   opened: number;
   until: number;
   entries: IndexEntry[];
+  hospitals: HospitalAnswer[];
 };
 
 export type Right = "read" | "write" | "ask";
@@ -122,7 +140,7 @@ export type Token = {
 };
 
 type Files = { files: string[]; title?: string; date?: string; keyword?: string[]; only?: number[] };
-type Chart = Who & { "patient-name"?: string; yes?: boolean };
+type Recipient = Who & { "patient-name"?: string; yes?: boolean };
 type Written = { patient: string; name: string; records: WrittenRecord[] };
 
 export type DoctorOperations = {
@@ -135,9 +153,11 @@ export type DoctorOperations = {
     report: { question: string; patient: string };
   };
   fetch: { input: { grant: string; out: string; records?: string[] }; report: Received };
-  check: { input: Chart & Files; report: Check };
-  write: { input: Chart & Files; report: Written };
-  correct: { input: Chart & Files & { record: string }; report: Written };
+  chart: { input: ChartScope & Offline; report: HeldChart };
+  show: { input: { known: string; record: string; offline: true }; report: Shown };
+  check: { input: Recipient & Files; report: Check };
+  write: { input: Recipient & Files; report: Written };
+  correct: { input: Recipient & Files & { record: string }; report: Written };
   withdraw: { input: Who & { record: string; reason: string }; report: Written };
   written: { input: Who & Offline; report: { records: WrittenRecord[] } };
   pin: { input: { pin: string }; report: { pin: boolean } };
@@ -146,9 +166,10 @@ export type DoctorOperations = {
   "token-revoke": { input: Offline & { token: string }; report: { revoked: string } };
   "emergency-open": { input: Who & { scan: string[]; reason: string; pin?: string }; report: { case: string } };
   "emergency-cases": { input: Offline; report: { cases: Case[] } };
+  "emergency-refresh": { input: { case: string }; report: Pick<Case, "entries" | "hospitals"> };
   "emergency-read": {
     input: { case: string; out: string; records?: string[]; all?: boolean; pin?: string };
-    report: Received & { summary: Summary };
+    report: Received;
   };
 };
 

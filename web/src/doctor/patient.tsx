@@ -2,9 +2,11 @@
 import { useState } from "preact/hooks";
 import { formatTime } from "../format.ts";
 import { Card, Choice, Details, Dialog, Empty, Form, Icon, List, Notice, Page, Select, TextField, Troubles } from "../parts/index.ts";
+import { PatientBanner } from "../records/chart_view.tsx";
 import { addressOf, go, useKept } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
 import { CardButtons, hasCard, whoIs } from "./card.tsx";
+import { useChart } from "./chart.tsx";
 import { GrantCard } from "./grant.tsx";
 import { shortId } from "./identity.ts";
 import { patientName, RecordTitle } from "./names.tsx";
@@ -20,6 +22,7 @@ export function usePatient(patient: string): { name: string; isKnown: boolean } 
 export function PatientPage({ patient }: { patient: string }) {
   const { name, isKnown } = usePatient(patient);
   const { report, ...rest } = useReport("grants", { offline: true });
+  const { chart } = useChart(isKnown ? { known: patient } : undefined);
   const grants = report?.grants.filter((one) => one.patient === patient) ?? [];
   const questions = report?.questions.filter((one) => one.patient === patient && one.state !== "granted") ?? [];
   const current = grants.filter((one) => one.state === "in_force" || one.state === "not_yet");
@@ -41,8 +44,19 @@ export function PatientPage({ patient }: { patient: string }) {
     );
   }
   return (
-    <Page title={name} up={["patients"]} lead={say(isKnown ? "number" : "new_patient", { id: shortId(patient) })}>
+    <Page
+      title={chart?.summary.patient.name || name}
+      up={["patients"]}
+      lead={say(isKnown ? "number" : "new_patient", { id: shortId(patient) })}
+    >
+      {chart && <PatientBanner of={chart.summary.patient} />}
       <div class="actions">
+        {chart && (
+          <a class="button" href={addressOf("patients", patient, "chart")}>
+            <Icon name="records" />
+            {say("open_chart")}
+          </a>
+        )}
         <a class="button main" href={addressOf("patients", patient, "ask")}>
           <Icon name="question" />
           {say("ask")}

@@ -1,19 +1,18 @@
 // What was read by a grant, or in an emergency. It stays while the page is open, so that whoever goes back and forth
 // asks no hospital again: each answer uses up a grant, and the patient sees each reading.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useProgress } from "../live.ts";
+import { hear, useProgress } from "../live.ts";
 import { Button, Icon, Notice } from "../parts/index.ts";
 import { RecordContent } from "../records/record_content.tsx";
+import { StatusLabel } from "../records/status.tsx";
 import { useKept } from "../route.ts";
 import { say } from "../words/doctor.ts";
 import { RecordTitle } from "./names.tsx";
-import type { MissingRecord, Received, ReceivedRecord, Summary, SummaryLine } from "./operations.ts";
+import { call, type MissingRecord, type Received, type ReceivedRecord } from "./operations.ts";
 import { titled } from "./title.ts";
 
-export type Reading = Received & { summary?: Summary };
-
 interface Kept {
-  reading?: Reading;
+  reading?: Received;
   isBusy: boolean;
   error: string;
 }
@@ -25,21 +24,12 @@ export function nameOf({ hospital, place }: { hospital: string; place: string })
   return `${hospital}:${place}`;
 }
 
-// Joins lists of which the second one is newer, the newest line first.
-function joinLines(before: SummaryLine[] = [], now: SummaryLine[] = []): SummaryLine[] {
-  const lines = new Map([...before, ...now].map((line) => [`${line.text} ${nameOf(line)}`, line]));
-  return [...lines.values()].sort((a, b) => (a.date < b.date ? 1 : a.date > b.date ? -1 : 0));
-}
-
 // Adds what a later request brought. What is missing was asked for last, and did not come.
-export function join(before: Reading | undefined, now: Reading): Reading {
+export function join(before: Received | undefined, now: Received): Received {
   if (!before) return now;
   const records = new Map<string, ReceivedRecord>([...before.records, ...now.records].map((one) => [nameOf(one), one]));
   const missing = new Map<string, MissingRecord>([...before.missing, ...now.missing].map((one) => [nameOf(one), one]));
-  const joined = { records: [...records.values()], missing: [...missing.values()].filter((one) => !records.has(nameOf(one))) };
-  if (!before.summary && !now.summary) return joined;
-  const list = (key: keyof Summary) => joinLines(before.summary?.[key], now.summary?.[key]);
-  return { ...joined, summary: { allergies: list("allergies"), medicines: list("medicines"), problems: list("problems") } };
+  return { records: [...records.values()], missing: [...missing.values()].filter((one) => !records.has(nameOf(one))) };
 }
 
 function change(key: string, to: Partial<Kept>): void {
@@ -48,7 +38,7 @@ function change(key: string, to: Partial<Kept>): void {
 }
 
 // Reads, and adds what came to what was read by the same grant, or of the same case. It goes on when its page is left.
-export async function read(key: string, work: () => Promise<Reading>): Promise<void> {
+export async function read(key: string, work: () => Promise<Received>): Promise<void> {
   if (all.get(key)?.isBusy) return;
   change(key, { isBusy: true, error: "" });
   try {
@@ -58,14 +48,7 @@ export async function read(key: string, work: () => Promise<Reading>): Promise<v
     change(key, { error: (error as Error).message });
   }
   change(key, { isBusy: false });
-}
-
-// Returns what was read by several grants together.
-export function readingOf(keys: readonly string[]): Reading | undefined {
-  return keys.reduce<Reading | undefined>((joined, key) => {
-    const now = all.get(key)?.reading;
-    return now ? join(joined, now) : joined;
-  }, undefined);
+  hear({ news: 0 }); // the chart is asked for again, since it has more records now
 }
 
 export function useReading(key: string): Kept & { progress: string } {
@@ -85,11 +68,12 @@ function newestFirst(records: readonly ReceivedRecord[]): ReceivedRecord[] {
 
 interface SideBySideInput {
   of: readonly ReceivedRecord[];
+  patient: string;
   first?: readonly ReceivedRecord[]; // the newest of these is open at first
 }
 
 // Records that came: by title, the newest first, and as many open beside each other as he wants to compare.
-export function SideBySide({ of, first = [] }: SideBySideInput) {
+export function SideBySide({ of, patient, first = [] }: SideBySideInput) {
   const records = newestFirst(of);
   const hospitals = new Set(records.map((record) => record.hospital));
   const [open, setOpen] = useKept<readonly string[]>("open records", newestFirst(first).slice(0, 1).map(nameOf));
@@ -103,7 +87,7 @@ export function SideBySide({ of, first = [] }: SideBySideInput) {
   if (records.length === 0) return null;
   return (
     <div class="beside">
-      {records.length > 1 && (
+      {(records.length > 1 || !records.some((record) => open.includes(nameOf(record)))) && (
         <ul class="chooser" aria-label={say("records")}>
           {records.map((record) => (
             <li key={nameOf(record)}>
@@ -116,6 +100,7 @@ export function SideBySide({ of, first = [] }: SideBySideInput) {
                 <span>
                   <RecordTitle text={record.title} />
                   {hospitals.size > 1 && <span class="quiet"> · {record.hospital}</span>}
+                  <StatusLabel status={record.status} />
                 </span>
               </button>
             </li>
@@ -126,11 +111,12 @@ export function SideBySide({ of, first = [] }: SideBySideInput) {
         {records
           .filter((record) => open.includes(nameOf(record)))
           .map((record) => (
-            <Pane
+            <RecordPane
               key={nameOf(record)}
               of={record}
+              patient={patient}
               isNew={pressed.current === nameOf(record)}
-              close={records.length > 1 && (() => toggle(nameOf(record)))}
+              close={records.length > 1 ? () => toggle(nameOf(record)) : undefined}
             />
           ))}
       </div>
@@ -138,7 +124,14 @@ export function SideBySide({ of, first = [] }: SideBySideInput) {
   );
 }
 
-function Pane({ of, isNew, close }: { of: ReceivedRecord; isNew: boolean; close: false | (() => void) }) {
+interface PaneInput {
+  of: ReceivedRecord;
+  patient: string;
+  isNew?: boolean; // its heading gets the focus
+  close?: () => void;
+}
+
+export function RecordPane({ of, patient, isNew, close }: PaneInput) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (isNew) heading.current?.focus();
@@ -159,7 +152,13 @@ function Pane({ of, isNew, close }: { of: ReceivedRecord; isNew: boolean; close:
       <p class="quiet">
         {of.hospital} · {say(of.verified ? "verified" : "not_verified")}
       </p>
-      <RecordContent what={of.file.replace(/^\/+/, "")} title={title} />
+      <RecordContent
+        what={of.file.replace(/^\/+/, "")}
+        title={title}
+        status={of.status}
+        statusText={of.status_text}
+        interpret={() => call("show", { known: patient, record: nameOf(of), offline: true })}
+      />
     </section>
   );
 }

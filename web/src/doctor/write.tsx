@@ -124,20 +124,30 @@ function Files({ of }: { of: Chosen }) {
 
 // Says whose the files are.
 function Whose({ of }: { of: Check }) {
-  if (of.names.length > 1)
+  if (!of.fits && of.names.length > 1)
     return (
       <Notice tone="bad" title={say("several_people")}>
         {tell("several_people_why", { names: of.names.join(", ") })}
       </Notice>
     );
-  const [found] = of.names;
+  const found = of.person || of.names[0];
   if (!of.fits)
     return (
       <Notice tone="bad" title={say("another_person")}>
-        {tell("another_person_why", { found, name: of.name })}
+        {found && <p>{tell("files_are_of", { person: found })}</p>}
+        <p dir="auto">{of.why}</p>
       </Notice>
     );
-  if (!found) return <Notice>{of.name ? tell("no_name_in_files", { name: of.name }) : say("no_name_at_all")}</Notice>;
+  if (of.warnings.length > 0)
+    return (
+      <Notice tone="warning" title={say("another_person")}>
+        {found && <p>{tell("files_are_of", { person: found })}</p>}
+        {of.warnings.map((warning) => (
+          <p dir="auto">{warning}</p>
+        ))}
+      </Notice>
+    );
+  if (of.names.length === 0) return <Notice>{of.name ? tell("no_name_in_files", { name: of.name }) : say("no_name_at_all")}</Notice>;
   return <Notice tone="good">{of.name ? tell("hers", { name: found }) : tell("named_now", { name: found })}</Notice>;
 }
 

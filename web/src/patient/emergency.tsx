@@ -1,30 +1,44 @@
 // What happens if she is unconscious, and what happened when she was.
 import { useState } from "preact/hooks";
 import { inBrowser, upload } from "../api.ts";
-import { Button, Card, Dialog, FileField, Form, List, Loading, Notice, Page, Qr, qrPath, Tick, Troubles } from "../parts/index.ts";
+import { Button, Details, Dialog, FileField, Form, List, Loading, Notice, Page, Qr, qrPath, Tick, Troubles } from "../parts/index.ts";
+import { ChartView } from "../records/chart_view.tsx";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard } from "./accesses.tsx";
+import { Exclusions } from "./exclusions.tsx";
 import { call, type Status, useReport } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
-import { SummaryView } from "./summary.tsx";
+import { recordAddress } from "./summary.tsx";
 
 export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
-  const summary = useReport("summary", { offline: true });
   return (
     <Page title={say("emergency_title")} lead={say("emergency_lead")}>
-      <Troubles of={{ error: error || summary.error }} />
+      <Troubles of={{ error }} />
       {!status && !error && <Loading />}
       {status && <Standing of={status} onChange={again} />}
-      {status?.has_biometrics && summary.report && (
-        <Card title={say("would_see")}>
-          <SummaryView of={summary.report} />
-        </Card>
+      {status?.has_biometrics && (
+        <Details summary={say("would_see")}>
+          <Preview />
+        </Details>
       )}
+      {status && <Exclusions hospitals={status.hospitals} />}
       {status?.has_biometrics && <PurseCard identity={status.identity} />}
       <Story />
     </Page>
+  );
+}
+
+function Preview() {
+  const { report: chart, error } = useReport("summary", { offline: true });
+  const exclusions = useReport("exclusions", { offline: true }).report?.exclusions ?? [];
+  return (
+    <>
+      <Troubles of={{ error }} />
+      {exclusions.length > 0 && <Notice>{say("preview_has_excluded")}</Notice>}
+      {chart ? <ChartView of={chart} sourceAddress={recordAddress} /> : !error && <Loading />}
+    </>
   );
 }
 

@@ -3,6 +3,7 @@
 import { client } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
+import type { Chart, RecordStatus, Shown } from "../records/chart.ts";
 
 export interface Status {
   identity: string;
@@ -30,11 +31,13 @@ export interface HeldRecord {
   date: string;
   kind: string | null; // the main resource's type, of FHIR
   media_type: string;
+  size: number; // bytes
   doctor: string;
   written: number;
   state: "not on chain" | "in a block" | "anchored" | "erased";
   replaced_by: string | null;
-  withdrawn: boolean;
+  status: RecordStatus;
+  excluded: boolean; // from emergency access
 }
 
 export interface DoctorsRequest {
@@ -101,20 +104,18 @@ export interface Dispute {
   reply: string | null;
 }
 
-export interface SummaryLine {
-  text: string;
-  date: string;
-  record: string;
+export interface Exclusion {
+  hospital: string;
+  record: string; // "h1:1.2"; empty for the whole hospital
+  title: string;
+  is_confirmed: boolean; // the hospital has it
 }
 
-export interface Summary {
-  allergies: SummaryLine[];
-  medicines: SummaryLine[];
-  problems: SummaryLine[];
-  immunizations: SummaryLine[];
-  results: SummaryLine[];
-  procedures: SummaryLine[];
-  left_out: SummaryLine[];
+export type ExclusionTarget = { record: string } | { hospital: string };
+
+interface Exclusions {
+  exclusions: Exclusion[];
+  warning: string;
 }
 
 export interface Recovery {
@@ -151,7 +152,12 @@ type PatientOperations = {
   revoke: { input: { grant: string }; report: { revoked: boolean } };
   accesses: { input: Look; report: { accesses: Access[]; disputes: Dispute[]; complete: boolean } };
   dispute: { input: { htxu: string; words: string }; report: { told: boolean } };
-  summary: { input: Look; report: Summary };
+  summary: { input: Look; report: Chart };
+  show: { input: { record: string; offline?: boolean }; report: Shown };
+  exclusions: { input: Look; report: Exclusions };
+  exclude: { input: ExclusionTarget & { yes: true }; report: Exclusions };
+  include: { input: ExclusionTarget; report: Exclusions };
+  receipt: { input: { record: string; out: string }; report: { standing: "confirmed" | "open" } };
   visit: { input: { hospital: string }; report: { first: boolean } };
   "biometrics-enrol": { input: { scan: string[]; holder: string[] }; report: { holders: string[] } };
   publish: { input: object; report: { published: number; waiting: number } };
@@ -184,5 +190,5 @@ export function isSafe(status: Status): boolean {
 
 // Whether a doctor can read it: it was neither erased nor replaced.
 export function isCurrent(record: HeldRecord): boolean {
-  return record.state !== "erased" && !record.replaced_by && !record.withdrawn;
+  return record.state !== "erased" && record.status !== "corrected" && record.status !== "withdrawn";
 }

@@ -1,6 +1,6 @@
 // One record: what is in it, and how it is protected.
 import { useState } from "preact/hooks";
-import { client, content } from "../api.ts";
+import { content } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { RecordContent } from "../records/record_content.tsx";
@@ -9,7 +9,8 @@ import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
 import { say as sayReceipt } from "../words/receipt.ts";
-import { type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+import { RecordExclusion } from "./exclusions.tsx";
+import { call, type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
 import { recent } from "./records.tsx";
 
 export function RecordPage({ name }: { name: string }) {
@@ -53,22 +54,27 @@ function Known({ of: record }: { of: HeldRecord }) {
         </>
       }
     >
-      <Correction of={record} />
-      {record.state !== "erased" && <RecordContent what={name} title={titleOf(record)} mediaType={record.media_type} />}
+      {record.state === "erased" ? <Notice tone="warning">{say("erased")}</Notice> : <Content of={record} />}
+      {(isCurrent(record) || record.excluded) && <RecordExclusion of={record} />}
       <Proof of={record} />
       {(record.state === "in a block" || record.state === "anchored") && <Receipt of={record} />}
     </Page>
   );
 }
 
-function Correction({ of: record }: { of: HeldRecord }) {
-  if (record.state === "erased") return <Notice tone="warning">{say("erased")}</Notice>;
-  if (record.withdrawn) return <Notice tone="warning">{say("withdrawn")}</Notice>;
-  if (!record.replaced_by) return null;
+const largestKept = 768 * 1024; // bytes; a larger record is not in the wallet, and comes from its hospital
+
+function Content({ of: record }: { of: HeldRecord }) {
+  const name = nameOfRecord(record);
   return (
-    <Notice tone="warning">
-      {say("replaced")} <a href={addressOf("records", record.replaced_by)}>{say("see_newer")}</a>
-    </Notice>
+    <RecordContent
+      what={name}
+      title={titleOf(record)}
+      mediaType={record.media_type}
+      status={record.status}
+      correctionAddress={record.replaced_by ? addressOf("records", record.replaced_by) : undefined}
+      interpret={() => call("show", record.size > largestKept ? { record: name } : { record: name, offline: true })}
+    />
   );
 }
 
@@ -95,10 +101,6 @@ function Proof({ of: record }: { of: HeldRecord }) {
     </div>
   );
 }
-
-const call = client<{
-  receipt: { input: { record: string; out: string }; report: { standing: "confirmed" | "open" } };
-}>("patient");
 
 // Gives her a file by which anybody can check that the record is unchanged.
 function Receipt({ of: record }: { of: HeldRecord }) {

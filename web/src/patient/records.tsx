@@ -124,7 +124,7 @@ function Timeline({ of: records }: { of: HeldRecord[] }) {
 }
 
 function RecordLine({ of: record }: { of: HeldRecord }) {
-  const correction = record.withdrawn ? say("withdrawn") : record.replaced_by ? say("replaced") : "";
+  const correction = record.status === "withdrawn" ? say("withdrawn") : record.status === "corrected" ? say("replaced") : "";
   const note = record.state === "erased" ? say("erased") : correction;
   return (
     <a class="line" href={addressOf("records", nameOfRecord(record))}>
@@ -136,6 +136,7 @@ function RecordLine({ of: record }: { of: HeldRecord }) {
         <span class="hint">
           {formatDay(record.date)} · {tell("by_doctor", { doctor: record.doctor, hospital: record.hospital })}
           {note && ` · ${note}`}
+          {record.excluded && ` · ${say("excluded")}`}
         </span>
       </span>
       <Icon name="forward" />

@@ -1,70 +1,35 @@
-// Letters, notes and files within a record, and the text that a file has.
-import { say } from "../words/records.ts";
-import type { Entry } from "./entry.ts";
-import { all, at, type Bundle, concept, day, firstOf, narrative, references, type Resource, text } from "./fhir.ts";
+// Decodes files and attachments: base64, text in any usual encoding, and the text of a web page.
+export const isPicture = (type: string) => /^image\/(png|jpeg|gif|webp)$/.test(type);
 
-export interface Attachment {
-  title: string;
-  type: string; // "application/pdf"
-  bytes?: Uint8Array<ArrayBuffer>; // nothing: the file is somewhere else
-}
-
-function decoded(base64: string): Uint8Array<ArrayBuffer> | undefined {
+// Returns nothing if the data is empty or is not base64.
+export function decodeBase64(data: string): Uint8Array<ArrayBuffer> | undefined {
   try {
-    return Uint8Array.from(atob(base64.replace(/\s+/g, "")), (letter) => letter.charCodeAt(0));
+    return data ? Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0)) : undefined;
   } catch {
     return undefined;
   }
 }
 
-// Reads an attachment. Its bytes are in it, or in a Binary of the same record.
-export function attachment(value: unknown, bundle: Bundle): Attachment {
-  const binary = bundle.find({ reference: text(value, "url") });
-  const data = firstOf(text(value, "data"), text(binary, "data"));
-  const type = firstOf(text(value, "contentType"), text(binary, "contentType"));
-  return { title: firstOf(text(value, "title"), say("file")), type, bytes: data ? decoded(data) : undefined };
+function withoutMarkup(html: string): string {
+  const entities: Record<string, string> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'", nbsp: " " };
+  return html
+    .replace(/\s+/g, " ")
+    .replace(/<(style|script|title)\b.*?<\/\1>/gi, "")
+    .replace(/<br[^>]*>|<\/(p|div|li|tr|h\d|table|caption)>/gi, "\n")
+    .replace(/<\/t[dh]>/gi, "  ")
+    .replace(/<[^>]*>/g, "")
+    .replace(/&#x([0-9a-f]{1,6});/gi, (_, code: string) => String.fromCodePoint(Math.min(parseInt(code, 16), 0x10ffff)))
+    .replace(/&#(\d{1,7});/g, (_, code: string) => String.fromCodePoint(Math.min(Number(code), 0x10ffff)))
+    .replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole)
+    .replace(/ *\n\s*/g, "\n")
+    .trim();
 }
 
-// Returns the words of a text; of a web page those that one reads.
-export function wordsOf(file: Attachment): string {
-  if (!file.bytes || !/^(text\/|application\/xhtml)/.test(file.type)) return "";
-  const written = decodeText(file.bytes);
-  return /html/.test(file.type) ? narrative(written) : written;
-}
-
-export function document(resource: Resource, bundle: Bundle): Entry {
-  const files = all(resource, "content").map((content) => attachment(at(content, "attachment"), bundle));
-  return {
-    title: firstOf(text(resource, "description"), concept(at(resource, "type")), say("document")),
-    facts: [
-      [say("date"), day(firstOf(text(resource, "date"), text(resource, "context", "period", "start")))],
-      [say("by"), references(all(resource, "author"), bundle, resource)],
-    ],
-    attachments: files,
-  };
-}
-
-// Reads the sections of a document that have words, and those within them.
-function sections(value: unknown, depth: number): Entry[] {
-  if (depth > 8) return [];
-  const entries = all(value, "section").map((one) => ({
-    title: firstOf(text(one, "title"), concept(at(one, "code"))),
-    notes: [narrative(at(one, "text", "div"))].filter(Boolean),
-    parts: sections(one, depth + 1),
-  }));
-  return entries.filter((one) => one.notes.length + one.parts.length > 0);
-}
-
-// A letter in sections, such as a patient summary.
-export function composition(resource: Resource, bundle: Bundle): Entry {
-  return {
-    title: firstOf(text(resource, "title"), concept(at(resource, "type"))),
-    facts: [
-      [say("date"), day(at(resource, "date"))],
-      [say("by"), references(all(resource, "author"), bundle, resource)],
-    ],
-    parts: sections(resource, 0),
-  };
+// Returns the text of a text file or a web page, and "" for any other media type.
+export function textOf(bytes: Uint8Array<ArrayBuffer>, type: string): string {
+  if (!/^(text\/|application\/xhtml)/.test(type)) return "";
+  const text = decodeText(bytes);
+  return /html/.test(type) ? withoutMarkup(text) : text;
 }
 
 export interface FileText {

@@ -1,20 +1,26 @@
 // What is in a record, shown in place if a browser can: for the patient by the record's name, for a doctor by the
 // file's path.
 import type { ComponentChildren } from "preact";
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { content } from "../api.ts";
 import { Download, useContentAddress } from "../parts/content_link.tsx";
 import { Button, Loading, Notice } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
+import { language } from "../words/language.ts";
 import { say } from "../words/records.ts";
-import { type FileText, readText } from "./documents.ts";
-import { visitOf } from "./visit.ts";
-import { VisitView } from "./visit_view.tsx";
+import type { Shown } from "./chart.ts";
+import { type FileText, isPicture, readText } from "./documents.ts";
+import { RecordView } from "./record_view.tsx";
+import { type StatusInput, StatusNotice } from "./status.tsx";
 
-interface Input {
+interface FileInput {
   what: string; // "h1:1.2", or "fetched/h1-1.2.pdf"
   title: string;
   mediaType?: string; // without it the file's ending says it
+}
+
+interface Input extends FileInput, StatusInput {
+  interpret: () => Promise<{ report: Shown }>; // asks the program to show the record; called for FHIR only
 }
 
 const endings: Record<string, string> = {
@@ -34,12 +40,31 @@ function typeByEnding(what: string): string {
   return endings[/\.([^./]+)$/.exec(what)?.[1]?.toLowerCase() ?? ""] ?? "";
 }
 
-export function RecordContent({ what, title, mediaType = typeByEnding(what) }: Input) {
+export function RecordContent({ what, title, mediaType = typeByEnding(what), interpret, ...status }: Input) {
   const type = mediaType.split(";")[0]!.trim().toLowerCase();
-  if (isPdf(type) || isPicture(type)) return <Drawn key={what} what={what} title={title} mediaType={type} />;
+  const notice = <StatusNotice {...status} />;
+  if (type === "application/pdf" || isPicture(type))
+    return (
+      <>
+        {notice}
+        <Drawn key={what} what={what} title={title} mediaType={type} />
+      </>
+    );
   return (
     <div class="content">
-      {viewOf(type, what)}
+      {type === "application/fhir+json" ? (
+        <Fetched
+          key={`${what} ${status.status} ${language()}`}
+          load={interpret}
+          show={({ report }) => <RecordView of={report} correctionAddress={status.correctionAddress} />}
+          meanwhile={notice}
+        />
+      ) : (
+        <>
+          {notice}
+          {type.startsWith("text/") && type !== "text/html" ? <TextFile what={what} /> : <p>{say("not_shown")}</p>}
+        </>
+      )}
       <div class="actions">
         <Download what={what}>{sayCommon("download")}</Download>
       </div>
@@ -47,19 +72,8 @@ export function RecordContent({ what, title, mediaType = typeByEnding(what) }: I
   );
 }
 
-const isPdf = (type: string) => type === "application/pdf";
-const isPicture = (type: string) => /^image\/(png|jpeg|gif|webp)$/.test(type);
-
-function viewOf(type: string, what: string) {
-  if (type === "application/fhir+json") return <Fetched what={what} read={readVisit} show={(visit) => <VisitView of={visit} />} />;
-  if (type.startsWith("text/") && type !== "text/html") return <TextFile what={what} />;
-  return <p>{say("not_shown")}</p>;
-}
-
-const readVisit = async (response: Response) => visitOf(await response.json());
-
 // Shows what the browser draws by itself: a picture or a PDF.
-function Drawn({ what, title, mediaType }: Required<Input>) {
+function Drawn({ what, title, mediaType }: Required<FileInput>) {
   const [fault, setError] = useState("");
   const { address, error = fault } = useContentAddress(what);
   // A picture's address does not say why it failed: the same request does.
@@ -92,32 +106,37 @@ function Drawn({ what, title, mediaType }: Required<Input>) {
 }
 
 interface FetchedInput<Value> {
-  what: string;
-  read: (response: Response) => Promise<Value>;
+  load: () => Promise<Value>;
   show: (value: Value) => ComponentChildren;
+  meanwhile?: ComponentChildren; // is shown until there is a value
 }
 
-// Fetches what is in a record, and shows why that failed.
-function Fetched<Value>({ what, read, show }: FetchedInput<Value>) {
+// Loads a value once for each `key`, and shows why that failed. A large record comes from its hospital, so news does
+// not load it again.
+function Fetched<Value>({ load, show, meanwhile }: FetchedInput<Value>) {
   const [value, setValue] = useState<Value>();
   const [error, setError] = useState("");
-  const fetchIt = useCallback(async () => {
+  const fetchIt = async () => {
     setError("");
-    await content(what)
-      .then(read)
-      .then(
-        (found) => setValue(() => found),
-        (reason: Error) => setError(reason.message),
-      );
-  }, [what]);
-  useEffect(() => void fetchIt(), [fetchIt]);
+    await load().then(
+      (found) => setValue(() => found),
+      (reason: Error) => setError(reason.message),
+    );
+  };
+  useEffect(() => void fetchIt(), []);
   if (value !== undefined) return show(value);
-  if (!error) return <Loading />;
   return (
-    <Notice tone="warning">
-      <p>{error}</p>
-      <Button onPress={fetchIt}>{sayCommon("try_again")}</Button>
-    </Notice>
+    <>
+      {meanwhile}
+      {error ? (
+        <Notice tone="warning">
+          <p>{error}</p>
+          <Button onPress={fetchIt}>{sayCommon("try_again")}</Button>
+        </Notice>
+      ) : (
+        <Loading />
+      )}
+    </>
   );
 }
 
@@ -132,5 +151,5 @@ function TextFile({ what }: { what: string }) {
       {!isWhole && <p class="quiet">{say("only_beginning")}</p>}
     </>
   );
-  return <Fetched what={what} read={(response) => readText(response, mostText)} show={show} />;
+  return <Fetched key={what} load={async () => readText(await content(what), mostText)} show={show} />;
 }

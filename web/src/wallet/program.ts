@@ -77,7 +77,7 @@ export function makeRounds(show: (troubles: string[]) => void): void {
 }
 let roundAfter: (pause: number) => void = () => {};
 
-const changes = ["visit", "sync", "grant", "deny", "revoke", "dispute", "backup"];
+const changes = ["visit", "sync", "grant", "deny", "revoke", "dispute", "backup", "exclude", "include"];
 // A blob is of the page's own origin: only what cannot run keeps its type.
 const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 

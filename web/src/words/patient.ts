@@ -126,7 +126,6 @@ export const { say, tell, table } = wordsOf({
   by_doctor: ["by {doctor}, {hospital}", "{hospital} 的 {doctor}"],
   give_this: ["Let a doctor read it", "授权医生查看"],
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
-  see_newer: ["See the newer one", "查看更新的病历"],
   withdrawn: ["Withdrawn by the doctor", "医生已撤回"],
   erased: ["Erased by the hospital", "医院已删除"],
 
@@ -165,17 +164,6 @@ export const { say, tell, table } = wordsOf({
   save_ips_why: [
     "The file is for a doctor elsewhere, also in another country: hospitals' programs read it. It has the records behind these lines.",
     "该文件供其他地方（包括国外）的医生使用，医院的程序可以读取；其中包含这些条目所依据的病历。",
-  ],
-  allergies: ["Allergies", "过敏"],
-  medicines: ["Medicines", "药物"],
-  problems: ["Illnesses", "疾病"],
-  immunizations: ["Vaccinations", "疫苗接种"],
-  results: ["Newest results", "最新检查结果"],
-  procedures: ["Operations and treatments", "手术与治疗"],
-  none_found: ["None found in your records", "病历中未发现"],
-  not_in_summary: [
-    "{n} more {n|record is|records are} not in this summary: letters, pictures and the like",
-    "另有 {n} 份病历（信件、图片等）未纳入摘要",
   ],
 
   // Sharing.
@@ -320,6 +308,33 @@ export const { say, tell, table } = wordsOf({
   story_after: [
     "After an emergency, have another eye or finger scanned: the hospital had the old scan.",
     "紧急情况之后，请改用另一只眼睛或手指重新扫描：医院曾接触过旧的扫描。",
+  ],
+
+  // Exclusions from emergency access.
+  exclusions: ["Hidden in emergencies", "急诊时隐藏的病历"],
+  excluded: ["Hidden in emergencies", "急诊时隐藏"],
+  no_exclusions: ["Nothing is hidden. To hide one record, open it under “Records”.", "目前没有隐藏任何病历。如需隐藏某份病历，请在“病历”中打开它。"],
+  exclude_record: ["Hide in emergencies", "急诊时隐藏"],
+  exclude_record_title: ["Hide this record in emergencies?", "急诊时隐藏这份病历？"],
+  exclude_hospital: ["Hide all records of a hospital", "隐藏某家医院的全部病历"],
+  exclude_hospital_title: ["Hide all records of {hospital} in emergencies?", "急诊时隐藏 {hospital} 的全部病历？"],
+  which_hospital: ["Which hospital?", "哪家医院？"],
+  exclude_continue: ["Continue", "继续"],
+  exclude_confirm: ["Yes, hide", "确认隐藏"],
+  exclude_cancel: ["Cancel", "取消"],
+  include: ["Stop hiding", "取消隐藏"],
+  record_is_excluded: ["This record is hidden in emergencies", "这份病历在急诊时隐藏"],
+  hospital_is_excluded: ["All records of {hospital} are hidden in emergencies", "{hospital} 的全部病历在急诊时隐藏"],
+  all_records_of: ["All records of {hospital}", "{hospital} 的全部病历"],
+  see_exclusions: ["See what is hidden", "查看隐藏的病历"],
+  exclusion_confirmed: ["{hospital} has confirmed this.", "{hospital} 已确认。"],
+  exclusion_waits: [
+    "{hospital} has not confirmed this yet. Until it does, a doctor may still see it in an emergency.",
+    "{hospital} 尚未确认。确认之前，医生在急诊时仍可能看到。",
+  ],
+  preview_has_excluded: [
+    "This preview includes the records that you have hidden. A doctor's summary leaves them out.",
+    "此预览包含您隐藏的病历，医生看到的摘要不包含这些内容。",
   ],
 
   // Safety.

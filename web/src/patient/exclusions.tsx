@@ -1,0 +1,139 @@
+// Lets the patient hide a record or a hospital from emergency access, after a warning, and undo that.
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { hear } from "../live.ts";
+import { Button, Details, Dialog, Form, Notice, Select, Troubles } from "../parts/index.ts";
+import { addressOf } from "../route.ts";
+import { say, tell } from "../words/patient.ts";
+import { call, datedTitle, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
+
+// The list of exclusions and the rows of records both change, so every report on the page is asked for again.
+const refresh = () => hear({ news: 0 });
+
+function IncludeButton({ target }: { target: ExclusionTarget }) {
+  return <Button onPress={() => call("include", target).then(refresh)}>{say("include")}</Button>;
+}
+
+interface DialogInput {
+  title: ComponentChildren;
+  target: ExclusionTarget;
+  warning: string;
+  onClose: () => void;
+}
+
+function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
+  const exclude = async () => {
+    await call("exclude", { ...target, yes: true });
+    refresh();
+    onClose();
+  };
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <Form
+        send={say("exclude_confirm")}
+        kind="danger"
+        onSend={exclude}
+        beside={<Button onPress={onClose}>{say("exclude_cancel")}</Button>}
+      >
+        <Notice tone="warning">{warning}</Notice>
+      </Form>
+    </Dialog>
+  );
+}
+
+function Confirmation({ of: { is_confirmed, hospital } }: { of: Exclusion }) {
+  return <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital })}</p>;
+}
+
+// For a record's page.
+export function RecordExclusion({ of: record }: { of: HeldRecord }) {
+  const { report, error } = useReport("exclusions", { offline: true });
+  const [isAsking, setAsking] = useState(false);
+  if (!report) return <Troubles of={{ error }} />;
+  const target = { record: nameOfRecord(record) };
+  const ofHospital = report.exclusions.find((one) => !one.record && one.hospital === record.hospital);
+  const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record);
+  return (
+    <section class="no-print">
+      {exclusion ? (
+        <Notice tone="warning" title={ofHospital ? tell("hospital_is_excluded", { hospital: record.hospital }) : say("record_is_excluded")}>
+          <Confirmation of={exclusion} />
+          {ofHospital ? (
+            <a class="button" href={addressOf("emergency")}>
+              {say("see_exclusions")}
+            </a>
+          ) : (
+            <IncludeButton target={target} />
+          )}
+        </Notice>
+      ) : (
+        <Button icon="emergency" onPress={() => setAsking(true)}>
+          {say("exclude_record")}
+        </Button>
+      )}
+      {isAsking && (
+        <ExcludeDialog title={say("exclude_record_title")} target={target} warning={report.warning} onClose={() => setAsking(false)} />
+      )}
+    </section>
+  );
+}
+
+// For the emergency page: all that is hidden, and a way to hide one of the patient's `hospitals`.
+export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
+  const { report, error } = useReport("exclusions", { offline: true });
+  if (!report) return <Troubles of={{ error }} />;
+  const included = hospitals.filter((name) => !report.exclusions.some((one) => !one.record && one.hospital === name));
+  return (
+    <section class="year exclusions">
+      <h2>{say("exclusions")}</h2>
+      {report.exclusions.length === 0 ? <p class="quiet">{say("no_exclusions")}</p> : <Notice tone="warning">{report.warning}</Notice>}
+      <ul class="entries">
+        {report.exclusions.map((one) => (
+          <li key={one.record || one.hospital}>
+            <ExclusionItem of={one} />
+          </li>
+        ))}
+      </ul>
+      {included.length > 0 && <HospitalExclusion hospitals={included} warning={report.warning} />}
+    </section>
+  );
+}
+
+function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
+  const { record, hospital, title } = exclusion;
+  return (
+    <>
+      {record ? (
+        <a class="line" href={addressOf("records", record)}>
+          <strong dir="auto">{datedTitle(title) || record}</strong>
+        </a>
+      ) : (
+        <strong>{tell("all_records_of", { hospital })}</strong>
+      )}
+      <Confirmation of={exclusion} />
+      <div class="actions">
+        <IncludeButton target={record ? { record } : { hospital }} />
+      </div>
+    </>
+  );
+}
+
+function HospitalExclusion({ hospitals, warning }: { hospitals: readonly string[]; warning: string }) {
+  const [hospital, setHospital] = useState("");
+  const [isAsking, setAsking] = useState(false);
+  const options = ["", ...hospitals].map((name) => ({ value: name, label: name }));
+  const close = () => {
+    setAsking(false);
+    setHospital("");
+  };
+  return (
+    <Details summary={say("exclude_hospital")}>
+      <Form send={say("exclude_continue")} onSend={() => setAsking(true)}>
+        <Select label={say("which_hospital")} value={hospital} options={options} required onValue={setHospital} />
+      </Form>
+      {isAsking && (
+        <ExcludeDialog title={tell("exclude_hospital_title", { hospital })} target={{ hospital }} warning={warning} onClose={close} />
+      )}
+    </Details>
+  );
+}

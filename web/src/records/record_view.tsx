@@ -1,0 +1,117 @@
+// Draws what the program shows of one FHIR record. Entries with a value appear in tables.
+import { Details, Facts, Guard } from "../parts/index.ts";
+import { say } from "../words/records.ts";
+import { AttachmentView } from "./attachment_view.tsx";
+import type { Shown, ViewEntry } from "./chart.ts";
+import { hasDetails, Labels, LineDetails } from "./line.tsx";
+import { StatusNotice } from "./status.tsx";
+
+export function RecordView({ of: shown, correctionAddress }: { of: Shown; correctionAddress?: string }) {
+  const { facts, sections } = shown.view;
+  return (
+    <div class="record">
+      <StatusNotice status={shown.status} statusText={shown.status_text} correctionAddress={correctionAddress} />
+      <Facts of={facts} />
+      {sections.length === 0 && <p class="quiet">{say("nothing_there")}</p>}
+      {sections.map(({ key, title, is_folded, entries }) => (
+        <section key={key} data-section={key} class={key === "allergies" ? "prominent" : ""}>
+          {is_folded ? (
+            <Details summary={say("counted", { title, n: entries.length })}>
+              <Entries of={entries} />
+            </Details>
+          ) : (
+            <>
+              <h2>{title}</h2>
+              <Entries of={entries} />
+            </>
+          )}
+        </section>
+      ))}
+    </div>
+  );
+}
+
+// Splits entries into runs with and without a value, so that tables and lists keep the program's order.
+export function runsOf(entries: readonly ViewEntry[]): ViewEntry[][] {
+  const runs: ViewEntry[][] = [];
+  for (const entry of entries) {
+    const run = runs.at(-1);
+    if (run && !run[0]?.value === !entry.value) run.push(entry);
+    else runs.push([entry]);
+  }
+  return runs;
+}
+
+function Entries({ of: entries }: { of: readonly ViewEntry[] }) {
+  return <>{runsOf(entries).map((run) => (run[0]?.value ? <Results of={run} /> : <EntryList of={run} />))}</>;
+}
+
+function EntryList({ of: entries }: { of: readonly ViewEntry[] }) {
+  return (
+    <ul class="entries">
+      {entries.map((entry) => (
+        <li class={entry.tone}>
+          <p>
+            <bdi class="headline">{entry.headline}</bdi>
+            <Labels of={entry} />
+            <span class="hint">{entry.when || entry.date}</span>
+          </p>
+          <EntryDetails of={entry} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function EntryDetails({ of: entry }: { of: ViewEntry }) {
+  return (
+    <Guard>
+      <LineDetails of={entry} />
+      <Entries of={entry.parts} />
+      {entry.attachments.map((file) => (
+        <AttachmentView of={file} />
+      ))}
+    </Guard>
+  );
+}
+
+function Results({ of: results }: { of: readonly ViewEntry[] }) {
+  const hasRange = results.some((one) => one.range);
+  return (
+    <table class="results">
+      <thead>
+        <tr>
+          <th scope="col">{say("test")}</th>
+          <th scope="col">{say("value")}</th>
+          {hasRange && <th scope="col">{say("range")}</th>}
+        </tr>
+      </thead>
+      {results.map((result) => (
+        <tbody class={result.tone}>
+          <tr>
+            <th scope="row">
+              <bdi>{result.name}</bdi>
+              <span class="hint">{result.when || result.date}</span>
+            </th>
+            <td>
+              <bdi class={result.flag ? "headline flagged" : "headline"}>{result.value}</bdi>
+              <Labels of={result} />
+            </td>
+            {hasRange && (
+              <td class="quiet">
+                <bdi>{result.range}</bdi>
+              </td>
+            )}
+          </tr>
+          {(hasDetails(result) || result.parts.length + result.attachments.length > 0) && (
+            <tr>
+              <td class="details" colSpan={hasRange ? 3 : 2}>
+                <EntryDetails of={result} />
+              </td>
+            </tr>
+          )}
+        </tbody>
+      ))}
+    </table>
+  );
+}
