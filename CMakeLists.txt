@@ -38,6 +38,7 @@ target_include_directories(blst SYSTEM INTERFACE ${BLST_DIR}/bindings)
 
 enable_testing()
 add_subdirectory(src/core/base)
+add_subdirectory(src/core/clinical)
 add_subdirectory(src/core/crypto)
 add_subdirectory(src/core/trie)
 add_subdirectory(src/core/door)

@@ -7,7 +7,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // What each folder may include beside itself.
-const core = ['base', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold'];
+const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
 const host = ['store', 'net', 'fhir', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
@@ -17,13 +17,13 @@ const person = [...runtime, 'fhir', 'host/med', 'roles/patient', 'roles/doctor',
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
-  base: [], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
+  base: [], clinical: ['base'], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
-  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
+  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
-  'client/words': ['base'], 'client/operation': ['base', 'client/words'],
+  'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
   'client/patient': person, 'client/doctor': person, 'client/hospital': [...person, 'records', 'roles/hospital'],
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],

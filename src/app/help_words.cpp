@@ -320,6 +320,21 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"REQUIRED", "必填"},
     {"Needs", "须同时给出"},
     {"Excludes", "不可同时给出"},
+    // The chart, exclusions and identifier systems.
+    {"which record: h2:1.2", "病历编号：h2:1.2"},
+    {"show one FHIR record in words, with its status", "以文字显示一份 FHIR 病历及其状态"},
+    {"a record, with all its versions: h2:1.2", "一份病历及其所有版本：h2:1.2"},
+    {"a hospital, with all that it has and will have", "一家医院，包括其现有和今后的全部病历"},
+    {"you have read the warning", "您已阅读警告"},
+    {"keep a record or a hospital out of emergency access", "在急救访问中排除一份病历或一家医院"},
+    {"let emergency access have an excluded record or hospital again", "恢复急救时对已排除病历或医院的访问"},
+    {"list what you have excluded from emergency access", "列出您在急救访问中排除的内容"},
+    {"instead of a patient: an emergency, as emergency open gave it", "也可指定一次急救：emergency open 给出的编号"},
+    {"sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results", "汇总已取得的某患者病历：警示、过敏、用药、疾病和检查结果"},
+    {"ask the patient's hospitals again for records that the index lacks", "再次向患者的各家医院查询索引中没有的病历"},
+    {"the URI of a system of record numbers; these replace those named before", "病历号所属标识体系的 URI；将取代此前指定的"},
+    {"name no system any more", "不再指定任何标识体系"},
+    {"show or name the identifier systems that tell this hospital's patients apart", "查看或指定本院用于区分患者的标识体系"},
 });
 // clang-format on
 

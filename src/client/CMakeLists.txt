@@ -3,15 +3,15 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
-  HEADERS words/columns.h words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
+  HEADERS words/chart_phrases.h words/columns.h words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h
   SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
-  HEADERS operation/command.h operation/operation.h operation/report.h
-  SOURCES operation/command.cpp operation/report.cpp
-  USES words nlohmann_json::nlohmann_json)
+  HEADERS operation/chart_report.h operation/command.h operation/operation.h operation/report.h
+  SOURCES operation/chart_report.cpp operation/command.cpp operation/report.cpp
+  USES words clinical nlohmann_json::nlohmann_json)
 
 caduceus_library(member_client
   HEADERS consortium/enrolling.h consortium/enrolment.h consortium/member.h consortium/member_backup.h consortium/speaker.h
@@ -27,24 +27,29 @@ caduceus_library(network_client
 
 caduceus_library(patient_client
   HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
-          patient/patient_summary.h patient/patient_sync.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
+          patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
+          patient/patient_exclusions.cpp patient/record_history.cpp
   USES operation network_client patient_roles fhir nlohmann_json::nlohmann_json)
 
+find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
   HEADERS doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
+          doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
-          doctor/shown_records.cpp
-  USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json)
+          doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
+          doctor/record_statuses.cpp
+  USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json
+  PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
@@ -53,7 +58,7 @@ caduceus_library(hospital_client
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
-          hospital/record_search.cpp hospital/seat_changes.cpp
+          hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp
   USES operation network_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 

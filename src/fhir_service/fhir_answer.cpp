@@ -70,11 +70,6 @@ FhirJson party_reference(const Identity& who) {
           {"display", who.name.value}};
 }
 
-std::string patient_id(const Identity& patient) {
-  // Of a patient's name nobody makes a dot: it is hexadecimal.
-  return patient.name.value + (patient.version == 1 ? "" : "." + std::to_string(patient.version));
-}
-
 std::string to_base64(ByteView bytes) {
   std::string text;
   text.reserve((bytes.size() + 2) / 3 * 4);

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "client/doctor/known_patient.h"
 #include "core/base/bytes.h"
 #include "core/base/identity.h"
 #include "core/base/number.h"
@@ -27,8 +28,6 @@ using FhirJson = nlohmann::ordered_json;  // resourceType stands first
 [[nodiscard]] FhirJson identifier_of(const Identity& who);
 // Refers to a doctor or a hospital, who have no resource here.
 [[nodiscard]] FhirJson party_reference(const Identity& who);
-// Returns the id of her Patient.
-[[nodiscard]] std::string patient_id(const Identity& patient);
 
 inline constexpr std::string_view uri_system = "urn:ietf:rfc:3986";  // of identifiers that are URIs
 inline constexpr std::string_view act_reasons = "http://terminology.hl7.org/CodeSystem/v3-ActReason";

@@ -14,12 +14,19 @@
 namespace caduceus {
 namespace {
 
-constexpr std::size_t longest_record = 256U << 20U;  // bytes: an answer is in memory
-
-bool is_unchanged_since(const roles::FetchedFile& file, ByteView bytes) {
-  RecordHasher hasher(file.salt, static_cast<std::uint32_t>(bytes.size()));
-  hasher.add(bytes);
-  return hasher.finish() == file.record;
+// Returns a resource's members with the references to older versions renamed.
+std::string with_newest(const std::string& members, const std::map<std::string, std::string, std::less<>>& newest) {
+  constexpr std::string_view before = R"("reference":")";
+  std::string changed;
+  std::size_t done = 0;
+  for (std::size_t at = members.find(before); at != std::string::npos; at = members.find(before, done)) {
+    const std::size_t begin = at + before.size(), end = std::min(members.size(), members.find('"', begin));
+    const std::string_view reference = std::string_view(members).substr(begin, end - begin);
+    const auto found = newest.find(reference);
+    changed.append(members, done, begin - done).append(found == newest.end() ? reference : found->second);
+    done = end;
+  }
+  return changed.append(members, done);
 }
 
 bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
@@ -97,48 +104,66 @@ FhirResult<SecretBytes> FhirChart::bytes_of(const ReadableRecord& record) const 
     const Phrase phrase = record.is_own ? Phrase::fhir_own_not_here : Phrase::fhir_not_given;
     return tl::unexpected(FhirRefusal{404, "not-found", say(request_.language, phrase, {record.hospital.name.value}), {}, {}});
   }
-  auto bytes = read_whole(record.file, longest_record);
-  if (!bytes)
-    return tl::unexpected(
-        FhirRefusal{413, "too-long", say(request_.language, Phrase::fhir_too_long_to_show, {record.file.string()}), {}, {}});
-  if (record.fetched && !is_unchanged_since(*record.fetched, bytes->expose())) {
+  auto bytes = read_unchanged(record);
+  if (bytes) return *std::move(bytes);
+  if (bytes.error() == Reject::record_hash) {
     return tl::unexpected(FhirRefusal{409, "conflict", say(request_.language, Phrase::file_changed, {record.file.string()}), {}, {}});
   }
-  return *std::move(bytes);
+  return tl::unexpected(
+      FhirRefusal{413, "too-long", say(request_.language, Phrase::fhir_too_long_to_show, {record.file.string()}), {}, {}});
 }
 
-std::vector<ServedResource> FhirChart::resources(const std::string& patient) const {
+DoctorChart FhirChart::chart_of(const std::string& patient) const {
+  std::vector<ReadableRecord> records;
+  std::ranges::copy_if(view_.records, std::back_inserter(records),
+                       [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; });
+  return caduceus::chart_of(std::move(records), request_.language, view_.now, {{say(request_.language, Phrase::chart_by_consent), false}});
+}
+
+std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) const {
+  const DoctorChart made = chart_of(patient);
+  const clinical::Chart& chart = made.chart;
+  std::map<std::pair<std::size_t, std::size_t>, ServedResource> served;  // by record and position
+  for (std::size_t i = 0; i < made.records.size(); ++i) {
+    if (!chart.sources[i].feeds_chart() || chart.sources[i].content != clinical::Content::fhir) continue;
+    const ReadableRecord& record = made.records[i];
+    for (ServedResource& one : resources_in(made.json_of(i), {record.id, patient, record.since, request_.base}))
+      served.emplace(std::pair(i, one.position), one);
+  }
+  std::map<std::string, std::string, std::less<>> newest;
+  const auto served_as = [&](std::size_t entry) { return served.find({chart.entries[entry].source, chart.entries[entry].position}); };
+  for (std::size_t i = 0; versions == Versions::newest && i < chart.entries.size(); ++i) {
+    if (chart.fates[i] != clinical::Fate::superseded || !chart.entries[i].is_whole_resource) continue;
+    const auto older = served_as(i), newer = served_as(chart.newest[i]);
+    if (older == served.end() || newer == served.end() || !chart.entries[chart.newest[i]].is_whole_resource) continue;
+    if (older != newer) newest.emplace(older->second.type + "/" + older->second.id, newer->second.type + "/" + newer->second.id);
+    served.erase(older);
+  }
   std::vector<ServedResource> all;
   std::set<std::pair<std::string, std::string>> seen;
-  for (const ReadableRecord& one : view_.records) {
-    const bool is_hers = patient_id(one.patient) == patient && one.state == ReadableRecord::State::current;
-    if (!is_hers || one.file.extension() != ".json") continue;
-    const auto bytes = bytes_of(one);
-    if (!bytes) continue;
-    for (ServedResource& resource : resources_in(as_text(bytes->expose()), {one.id, patient, one.since, request_.base})) {
-      const bool is_new = resource.type == "Patient" || seen.emplace(resource.type, resource.id).second;
-      if (is_new) all.push_back(std::move(resource));
-    }
+  for (auto& [place, resource] : served) {
+    if (!newest.empty()) resource.members = with_newest(resource.members, newest);
+    if (resource.type == "Patient" || seen.emplace(resource.type, resource.id).second) all.push_back(std::move(resource));
   }
   return all;
 }
 
 std::vector<ServedResource> FhirChart::patients(const std::string& only) const {
-  // The newest record with a Patient in it says who she is.
+  std::set<std::string> wanted;
+  for (const ReadableRecord& one : view_.records) {
+    if (one.file.extension() == ".json" && (only.empty() || patient_id(one.patient) == only)) wanted.insert(patient_id(one.patient));
+  }
   std::vector<ServedResource> found;
-  std::set<Identity> known;
-  for (const ReadableRecord& one : std::views::reverse(view_.records)) {
-    const bool is_wanted = only.empty() || patient_id(one.patient) == only;
-    if (!is_wanted || known.contains(one.patient) || one.file.extension() != ".json") continue;
-    const auto bytes = bytes_of(one);
-    if (!bytes) continue;
-    for (ServedResource& resource : resources_in(as_text(bytes->expose()), {one.id, patient_id(one.patient), one.since, request_.base})) {
-      if (resource.type == "Patient" && known.insert(one.patient).second) found.push_back(std::move(resource));
+  for (const std::string& patient : wanted) {
+    const DoctorChart made = chart_of(patient);
+    const clinical::Entry* const entry = patient_entry(made.chart);
+    if (entry == nullptr) continue;
+    const ReadableRecord& record = made.records[entry->source];
+    for (ServedResource& resource : resources_in(made.json_of(entry->source), {record.id, patient, record.since, request_.base})) {
+      if (resource.position == entry->position) found.push_back(std::move(resource));
     }
   }
   return caduceus::patients(view_, found);
 }
-
-std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
 
 }  // namespace caduceus

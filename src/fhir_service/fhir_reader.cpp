@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "client/operation/chart_report.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/ips.h"
@@ -31,7 +32,7 @@ class FhirReader {
     if (path.size() == 3 && path[0] == "Patient" && path[2] == "$everything") return everything(path[1]);
     if (path.size() == 3 && path[0] == "Patient" && path[2] == "$summary") {
       if (!chart_.patient(path[1])) return tl::unexpected(not_found(request_));
-      return summary_response(session_, request_, chart_, path[1]);
+      return summary_response(session_, chart_, path[1]);
     }
     // There is one version of a resource here, whatever the client calls it.
     if (path.size() == 4 && path[2] == "_history") return read(path[0], path[1]);
@@ -112,7 +113,7 @@ class FhirReader {
       if (one.id == id) return own_response(one);
     }
     for (const Identity& patient : patients_of(id)) {
-      for (const ServedResource& one : chart_.resources(patient_id(patient))) {
+      for (const ServedResource& one : chart_.resources(patient_id(patient), FhirChart::Versions::all)) {
         if (one.type == type && one.id == id && type != "Patient") return resource_response(request_, 200, one);
       }
     }
@@ -150,9 +151,10 @@ class FhirReader {
       return tl::unexpected(FhirRefusal{404, "not-found", say(request_.language, Phrase::fhir_is_file, {"Binary/" + id}), {}, {}});
     }
     const std::string patient = patient_id(record->patient);
+    const std::string status = R"(,"tag":[{"system":"caduceus:status","code":")" + std::string(name_of(record->status)) + "\"}]";
     return resource_response(
         request_, 200,
-        {"Bundle", id, patient, record->since, {}, members_without(as_text(bytes.expose()), {"resourceType", "id", "meta"}), {}});
+        {"Bundle", id, patient, record->since, status, members_without(as_text(bytes.expose()), {"resourceType", "id", "meta"}), {}});
   }
 
   DoctorSession& session_;
@@ -161,20 +163,6 @@ class FhirReader {
 };
 
 constexpr std::size_t longest_in_json = 64U << 20U;  // bytes
-
-fhir::IpsWords words_of_summary(Language language) {
-  const auto said = [&](Phrase phrase) { return say(language, phrase); };
-  return {.language = language == Language::chinese ? "zh" : "en",
-          .title = said(Phrase::summary_title),
-          .allergies = said(Phrase::allergies),
-          .medicines = said(Phrase::medicines),
-          .problems = said(Phrase::problems),
-          .immunizations = said(Phrase::immunizations),
-          .results = said(Phrase::results),
-          .procedures = said(Phrase::procedures),
-          .none = said(Phrase::none_found),
-          .others = said(Phrase::summary_others)};
-}
 
 }  // namespace
 
@@ -198,6 +186,7 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
   if (request.wants_bytes) {
     HttpResponse response = HttpResponse::of(200, type, Bytes(bytes.expose().begin(), bytes.expose().end()));
     response.headers.emplace_back("X-Security-Context", about);
+    response.headers.emplace_back("X-Record-Status", name_of(record.status));
     return response;
   }
   if (bytes.size() > longest_in_json) {
@@ -205,6 +194,7 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
   }
   FhirJson made{{"resourceType", "Binary"},
                 {"id", record.id},
+                {"meta", {{"tag", list_of(coding_of("caduceus:status", name_of(record.status)))}}},
                 {"contentType", type},
                 {"securityContext", {{"reference", about}}},
                 {"data", to_base64(bytes.expose())}};
@@ -212,35 +202,16 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
 }
 
 // Patient/$summary: what a doctor wants to know first, out of all of her records that he may read.
-FhirResult<HttpResponse> summary_response(DoctorSession& session, const FhirRequest& request, FhirChart& chart,
-                                          const std::string& patient) {
+FhirResult<HttpResponse> summary_response(DoctorSession& session, FhirChart& chart, const std::string& patient) {
   const auto is_hers = [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; };
   TRY_VOID(chart.bring(is_hers));
-  std::vector<const ReadableRecord*> records;
-  std::vector<std::string> others;  // have to be read by themselves
-  for (const ReadableRecord& one : chart.view().records) {
-    if (!is_hers(one) || one.state != ReadableRecord::State::current) continue;
-    const bool is_fhir = !one.file.empty() && media_type_of_record(one.file) == "application/fhir+json";
-    if (is_fhir) {
-      records.push_back(&one);
-    } else {
-      others.push_back(one.title + " (" + one.hospital.name.value + (one.place ? ":" + to_text(*one.place) : "") + ")");
-    }
-  }
-  const auto text_at = [&](std::size_t source) {
-    const auto bytes = chart.bytes_of(*records[source]);
-    return bytes ? std::string(as_text(bytes->expose())) : std::string("{}");
-  };
-  const fhir::Summary summary =
-      fhir::summary_of(records.size(), [&](std::size_t i) { return nlohmann::json::parse(text_at(i), nullptr, false); });
+  const DoctorChart made = chart.chart_of(patient);
   const auto record_at = [&](std::size_t source) -> fhir::IpsRecord {
-    const ReadableRecord& one = *records[source];
-    const auto& chain = one.fetched ? one.fetched->on_chain : std::nullopt;
-    const std::string writer = one.is_own ? chart.view().doctor.name.value : chain ? chain->doctor.name.value : "";
-    return {one.hospital.name.value + (one.place ? ":" + to_text(*one.place) : ""), writer, one.hospital.name.value, instant_of(one.since)};
+    const ReadableRecord& one = made.records[source];
+    const std::string writer = one.is_own ? chart.view().doctor.name.value : one.writer ? one.writer->name.value : "";
+    return {one.name(), writer, one.hospital.name.value, instant_of(one.written == Time(0) ? one.since : one.written)};
   };
-  const fhir::IpsInput input{
-      summary, text_at, record_at, std::move(others), words_of_summary(request.language), instant_of(chart.view().now)};
+  const fhir::IpsInput input{made.chart, [&](std::size_t source) { return made.json_of(source); }, record_at, instant_of(chart.view().now)};
   return fhir_response(200, fhir::ips_of(input, session.random()).text);
 }
 

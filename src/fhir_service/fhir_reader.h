@@ -1,6 +1,7 @@
 // Answers what only reads: single resources, searches, all of a patient, and her summary.
 #pragma once
 
+#include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_session.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_request.h"
@@ -32,8 +33,11 @@ class FhirChart {
   // Returns a record's bytes. Errors: they are not here, and why; somebody changed them.
   [[nodiscard]] FhirResult<SecretBytes> bytes_of(const ReadableRecord& record) const;
 
-  // Returns the resources in her records that are here, each once.
-  [[nodiscard]] std::vector<ServedResource> resources(const std::string& patient) const;
+  // Returns the chart of the patient's records that may be read.
+  [[nodiscard]] DoctorChart chart_of(const std::string& patient) const;
+  enum class Versions : std::uint8_t { newest, all };
+  // Returns the resources in her current records that are here, each once. References to an older version lead to the newest.
+  [[nodiscard]] std::vector<ServedResource> resources(const std::string& patient, Versions versions = Versions::newest) const;
   // Returns a Patient for each that the token is for. Only the one with this id has more than a name; empty: all have.
   [[nodiscard]] std::vector<ServedResource> patients(const std::string& only) const;
 
@@ -54,9 +58,6 @@ class FhirChart {
   std::map<std::string, FhirRefusal> missing_;  // by the record's id
 };
 
-// The folder where fhir_service keeps copies of what was written through it.
-[[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
-
 // Answers a GET. Errors: nothing is there, or it may not be read; FhirChart::needs_hospitals.
 [[nodiscard]] FhirResult<HttpResponse> read_fhir(DoctorSession& session, const FhirRequest& request, FhirChart::Asks asks);
 
@@ -67,7 +68,6 @@ class FhirChart {
 [[nodiscard]] FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirChart& chart, const ReadableRecord& record);
 
 // Returns her summary as a document by HL7's International Patient Summary. Errors: FhirChart::needs_hospitals.
-[[nodiscard]] FhirResult<HttpResponse> summary_response(DoctorSession& session, const FhirRequest& request, FhirChart& chart,
-                                                        const std::string& patient);
+[[nodiscard]] FhirResult<HttpResponse> summary_response(DoctorSession& session, FhirChart& chart, const std::string& patient);
 
 }  // namespace caduceus

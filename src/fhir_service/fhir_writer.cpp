@@ -135,6 +135,8 @@ class FhirWriter {
     FhirJson issues = FhirJson::array();
     for (const FhirRefusal& issue : one.issues)
       issues.push_back(issue_of(one.status >= 400 ? Severity::error : Severity::information, issue));
+    for (const std::string& warning : one.warnings)
+      issues.push_back(issue_of(Severity::warning, {200, "business-rule", warning, "patient_spelling", {}}));
     if (!issues.empty()) response["outcome"] = outcome_of(std::move(issues));
     const std::string resource = one.made && !request_.wants_no_body ? "\"resource\":" + one.made->text() + "," : "";
     return "{" + resource + "\"response\":" + text_of(response) + "}";

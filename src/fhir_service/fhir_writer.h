@@ -7,19 +7,13 @@
 
 namespace caduceus {
 
-// Whose records are posted. A name never says it: two patients may share one, and what is signed for the wrong one
-// stays in her chart. It can only speak against it, as on the doctor's own pages.
-struct PostedPatient {
-  Identity patient;
-  std::vector<roles::PatientNumber> numbers;  // by which the sender knows her
-};
+// Finds the one patient whom the resources are about: by a reference to a Patient here, by the patient's identifier in
+// this network, or by a number that came with earlier records. A name never says it, since two patients may share one.
+// Errors: none of these is there, or they name several.
+[[nodiscard]] FhirResult<Identity> whose_records(const FhirChart& chart, const std::vector<BundleEntry>& entries);
 
-// Finds the one patient whom the resources are about: by a reference to her Patient here, by her identifier in this
-// network, or by a number that came with records of hers before. Errors: none of these is there, or they name several.
-[[nodiscard]] FhirResult<PostedPatient> whose_records(const FhirChart& chart, const std::vector<BundleEntry>& entries);
-
-// Finds her by "Patient/4f…", as a file's X-Security-Context has it.
-[[nodiscard]] FhirResult<PostedPatient> whose_file(const FhirChart& chart, const std::string& reference);
+// Finds the patient by "Patient/4f…", as a file's X-Security-Context has it.
+[[nodiscard]] FhirResult<Identity> whose_file(const FhirChart& chart, const std::string& reference);
 
 // Answers a POST: a bundle, a resource, or a file. What was posted before is not written again. Errors: nothing was
 // written, and why.
@@ -34,6 +28,7 @@ struct PostedResource {
   unsigned status = 201;  // 200: it was there already, 202: signed, and waits for the hospital
   std::optional<ServedResource> made;
   std::vector<FhirRefusal> issues;
+  std::vector<std::string> warnings{};  // of what was written all the same
 };
 // Writes the entries that have a resource. Returns one answer an entry, in their order. `is_all_or_nothing`: one that
 // is refused refuses all.

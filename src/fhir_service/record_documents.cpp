@@ -1,14 +1,13 @@
 // Makes the resources that list a doctor's charts: a Patient for each whose card he was shown, and a record's
 // DocumentReference and Provenance.
 #include <algorithm>
-#include <fstream>
 
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
+#include "client/operation/chart_report.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_answer.h"
-#include "host/fhir/file.h"
 
 namespace caduceus {
 namespace {
@@ -37,10 +36,11 @@ void add_identifiers(ServedResource& patient, const std::vector<FhirJson>& ident
   patient.members = ",\"identifier\":" + text_of(all) + members_without(object, {"identifier"});
 }
 
-using State = ReadableRecord::State;
+using clinical::RecordStatus;
 
-std::string_view status_of(State state) {
-  return state == State::current ? "current" : state == State::replaced ? "superseded" : "entered-in-error";
+// R4 has no code for a status that is not known: the extension caduceus:status has.
+std::string_view status_of(RecordStatus status) {
+  return status == RecordStatus::corrected ? "superseded" : status == RecordStatus::withdrawn ? "entered-in-error" : "current";
 }
 
 // "h2:1.3"; a record that waits for its hospital has none.
@@ -49,9 +49,7 @@ std::string place_of_record(const ReadableRecord& record) {
 }
 
 std::optional<Identity> writer_of(const AgentView& view, const ReadableRecord& record) {
-  if (record.is_own) return view.doctor;
-  if (!record.fetched || !record.fetched->on_chain) return std::nullopt;
-  return record.fetched->on_chain->doctor;
+  return record.is_own ? view.doctor : record.writer;
 }
 
 FhirJson attachment_of(const AgentView& view, const ReadableRecord& record) {
@@ -99,22 +97,14 @@ std::vector<ServedResource> patients(const AgentView& view, const std::vector<Se
   return all;
 }
 
-std::string media_type_of_record(const std::filesystem::path& file) {
-  std::string beginning(4096, '\0');
-  std::ifstream in(file, std::ios::binary);
-  in.read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
-  beginning.resize(static_cast<std::size_t>(in.gcount()));
-  const std::string type = fhir::media_type_of(as_bytes(beginning), file);
-  return type == "application/json" && beginning.starts_with(R"({"resourceType":"Bundle")") ? "application/fhir+json" : type;
-}
-
 ServedResource document_reference(const AgentView& view, const ReadableRecord& record) {
   const std::string patient = patient_id(record.patient);
   FhirJson made{{"resourceType", "DocumentReference"}, {"id", record.id}};
   if (record.htxm) made["masterIdentifier"] = {{"system", "caduceus:record"}, {"value", to_hex(*record.htxm)}};
   if (record.place) made["identifier"] = list_of({{"system", "caduceus:place"}, {"value", place_of_record(record)}});
-  made["status"] = status_of(record.state);
-  made["docStatus"] = record.state == State::withdrawn ? "entered-in-error" : "final";
+  made["extension"] = list_of({{"url", "caduceus:status"}, {"valueCode", name_of(record.status)}});
+  made["status"] = status_of(record.status);
+  if (record.status != RecordStatus::unknown) made["docStatus"] = record.status == RecordStatus::withdrawn ? "entered-in-error" : "final";
   made["subject"] = reference_to("Patient", patient);
   made["date"] = instant_of(record.since);
   if (const auto writer = writer_of(view, record)) made["author"] = list_of(party_reference(*writer));

@@ -100,7 +100,8 @@ class RecordBundle {
       if (!found) return hers.contains(said) ? std::optional("Patient/" + origin_.patient) : std::nullopt;
       return std::optional((is_address ? origin_.base + "/" : "") + entries_[*found].type + "/" + ids_[*found]);
     });
-    ServedResource made{entry.type, ids_[i], origin_.patient, origin_.since, {}, {}, origin_of(entry.full_url, entry.resource)};
+    ServedResource made{entry.type,    ids_[i], origin_.patient, origin_.since, {}, {}, origin_of(entry.full_url, entry.resource),
+                        entry.position};
     constexpr std::string_view meta = "meta";
     const auto members = fhir::members_named(text, {&meta, 1});
     const std::string_view before = members && !members->empty() ? members->front().value : "{}";
@@ -165,6 +166,7 @@ std::vector<BundleEntry> entries_in(std::string_view bundle) {
   std::vector<BundleEntry> all;
   for (const std::string_view text : texts ? *texts : std::vector<std::string_view>()) {
     BundleEntry& entry = all.emplace_back();
+    entry.position = all.size() - 1;
     entry.full_url = text_member(text, "fullUrl");
     entry.resource = member_json(text, "resource");
     entry.type = text_member(entry.resource, "resourceType");

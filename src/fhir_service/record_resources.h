@@ -20,6 +20,7 @@ struct ServedResource {
   std::string meta;  // meta's members beside version and time, as JSON with a comma before each
   std::string members;  // all others, in the same way
   std::string origin;  // of what came in a record: origin_of() it
+  std::size_t position = 0;  // of its entry in that record
 
   // Returns what changes whenever the resource does.
   [[nodiscard]] std::string version() const;
@@ -41,6 +42,7 @@ struct BundleEntry {
   std::string_view resource;  // empty: it has none
   std::string type, id;  // the resource's
   std::string method, url;  // what it asks for, in a batch
+  std::size_t position = 0;
 };
 
 // Returns what an object has under this name, if that is a text.

@@ -201,8 +201,8 @@ void add_doctor_restore(const Command& doctor) {
 Pages<DoctorSession> doctor_pages() {
   Pages<DoctorSession> pages;
   pages.operations = doctor_operations();
-  pages.changes = {"sync",           "write",          "correct", "withdraw", "ask",        "fetch",
-                   "emergency open", "emergency read", "pin",     "backup",   "token make", "token revoke"};
+  pages.changes = {"sync", "write",  "correct",    "withdraw",    "ask", "fetch", "emergency open", "emergency read", "emergency refresh",
+                   "pin",  "backup", "token make", "token revoke"};
   pages.content = [](DoctorSession& session, const std::string& what) { return session.said(received_content(session, what)); };
   pages.is_content_here = true;
   pages.round = [](DoctorSession& session) { return session.said(sync_round(session)); };

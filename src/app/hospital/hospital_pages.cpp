@@ -41,8 +41,8 @@ Pages<Desk> desk_pages() {
   pages.operations = desk_operations();
   // These are for the hospital's operator alone.
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
-  pages.changes = {"hire",    "revoke", "reinstate", "reset-pin", "erase",  "answer",
-                   "readmit", "invite", "admit",     "expel",     "rotate", "take-over"};
+  pages.changes = {"hire",   "revoke", "reinstate", "reset-pin", "erase",     "answer",     "readmit",
+                   "invite", "admit",  "expel",     "rotate",    "take-over", "identifiers"};
   pages.round = look_around;
   return pages;
 }

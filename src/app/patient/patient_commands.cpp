@@ -43,7 +43,7 @@ Result<void> serve_patient(const ServeOptions<Wallet>& options) {
   const Welcome welcome{Role::patient, "card", start_patient, {operation("recover", "a lost wallet, by its code", "", recover_on_page)}};
   Pages<Wallet> pages;
   pages.operations = patient_operations();
-  pages.changes = {"visit", "sync", "grant", "deny", "revoke", "dispute", "biometrics enrol", "publish", "backup"};
+  pages.changes = {"visit", "sync", "grant", "deny", "revoke", "dispute", "biometrics enrol", "publish", "backup", "exclude", "include"};
   pages.content = [](Wallet& wallet, const std::string& what) { return wallet.said(content_of(wallet, what)); };
   pages.round = [](Wallet& wallet) { return wallet.said(sync_round(wallet)); };
   return serve_pages<Wallet>(options, welcome, pages, [json = options.json](const Result<Report>& done) { show_round(json, done); });

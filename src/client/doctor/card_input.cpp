@@ -6,6 +6,7 @@
 
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/person.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/store/public_file.h"
 
@@ -25,7 +26,7 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   std::vector<roles::Card> found;
   std::ranges::copy_if(all, std::back_inserter(found), [&](const roles::Card& card) {
     const auto name = view.get(roles::patient_names, card.patient.identity);
-    return name && roles::is_same_name(name->value, text);
+    return name && clinical::is_same_name(name->value, text);
   });
   if (!found.empty()) return found;
   std::string id = trimmed_id(text);

@@ -82,7 +82,7 @@ Result<void> receive_answer(DoctorSession& session, const AskInput& input, const
   report.add({"state", "", name_of(answer.state)})
       .add({"words", "", answer.words})
       .add({"grant", "", answer.grant ? nlohmann::json(to_hex(*answer.grant)) : nlohmann::json()})
-      .add({"records", "", to_json(reading.records)})
+      .add({"records", "", records_json(session, reading.records)})
       .add({"missing", "", to_json(reading.missing)});
   add_records(session, reading.records, report);
   const bool is_denied = answer.state == roles::AnswerState::denied;

@@ -3,14 +3,18 @@
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/card_input.h"
+#include "client/doctor/case_lists.h"
 #include "client/doctor/doctor_backing.h"
+#include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
+#include "client/operation/chart_report.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_names.h"
 #include "core/roles/emergency_reasons.h"
 #include "host/store/public_file.h"
@@ -66,9 +70,38 @@ std::string day_in(const std::string& title) {
   return is_date(first) ? first : "";
 }
 
-json entries_of(const roles::EmergencyCase& opened) {
+bool is_newer(const roles::EmergencyCase& opened, const IndexEntry& entry) {
+  const roles::CaseHospital* const hospital = hospital_of(opened, entry);
+  return hospital != nullptr && std::ranges::count(hospital->newer.items, entry.place) > 0;
+}
+
+json hospitals_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
   json all = json::array();
-  for (const IndexEntry* entry : roles::most_urgent_first(opened)) {
+  for (const HospitalStanding& one : standings_of(opened, session.language())) {
+    all.push_back({{"hospital", one.hospital},
+                   {"state", one.state},
+                   {"as_of", one.as_of == Time(0) ? json() : json(one.as_of.value())},
+                   {"text", one.coverage.text}});
+  }
+  return all;
+}
+
+// Names the records of the index that were corrected or withdrawn since. Their titles may be another patient's, and stay out.
+json ended_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  const roles::WriteSet view = session.step();
+  json all = json::array();
+  for (const IndexEntry& entry : opened.entries.items) {
+    const auto known = view.get(roles::known_statuses, {entry.hospital, entry.htxm});
+    if (!known || !has_ended(known->status.state)) continue;
+    all.push_back(
+        {{"hospital", entry.hospital.name.value}, {"place", to_text(entry.place)}, {"status", name_of(chart_status(known->status.state))}});
+  }
+  return all;
+}
+
+json entries_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  json all = json::array();
+  for (const IndexEntry* entry : live_entries(session.step(), opened)) {
     json keywords = json::array();
     for (const auto& keyword : entry->keywords.items) keywords.push_back(keyword.value);
     const std::string title = roles::title_of(*entry);
@@ -77,21 +110,43 @@ json entries_of(const roles::EmergencyCase& opened) {
                    {"htxm", to_hex(entry->htxm)},
                    {"title", title},
                    {"date", day_in(title)},
-                   {"keywords", std::move(keywords)}});
+                   {"keywords", std::move(keywords)},
+                   {"for_summary", is_for_summary(opened, *entry)},
+                   {"is_newer", is_newer(opened, *entry)}});
   }
   return all;
 }
 
-void say_entries(const roles::EmergencyCase& opened, Report& report) {
-  for (const IndexEntry* entry : roles::most_urgent_first(opened)) {
+void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, Report& report) {
+  for (const HospitalStanding& one : standings_of(opened, session.language())) report.say(one.coverage.text);
+  const std::vector<const IndexEntry*> live = live_entries(session.step(), opened);
+  if (const std::size_t ended = opened.entries.items.size() - live.size(); ended > 0)
+    report.say(session.say(Phrase::entries_ended, {std::to_string(ended)}));
+  for (const IndexEntry* entry : live) {
     std::string others;
     for (const auto& keyword : entry->keywords.items) {
       if (&keyword != &entry->keywords.items.front()) others += (others.empty() ? "" : "; ") + one_line(keyword.value);
     }
     const std::string first = entry->keywords.items.empty() ? "" : one_line(entry->keywords.items.front().value);
-    report.say("  " + entry->hospital.name.value + ":" + to_text(entry->place) + "  " + first);
+    report.say("  " + entry->hospital.name.value + ":" + to_text(entry->place) + "  " + first +
+               (is_newer(opened, *entry) ? "  (" + session.say(Phrase::entry_is_newer) + ")" : ""));
     if (!others.empty()) report.say("      " + others);
   }
+}
+
+// Asks the hospitals for their lists, and reports the case with them.
+Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened) {
+  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened));
+  const std::string id = to_hex(opened.htxu());
+  Report report{{"case", "", id},
+                {"htxu", "", id},
+                {"entries", "", entries_of(session, opened)},
+                {"ended", "", ended_of(session, opened)},
+                {"hospitals", "", hospitals_of(session, opened)}};
+  report.troubles = std::move(troubles);
+  report.say(session.say(Phrase::case_line, {id}));
+  say_entries(session, opened, report);
+  return report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
 }
 
 json comparison_of(const MatchingReport& matching) {
@@ -111,15 +166,24 @@ Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
   }
   TRY(const PinOptions pin, input.pin.confirming(session));
   MatchingReport matching;
-  TRY(const roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin, matching));
-  const std::string id = to_hex(opened.htxu());
-  Report report{{"case", "", id}, {"htxu", "", id}, {"entries", "", entries_of(opened)}};
+  TRY(roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin, matching));
+  TRY(Report report, listed_case(session, opened));
   if (!matching.quorum.empty()) report.add({"comparison", "", comparison_of(matching)});
-  report.troubles = matching.lies;
-  report.say(session.say(Phrase::case_line, {id}));
-  say_entries(opened, report);
-  report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
+  report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
   return report;
+}
+
+struct RefreshInput {
+  std::string of_case;
+
+  void declare(const Command& command) {
+    command.add_option("--case", of_case, "what emergency open gave; its beginning is enough").required();
+  }
+};
+Result<Report> refresh_case(DoctorSession& session, const RefreshInput& input) {
+  TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
+  if (distance(opened.terms.ts3, session.now()) > emergency_life) return session.fail(Phrase::list_expired);
+  return listed_case(session, opened);
 }
 
 // Returns the cases whose index was opened, the newest first.
@@ -147,24 +211,16 @@ Result<Report> cases(DoctorSession& session, const OfflineInput& /*input*/) {
                    {"reason", one.terms.reason},
                    {"opened", opened.value()},
                    {"until", until.value()},
-                   {"entries", entries_of(one)}});
+                   {"entries", entries_of(session, one)},
+                   {"ended", ended_of(session, one)},
+                   {"hospitals", hospitals_of(session, one)}});
     const std::string whose = name ? one_line(name->value) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
     report.say(session.say(Phrase::open_case_line, {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
-    say_entries(one, report);
+    say_entries(session, one, report);
   }
   if (all.empty()) report.say(session.say(Phrase::nothing_here));
   report.add({"cases", "", std::move(all)});
   return report;
-}
-
-Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text) {
-  std::vector<roles::EmergencyCase> all = open_cases(session);
-  std::vector<TransactionHash> known;
-  known.reserve(all.size());
-  for (const roles::EmergencyCase& one : all) known.push_back(one.htxu());
-  const auto id = choose_id(text, known);
-  if (!id) return session.refused(session.say(Phrase::the_case, {one_line(text)}), Reject::request_unknown);
-  return std::move(all[static_cast<std::size_t>(std::ranges::find(known, *id) - known.begin())]);
 }
 
 // Adds the places of "h2:1.1,H3:2.4", with white space anywhere.
@@ -192,7 +248,8 @@ bool has(std::string_view text, std::string_view part) {
 Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, const roles::EmergencyCase& opened) {
   PlacesByHospital wanted;
   for (const std::string& text : input.records) TRY_VOID(add_named(session, trimmed_id(text) + ",", wanted));
-  for (const IndexEntry& entry : opened.entries.items) {
+  for (const IndexEntry* const live : live_entries(session.step(), opened)) {
+    const IndexEntry& entry = *live;
     const bool is_meant =
         input.all || std::ranges::any_of(input.keywords, [&](const std::string& word) {
           return !word.empty() && std::ranges::any_of(entry.keywords.items, [&](const auto& one) { return has(one.value, word); });
@@ -215,28 +272,38 @@ Result<Report> read_records(DoctorSession& session, const ReadInput& input) {
   TRY(const PlacesByHospital wanted, choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
   TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));
-  const EmergencySummary summary = summary_of(reading.records);
   json requests = json::array();
   for (const TransactionHash& htxu : reading.htxus) requests.push_back(to_hex(htxu));
-  Report report{{"records", "", to_json(reading.records)},
+  Report report{{"records", "", records_json(session, reading.records)},
                 {"missing", "", to_json(reading.missing)},
-                {"summary", "", to_json(summary)},
+                {"hospitals", "", hospitals_of(session, opened)},
                 {"htxu", "", std::move(requests)}};
-  if (!reading.records.empty()) {
-    add_summary(session, summary, report);
-    add_records(session, reading.records, report);
-  }
+  add_chart(chart_of(session, opened), report);
+  report.say("");
+  add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
   return report;
 }
 
 }  // namespace
 
+Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text) {
+  std::vector<roles::EmergencyCase> all = open_cases(session);
+  std::vector<TransactionHash> known;
+  known.reserve(all.size());
+  for (const roles::EmergencyCase& one : all) known.push_back(one.htxu());
+  const auto id = choose_id(text, known);
+  if (!id) return session.refused(session.say(Phrase::the_case, {one_line(text)}), Reject::request_unknown);
+  return std::move(all[static_cast<std::size_t>(std::ranges::find(known, *id) - known.begin())]);
+}
+
 void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation("emergency open", "open the patient's index with a scan of her",
                             "doctor emergency open --dir dr-lee --patient card --scan scan --reason unconscious", open_index));
   table.push_back(
       operation("emergency cases", "the indexes that are open, and which records they name", "doctor emergency cases --dir dr-lee", cases));
+  table.push_back(operation("emergency refresh", "ask the patient's hospitals again for records that the index lacks",
+                            "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
   table.push_back(operation("emergency read", "read records that the index names: a summary first, then the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
 }

@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/record_statuses.h"
 #include "client/network/light_session.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
@@ -29,7 +30,8 @@ Result<roles::ReceivedGrant> grant_of(DoctorSession& session, const roles::Grant
 Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant& grant, roles::GrantFetch& fetch,
                              const std::filesystem::path& out) {
   const Policy& policy = grant.content.grant.policy;
-  RecordsRequest request{policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a); }};
+  RecordsRequest request{
+      policy.patient, policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a); }};
   for (const RecordPlace& place : fetch.requester.request().records.items) request.wanted.push_back({place, title_of(grant, place), {}});
   TRY(std::vector<ReceivedRecords> all, ask_hospitals(session, {std::move(request)}, out));
   ReceivedRecords& received = all.front();
@@ -189,7 +191,9 @@ Result<std::optional<RecordPlaces>> places_of(const DoctorSession& session, cons
 
 // Ends a report with what was read. `is_kept`: it lay in the folder already.
 Report with_reading(const DoctorSession& session, const Reading& reading, bool is_kept, Report report) {
-  report.add({"records", "", to_json(reading.records)}).add({"missing", "", to_json(reading.missing)}).add({"kept", "", is_kept});
+  report.add({"records", "", records_json(session, reading.records)})
+      .add({"missing", "", to_json(reading.missing)})
+      .add({"kept", "", is_kept});
   if (is_kept) report.say(session.say(Phrase::lies_here_already));
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
@@ -220,7 +224,15 @@ Result<Report> fetch(DoctorSession& session, const FetchInput& input) {
   if (input.again) return repeat(session, input, id, std::move(report));
   TRY(const auto places, places_of(session, input, id));
   TRY(const auto before, look_in_folder(session, input, id, places));
-  if (before) return with_reading(session, *before, true, std::move(report));
+  if (before) {
+    const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
+    std::vector<TransactionHash> hashes;
+    for (const FetchedRecord& one : before->records) hashes.push_back(one.file.htxm);
+    if (const auto asked = ask_statuses(session, policy.hospital, policy.patient, hashes); !asked) {
+      report.troubles.push_back(session.say(Phrase::statuses_not_asked, {policy.hospital.name.value, session.say(asked.error())}));
+    }
+    return with_reading(session, *before, true, std::move(report));
+  }
   TRY(const Reading reading, fetch_granted(session, id, places, input.out));
   return with_reading(session, reading, false, std::move(report));
 }

@@ -51,6 +51,9 @@ struct MatchingReport {
 [[nodiscard]] Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
                                                      const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report);
 
+// Finds an open case by the beginning of its id. Errors: there is none, or there are several.
+[[nodiscard]] Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text);
+
 using PlacesByHospital = std::map<Identity, std::vector<RecordPlace>>;
 // Reads records of a case. Each hospital's are backed first, one after another; then all hospitals are asked at once.
 // Failure: the folder cannot be made, the disk fails.

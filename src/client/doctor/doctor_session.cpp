@@ -10,9 +10,6 @@
 namespace caduceus {
 namespace {
 
-// Table 57 has accounts of hospitals as SUP proved them: keys, and the hospital itself.
-constexpr roles::Table<Identity, roles::Party> proven_accounts{57};
-
 std::optional<std::uint32_t> parse_number(std::string_view text) {
   std::uint32_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -75,13 +72,13 @@ Checked<void> DoctorSession::check_record(const Bytes32& record, const Identity&
 
 Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
   if (const auto kept = accounts_.find(identity); kept != accounts_.end()) return kept->second;
-  const auto proven = step().get(proven_accounts, identity);
+  const auto proven = step().get(roles::proven_accounts, identity);
   if (proven) return accounts_.emplace(identity, MemberAccount{proven->key, proven->sealing, proven->relay}).first->second;
   TRY(const auto known, chains_.sup().account(identity));
   if (!known.value) return fail(Phrase::no_account_on_sup, {to_string(identity)});
   const MemberAccount& account = *known.value;
   roles::WriteSet change = step();
-  change.put(proven_accounts, identity, {account.key, account.sealing_key, account.hospital});
+  change.put(roles::proven_accounts, identity, {account.key, account.sealing_key, account.hospital});
   TRY_VOID(write(change));
   return accounts_.emplace(identity, account).first->second;
 }

@@ -61,6 +61,8 @@ class DoctorSession final : public Session {
   // and not counted.
   [[nodiscard]] Result<std::size_t> collect();
 
+  Time statuses_asked;  // when a round of sync last looked for statuses that are out of date
+
  private:
   DoctorSession(std::filesystem::path folder, const SecretBytes& passphrase, Language language, ChainReader chains, SignedLicence licence);
   // Adds to the step what a letter changes. Returns whether it was taken.

@@ -6,6 +6,7 @@
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/record_statuses.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
@@ -78,6 +79,17 @@ Result<Report> status(DoctorSession& session, const OfflineInput& input) {
   return report;
 }
 
+// Letters bring news of corrections at once. Asking makes up for those that were lost, or expired while the agent was off.
+std::vector<std::string> refresh_old_statuses(DoctorSession& session) {
+  constexpr std::uint64_t pause = 600'000, a_day = 86'400'000;  // ms
+  const Time now = session.now();
+  if (distance(session.statuses_asked, now) < pause) return {};
+  session.statuses_asked = now;
+  const TokenTerms everybody;
+  return refresh_statuses(session, readable_records(session.step(), {session.self().hospital(), written_folder(session), everybody, now}),
+                          Time(now.value() - a_day));
+}
+
 Result<Report> sync(DoctorSession& session, const NoInput& /*input*/) { return sync_round(session); }
 
 }  // namespace
@@ -105,11 +117,13 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 Result<Report> sync_round(DoctorSession& session) {
   TRY(const std::size_t letters, session.collect());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
+  const std::vector<std::string> troubles = refresh_old_statuses(session);
   const roles::WriteSet view = session.step();
   Report report{{"letters", session.say(Phrase::letters), letters},
                 {"grants", session.say(Phrase::grants_in_force), roles::grants_in_force(view, session.now())},
                 {"deliveries", "", roles::pending_deliveries(view).size()},
                 {"unsent", "", roles::doctor_letters(view).size()}};
+  report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {
     if (!one) report.missing += (report.missing.empty() ? "" : "; ") + session.say(one.error());
   }

@@ -43,8 +43,9 @@ Result<Report> write_for_patient(DoctorSession& session, const WriteInput& input
   Report report;
   deliver_first(session, report, any_size);
   const ImportedFiles files(session);
-  TRY(const Sources sources, read_sources(session, input.sources, Purpose::write));
-  TRY(const Chart chart, open_chart(session, input.chart, sources.records));
+  TRY(Chart chart, find_chart(session, input.chart));
+  TRY(const Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
+  TRY_VOID(open_chart(session, chart, sources, input.chart.is_sure));
   TRY(json records, write_records(session, chart, sources.records, input.again ? Repeats::written : Repeats::left_out));
   add_written(session, chart, std::move(records), report);
   // What is left out of a chart has to be known to who writes it. Who made an import was told by that.
@@ -183,13 +184,13 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
   return found;
 }
 
-Result<void> write_instead(DoctorSession& session, const ChartInput& input, const Replaced& replaced, RecordSource source, bool withdraws,
-                           Report& report) {
-  source.note.replaces = replaced.htxm;
-  source.note.withdraws = withdraws;
-  const std::array sources{std::move(source)};
-  TRY(const Chart chart, open_chart(session, input, sources));
-  TRY(json records, write_records(session, chart, sources, Repeats::written));
+// REQUIRES: there is one record.
+Result<void> write_instead(DoctorSession& session, Chart& chart, const Replaced& replaced, Sources sources, bool is_sure, Report& report) {
+  roles::RecordNote& note = sources.records.front().note;
+  note.replaces = replaced.htxm;
+  const bool withdraws = note.withdraws;
+  TRY_VOID(open_chart(session, chart, sources, is_sure));
+  TRY(json records, write_records(session, chart, sources.records, Repeats::written));
   records[0][withdraws ? "withdraws" : "replaces"] = replaced.place;
   add_written(session, chart, std::move(records), report);
   return {};
@@ -201,9 +202,10 @@ Result<Report> correct_record(DoctorSession& session, const CorrectInput& input)
   deliver_first(session, report, any_size);
   TRY(const Replaced replaced, find_replaced(session, input));
   const ImportedFiles files(session);
-  TRY(Sources sources, read_sources(session, input.sources, Purpose::write));
+  TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));
+  TRY(Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
   if (sources.records.size() != 1) return session.fail(Phrase::one_record_only, {std::to_string(sources.records.size())});
-  TRY_VOID(write_instead(session, input.chart, replaced, std::move(sources.records.front()), false, report));
+  TRY_VOID(write_instead(session, chart, replaced, std::move(sources), input.chart.is_sure, report));
   return report;
 }
 
@@ -221,7 +223,9 @@ Result<Report> withdraw(DoctorSession& session, const WithdrawInput& input) {
   TRY_VOID(write_durably(file, as_bytes(text), IfExists::replace));
   TRY(const fhir::Emr emr, fhir::import_file(file));
   const std::string title = shown_text(session.say(Phrase::withdrawal_title, {replaced.place, reason}), 256);
-  TRY_VOID(write_instead(session, input.chart, replaced, {file, title, "", emr.media_type, "", {}}, true, report));
+  TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));
+  const RecordSource withdrawal{file, title, "", emr.media_type, "", {{}, {}, true}};
+  TRY_VOID(write_instead(session, chart, replaced, {{withdrawal}, {}}, input.chart.is_sure, report));
   return report;
 }
 

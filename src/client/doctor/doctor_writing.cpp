@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/network/light_session.h"
 #include "core/base/shown_text.h"
@@ -36,12 +37,6 @@ Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& 
 }
 
 using nlohmann::json;
-
-std::string joined(const std::vector<std::string>& names) {
-  std::string all;
-  for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-  return all;
-}
 
 // Reads the file once, for the hash that is signed and for the one by which the agent knows the bytes again.
 Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& source, const Secret<Bytes32>& digest_salt) {
@@ -104,10 +99,17 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   auto slot = take_slot(session);
   if (!slot) return session.fail(Phrase::nothing_signed, {session.say(slot.error())});
   roles::WriteSet change = session.step();
-  roles::PendingDelivery pending = roles::sign_delivery(change, session.self(), chart.patient, std::move(drafts), *std::move(slot),
+  roles::PendingDelivery pending = roles::sign_delivery(change, session.self(), chart.patient(), std::move(drafts), *std::move(slot),
                                                         session.now(), session.random(), std::move(notes));
   roles::remember_signed(change, session.self(), pending, digests);
-  if (!chart.name.empty()) change.put(roles::patient_names, chart.patient, {chart.name});
+  const auto hashes = record_hashes(session.self().hospital(), pending.deliver.group.group);
+  for (std::size_t i = 0; i < fresh.size(); ++i) {
+    const RecordSource& source = *fresh[i].source;
+    if (source.note.replaces) roles::forget_facts(change, chart.patient(), *source.note.replaces);
+    // Records that were written against a warning teach nothing about the patient.
+    const auto facts = chart.judged.refusal.empty() ? facts_in(source.subjects) : std::nullopt;
+    if (facts) roles::learn_facts(change, chart.patient(), hashes[i], *facts);
+  }
   TRY_VOID(session.write(change));
   return pending;
 }
@@ -140,40 +142,60 @@ void ChartInput::declare(const Command& command) {
   command.add_flag("--yes", is_sure, "write them although the names in the records speak against this card");
 }
 
-std::vector<std::string> names_in(std::span<const RecordSource> sources) {
-  std::vector<std::string> names;
-  for (const RecordSource& source : sources) {
-    const auto is_hers = [&](const std::string& name) { return roles::is_same_name(name, source.patient); };
-    if (!source.patient.empty() && std::ranges::none_of(names, is_hers)) names.push_back(source.patient);
-  }
-  return names;
-}
-
-std::string contradiction(const Session& session, const std::vector<std::string>& names, const std::string& known) {
-  if (names.size() > 1) return session.say(Phrase::several_patients, {joined(names)});
-  const bool is_other = !names.empty() && !known.empty() && !roles::is_same_name(names.front(), known);
-  return is_other ? session.say(Phrase::other_patient, {names.front(), known}) : "";
-}
-
-Result<Chart> open_chart(DoctorSession& session, const ChartInput& input, std::span<const RecordSource> sources) {
+Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const std::optional<TransactionHash>& replaced) {
   TRY(const roles::Card card, input.patient.read(session));
-  roles::WriteSet met = session.step();
-  if (const auto good = roles::meet(met, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
+  const Identity& patient = card.patient.identity;
   const std::string given = one_line(input.patient_name);
   if (given.size() > 256) return session.fail(Phrase::text_too_long, {"--patient-name", "256"});
-  Chart chart{card.patient.identity, given};
-  if (const auto known = met.get(roles::patient_names, chart.patient); known && given.empty()) chart.name = known->value;
-  const std::vector<std::string> names = names_in(sources);
-  if (const std::string why = contradiction(session, names, chart.name); !why.empty() && !input.is_sure) return failure(why);
-  // A name from the records is remembered when they are signed, and one that was given at once.
-  if (!given.empty()) met.put(roles::patient_names, chart.patient, {given});
-  if (chart.name.empty() && names.size() == 1) chart.name = names.front();
-  TRY_VOID(session.write(met));
+  ask_register(session, patient);
+  roles::WriteSet view = session.step();  // which is not written
+  if (const auto good = roles::meet(view, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
+  if (replaced) roles::forget_facts(view, patient, *replaced);
+  Chart chart{card, known_patient(view, patient), "", given};
+  clinical::Person& person = chart.known.person;
+  if (!given.empty()) person.names = {given};
+  if (person.birth_date.empty() && roles::facts_of(view, patient).empty()) {
+    // The doctor may have read the patient's records without having written any.
+    std::vector<ReadableRecord> records = readable_records(session, patient);
+    std::erase_if(records, [&](const ReadableRecord& one) { return replaced && one.htxm == replaced; });
+    const DoctorChart read = chart_of(std::move(records), session.language(), session.now());
+    person.birth_date = read.chart.patient.birth_date;
+    person.sex = read.chart.patient.sex;
+    if (person.names.empty()) person.names = read.chart.patient.names;
+  }
+  chart.name = person.name();
   return chart;
 }
 
+fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart) {
+  return [&](const clinical::Person& seen) { return chart.known.match(session.step(), seen); };
+}
+
+void judge_sources(const DoctorSession& session, Chart& chart, const Sources& sources) {
+  std::vector<clinical::Person> subjects;
+  for (const RecordSource& source : sources.records) {
+    for (const clinical::Person& one : source.subjects) {
+      if (std::ranges::find(subjects, one) == subjects.end()) subjects.push_back(one);
+    }
+  }
+  Judgement& judged = chart.judged = judge(session.step(), chart.known, subjects, session.language());
+  const bool is_guess = !judged.is_recognised && judged.names.empty() && std::ranges::any_of(sources.left_out, &LeftOut::is_of_stranger);
+  if (is_guess && judged.refusal.empty()) judged.refusal = session.say(Phrase::records_of_strangers);
+}
+
+Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sources, bool is_sure) {
+  judge_sources(session, chart, sources);
+  if (!chart.judged.refusal.empty() && !is_sure) return session.fail(Phrase::records_override, {chart.judged.refusal});
+  roles::WriteSet met = session.step();
+  if (const auto good = roles::meet(met, session.self(), chart.card); !good) return session.refused(Phrase::the_card, good.error());
+  // A name from the records is remembered when they are signed, and one that was given at once.
+  if (!chart.given_name.empty()) met.put(roles::patient_names, chart.patient(), {chart.given_name});
+  if (chart.name.empty() && chart.judged.refusal.empty() && !chart.judged.names.empty()) chart.name = chart.judged.names.front();
+  return session.write(met);
+}
+
 std::string whom(const Session& session, const Chart& chart) {
-  const std::string card = to_string(chart.patient);
+  const std::string card = to_string(chart.patient());
   return chart.name.empty() ? session.say(Phrase::writes_for_nameless, {card}) : session.say(Phrase::writes_for, {chart.name, card});
 }
 
@@ -196,7 +218,7 @@ Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Id
 }
 
 Result<json> write_records(DoctorSession& session, const Chart& chart, std::span<const RecordSource> sources, Repeats repeats) {
-  TRY(std::vector<PlannedRecord> all, plan_records(session, chart.patient, sources, repeats));
+  TRY(std::vector<PlannedRecord> all, plan_records(session, chart.patient(), sources, repeats));
   json records = json::array();
   std::vector<PlannedRecord> fresh;
   std::vector<std::size_t> lines;  // where in the list the fresh ones stand
@@ -222,6 +244,7 @@ Result<json> write_records(DoctorSession& session, const Chart& chart, std::span
 void add_written(const DoctorSession& session, const Chart& chart, json records, Report& report) {
   json batch;
   report.say(whom(session, chart));
+  report.troubles.insert(report.troubles.end(), chart.judged.warnings.begin(), chart.judged.warnings.end());
   for (const json& record : records) {
     const std::string place = record["place"].is_null() ? "" : record["place"].get<std::string>();
     const bool is_before = record.contains("before");
@@ -232,8 +255,9 @@ void add_written(const DoctorSession& session, const Chart& chart, json records,
     report.say(is_before ? session.say(Phrase::written_before, {shown, title}) : (shown + "  ").append(title));
   }
   report.add({"batch", "", std::move(batch)});
-  report.add({"patient", "", to_string(chart.patient)});
+  report.add({"patient", "", to_string(chart.patient())});
   report.add({"name", "", chart.name});
+  report.add({"warnings", "", chart.judged.warnings});
   report.add({"records", "", std::move(records)});
 }
 

@@ -8,6 +8,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
+#include "client/doctor/known_patient.h"
 #include "client/operation/operation.h"
 #include "core/crypto/one_time_string.h"
 #include "core/roles/doctor/doctor_deliveries.h"
@@ -27,6 +28,7 @@ struct RecordSource {
   std::string media_type;
   std::string patient;  // her name, if the file says it
   roles::RecordNote note;
+  std::vector<clinical::Person> subjects{};
 };
 // What gives no record: a resource, or a whole file.
 struct LeftOut {
@@ -34,6 +36,7 @@ struct LeftOut {
   std::optional<std::uint64_t> entry;  // the resource's place in the file, from 0; none for a whole file
   std::string resource;  // "Condition/8a2f…"
   std::string why;  // a sentence for people
+  bool is_of_stranger = false;  // it is about another patient than the rest of its file
 
   [[nodiscard]] std::string in_words(const Session& session) const;
 };
@@ -68,8 +71,10 @@ class ImportedFiles {
 enum class Purpose : std::uint8_t { write, check };
 // Reads an import's folder, or imports the files first. Errors: it is no such folder, or has no record of a chosen
 // number; to write, also a file that gives no record, or no records at all.
+// Of a file about several people, the import takes what is about the one whom `recognise` knows.
 // REQUIRES: ImportedFiles outlive the records.
-[[nodiscard]] Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose);
+[[nodiscard]] Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose,
+                                           const fhir::Recognise& recognise);
 
 // The patient for whom records are written.
 struct ChartInput {
@@ -80,17 +85,24 @@ struct ChartInput {
   void declare(const Command& command);
 };
 struct Chart {
-  Identity patient;
+  roles::Card card;
+  KnownPatient known;
   std::string name;  // as the agent knows it after the operation; empty when nobody said it
+  std::string given_name;  // by --patient-name
+  Judgement judged{};
+
+  [[nodiscard]] const Identity& patient() const { return known.identity; }
 };
-// Returns the names in the records, each person's once.
-[[nodiscard]] std::vector<std::string> names_in(std::span<const RecordSource> sources);
-// Says why records with these names may not belong to a card that is known to be of `known`. Empty: nothing speaks
-// against it.
-[[nodiscard]] std::string contradiction(const Session& session, const std::vector<std::string>& names, const std::string& known);
-// Meets the card's owner, and holds the names in the records against hers. Errors: the card is refused, or the names
-// speak against it and nobody said --yes.
-[[nodiscard]] Result<Chart> open_chart(DoctorSession& session, const ChartInput& input, std::span<const RecordSource> sources);
+// Reads the card, and gathers what is known of its owner; a record that is about to be replaced does not count. Nothing
+// is written. Errors: the card is refused.
+[[nodiscard]] Result<Chart> find_chart(DoctorSession& session, const ChartInput& input,
+                                       const std::optional<TransactionHash>& replaced = {});
+// Returns what tells an import who the chart's patient is. REQUIRES: both outlive it.
+[[nodiscard]] fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart);
+// Judges whether the records are the patient's, and notes it in the chart.
+void judge_sources(const DoctorSession& session, Chart& chart, const Sources& sources);
+// Judges the records, and meets the card's owner. Errors: something speaks against them, and nobody said --yes.
+[[nodiscard]] Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sources, bool is_sure);
 // "for Ann Lee (patient:d077…)"
 [[nodiscard]] std::string whom(const Session& session, const Chart& chart);
 

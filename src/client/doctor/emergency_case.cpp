@@ -6,6 +6,7 @@
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus {
@@ -29,7 +30,7 @@ Result<SecretBytes> keyslot_from(DoctorSession& session, const roles::EmergencyC
   const auto requester = roles::ask_keyslot(session.self(), opened, holder, session.now(), session.random());
   if (!requester) return session.refused(session.say(Phrase::the_request), requester.error());
   const SealedTo sealed = roles::seal_request(requester->request(), account.sealing_key, session.random());
-  TRY(const roles::RecordResponse response, ask_until_committed(session.hospitals(), holder, sealed));
+  TRY(const roles::RecordResponse response, ask_until_committed(session.hospitals(), holder, roles::AskRecords{sealed}));
   const auto* const answer = std::get_if<Answer>(&response);
   if (answer == nullptr) return RecordsClient::unexpected(holder, response);
   auto slot = requester->open_keyslot(session.self().keys, *answer);
@@ -58,7 +59,36 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   return failure(troubles);
 }
 
-// Returns all of the patient's entries. Their ids follow from the vault key; gaps are entries that she deleted.
+// Returns the hospitals that have an entry of their own. Its id follows from the vault key and the hospital, so each
+// one that is or was a member is looked up.
+Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session, LightSession& med, const VaultKey& vault,
+                                                          const Identity& account) {
+  session.chains().look_for_epochs();
+  const CommitteeChain committees = session.chains().committees();
+  std::map<Identity, std::uint64_t> asked;
+  for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
+    for (const Seat& seat : committees.at(epoch).seats) {
+      const Bytes key = med::index_entry_key(account.name.value, roles::hospital_entry_id(vault, seat.hospital));
+      if (!asked.contains(seat.hospital))
+        asked.emplace(seat.hospital, med.node().look_up(med::StateKey::storage(med::emr_index_name, key)));
+    }
+  }
+  const Bytes32 index = decode<Bytes32>(from_hex(account.name.value).value_or(Bytes())).value_or(Bytes32{});
+  std::vector<roles::CaseHospital> all;
+  for (const auto& [hospital, look_up] : asked) {
+    TRY(const auto answer, med.wait_for(look_up));
+    const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+    const auto sealed = value ? decode<SealedEntry>(*value) : reject(Reject::record_unknown);
+    auto entry = sealed ? open_entry(vault, index, *sealed) : tl::unexpected(sealed.error());
+    if (!entry) continue;
+    roles::CaseHospital& one = all.emplace_back();
+    one.hospital = hospital;
+    one.token = std::move(entry->token);
+  }
+  return all;
+}
+
+// Returns the entries of all the patient's records. Their ids follow from the vault key; gaps are entries that she deleted.
 Result<std::vector<IndexEntry>> index_entries(const DoctorSession& session, LightSession& med, const VaultKey& vault,
                                               const Identity& account, std::uint32_t count) {
   constexpr std::uint32_t at_once = 32, longest_gap = 128;
@@ -101,7 +131,7 @@ class CaseReader {
   CaseReader(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out, const PinOptions& pin)
       : session_(session), opened_(opened), out_(out), pin_(pin) {}
 
-  // Takes over only what the index has: nothing else can be asked for.
+  // Takes over only what the case has: nothing else can be asked for.
   std::vector<Group> grouped(const PlacesByHospital& wanted) {
     std::vector<Group> groups;
     for (const auto& [hospital, places] : wanted) {
@@ -110,6 +140,11 @@ class CaseReader {
         if (entry_at(hospital, place) == nullptr) {
           add_missing({hospital, {place}}, session_.refused(name_of(hospital, place), Reject::record_unknown).value().message,
                       name(Reject::record_unknown));
+          continue;
+        }
+        const auto known = session_.step().get(roles::known_statuses, {hospital, entry_at(hospital, place)->htxm});
+        if (known && known->status.state == roles::RecordState::withdrawn) {
+          reading_.missing.push_back(withdrawn_record(session_, hospital, place));
           continue;
         }
         if (group.places.size() == most_records_at_once) groups.push_back(std::exchange(group, {hospital, {}}));
@@ -232,7 +267,8 @@ class CaseReader {
     CHECK(asked->has_value());
     const IdentityKeys& keys = session_.self().keys;
     const Identity& hospital = reading.scope.hospital;
-    RecordsRequest request{hospital, *sealed, {}, [asked, &keys](const G1& t_a) { return (*asked)->requester.record_keys(keys, t_a); }};
+    RecordsRequest request{
+        opened_.patient, hospital, *sealed, {}, [asked, &keys](const G1& t_a) { return (*asked)->requester.record_keys(keys, t_a); }};
     for (std::size_t i = 0; i < reading.records.items.size(); ++i) {
       const RecordPlace& place = reading.scope.records.items[i];
       request.wanted.push_back({place, title_at(hospital, place), reading.records.items[i]});
@@ -262,7 +298,10 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& p
     TRY(vault, open_by_helpers(session, wanted));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
-  TRY(opened.entries.items, index_entries(session, *med, vault->key, account, record.entries));
+  TRY(std::vector<roles::CaseHospital> hospitals, linked_hospitals(session, *med, vault->key, account));
+  const std::uint32_t of_records = record.entries - std::min(record.entries, static_cast<std::uint32_t>(hospitals.size()));
+  opened.hospitals.value.emplace().items = std::move(hospitals);
+  TRY(opened.entries.items, index_entries(session, *med, vault->key, account, of_records));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
   roles::note_access(change, opened.terms.ts3,

@@ -75,13 +75,17 @@ constexpr std::size_t most_title = 160, most_keyword = 64, most_keywords = 64;
 std::string in_english(Phrase phrase, std::initializer_list<std::string> with = {}) { return say(Language::english, phrase, with); }
 
 // Imports a file's FHIR. Nothing: there is none in it.
-Result<std::optional<fhir::ImportedBundle>> import_fhir(const Session& session, const std::filesystem::path& file) {
+Result<std::optional<fhir::ImportedBundle>> import_fhir(const Session& session, const std::filesystem::path& file,
+                                                        const fhir::Recognise& recognise) {
   constexpr std::size_t every = 500;
   if (std::error_code ignored; std::filesystem::file_size(file, ignored) > fhir::most_bundle_size) return std::nullopt;
   TRY(const SecretBytes bytes, read_whole(file, fhir::most_bundle_size));
-  auto imported = fhir::import_json(bytes.expose(), [&](std::size_t done, std::size_t all) {
-    if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
-  });
+  auto imported = fhir::import_json(
+      bytes.expose(),
+      [&](std::size_t done, std::size_t all) {
+        if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
+      },
+      recognise);
   if (!imported) return failure(in_english(Phrase::import_cannot, {file.string(), imported.error().message}));
   return imported;
 }
@@ -242,11 +246,12 @@ Result<std::vector<std::filesystem::path>> files_in(const Session& session, cons
   return files;
 }
 
-Result<Imported> import_file(const Session& session, const std::filesystem::path& file, const EmrWords& words, EmrFolder& folder) {
+Result<Imported> import_file(const Session& session, const std::filesystem::path& file, const EmrWords& words, EmrFolder& folder,
+                             const fhir::Recognise& recognise) {
   TRY(fhir::Emr emr, fhir::import_file(file));
   std::optional<fhir::ImportedBundle> bundle;
   if (emr.media_type == "application/json") {
-    TRY(bundle, import_fhir(session, file));
+    TRY(bundle, import_fhir(session, file, recognise));
   }
   const std::string name = shown_text(file.string(), 200) + ": ";
   if (!bundle) {

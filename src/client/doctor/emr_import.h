@@ -82,7 +82,7 @@ struct Imported {
 // Adds a file's records to the folder. Errors, in English (import_in_words()): the file gives no record, and nothing
 // was added; or the words are for a file that has its own.
 [[nodiscard]] Result<Imported> import_file(const Session& session, const std::filesystem::path& file, const EmrWords& words,
-                                           EmrFolder& folder);
+                                           EmrFolder& folder, const fhir::Recognise& recognise = {});
 
 // "1 record", "2 records"
 [[nodiscard]] std::string counted_records(const Session& session, std::size_t count);

@@ -5,9 +5,11 @@
 #include <thread>
 
 #include "client/doctor/received_content.h"
+#include "client/doctor/record_statuses.h"
 #include "client/network/light_session.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
+#include "core/roles/doctor/doctor_statuses.h"
 #include "host/store/large_file.h"
 
 namespace caduceus {
@@ -88,7 +90,7 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
 
 Talk talk_to(RecordsClient& hospital, const RecordsRequest& request, const std::filesystem::path& out) {
   Talk talk;
-  auto response = ask_until_committed(hospital, request.hospital, request.sealed);
+  auto response = ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
   if (!response) {
     talk.silence = response.error();
     return talk;
@@ -143,10 +145,28 @@ class Receiver {
       received.is_cut = received.is_cut || lost.reason == MissingRecord::no_answer;
       received.missing.push_back({request.hospital, request.wanted[i].place, request.wanted[i].title, session_.say(lost.why), lost.reason});
     }
+    if (!received.is_cut) add_statuses(request, received);
     return received;
   }
 
  private:
+  // An emergency gets a withdrawn record as one that is not there, and only its status says why.
+  void add_statuses(const RecordsRequest& request, ReceivedRecords& received) {
+    std::vector<TransactionHash> hashes;
+    for (const FetchedRecord& one : received.records) hashes.push_back(one.file.htxm);
+    std::vector<std::pair<MissingRecord*, TransactionHash>> missing;
+    for (MissingRecord& one : received.missing) {
+      const auto& htxm = std::ranges::find(request.wanted, one.place, &WantedRecord::place)->htxm;
+      if (htxm) hashes.push_back(missing.emplace_back(&one, *htxm).second);
+    }
+    if (const auto asked = ask_statuses(session_, request.hospital, request.patient, hashes); !asked) {
+      session_.tell(session_.say(Phrase::statuses_not_asked, {request.hospital.name.value, session_.say(asked.error())}));
+    }
+    for (const auto& [record, htxm] : missing) {
+      if (roles::has_ended(session_.step(), request.hospital, htxm)) *record = withdrawn_record(session_, request.hospital, record->place);
+    }
+  }
+
   using Found = std::optional<RecordSearch::Found>;
 
   // Returns what MED has of each record; nothing of one that did not arrive.
@@ -250,12 +270,12 @@ bool refuses_all_for_one(DoctorSession& session, const Identity& hospital) {
   return protocol && *protocol == 1;
 }
 
-Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital, const SealedTo& sealed) {
+Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital, const roles::RecordRequest& request) {
   constexpr std::chrono::milliseconds soon{5}, longest{500};
   constexpr std::chrono::seconds patience{10};
   const auto end = std::chrono::steady_clock::now() + patience;
   for (auto wait = soon;; wait = std::min(2 * wait, longest)) {
-    TRY(roles::RecordResponse response, hospitals.exchange(hospital, roles::AskRecords{sealed}));
+    TRY(roles::RecordResponse response, hospitals.exchange(hospital, request));
     const auto* const refusal = std::get_if<Refusal>(&response);
     const bool is_early = refusal != nullptr && refusal->reason.value == name(Reject::emergency_not_committed);
     if (!is_early || std::chrono::steady_clock::now() > end) return response;

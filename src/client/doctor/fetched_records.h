@@ -7,7 +7,6 @@
 #include "client/doctor/doctor_session.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_grants.h"
-#include "host/fhir/summary.h"
 
 namespace caduceus {
 
@@ -43,11 +42,12 @@ struct MissingRecord {
   std::string why;  // a sentence for people
   std::string reason;  // for programs: the name of a Reject, or one of these
   static constexpr std::string_view no_answer = "no_answer", not_backed = "not_backed", not_written = "not_written",
-                                    not_asked = "not_asked";
+                                    not_asked = "not_asked", withdrawn = "record_withdrawn";
 };
 
 // A request for records, sealed to the hospital.
 struct RecordsRequest {
+  Identity patient;
   Identity hospital;
   SealedTo sealed;
   std::vector<WantedRecord> wanted;  // in the order of the request
@@ -67,46 +67,34 @@ struct ReceivedRecords {
   [[nodiscard]] bool is_refused_as_gone() const;
 };
 
+// Describes a record that is missing because its author has withdrawn it. Its title may be another patient's, and stays out.
+[[nodiscard]] MissingRecord withdrawn_record(const DoctorSession& session, const Identity& hospital, const RecordPlace& place);
+
 // Whether a hospital runs release 0.1.0, and refuses all records if one of them was erased. Later ones leave that one
 // out.
 [[nodiscard]] bool refuses_all_for_one(DoctorSession& session, const Identity& hospital);
 // Such a hospital is asked for so many records one by one.
 constexpr std::size_t most_alone = 16;
 
-// Sends a request for records or a keyslot, again and again for ten seconds while the hospital has not heard yet that
+// Sends a request for records, a list or a keyslot, again and again for ten seconds while the hospital has not heard yet that
 // SUP committed it: it may be some blocks behind the one that had it committed.
-[[nodiscard]] Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital, const SealedTo& sealed);
+[[nodiscard]] Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital,
+                                                                const roles::RecordRequest& request);
 
 // Asks all hospitals at once, so that one that is down costs its time once; requests to one hospital go one after
 // another. What arrives is in OUT/HOSPITAL-PLACE.ENDING at once, whatever the others do. A record that no block of MED
 // has yet, or when MED cannot be asked, is kept and not verified; one that is not what its doctor signed is missing.
-// The results are in the order of the requests. All files are on disk when this returns.
+// Each hospital is then asked for the statuses of its records. The results are in the order of the requests. All files are on disk when this returns.
 // Failure: the folder cannot be made, or put on disk.
 [[nodiscard]] Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                                  const std::filesystem::path& out);
 
 // Returns the keys that docs/commands.md names.
-[[nodiscard]] nlohmann::json to_json(const std::vector<FetchedRecord>& records);
+[[nodiscard]] nlohmann::json records_json(const DoctorSession& session, const std::vector<FetchedRecord>& records);
 [[nodiscard]] nlohmann::json to_json(const std::vector<MissingRecord>& missing);
-// Adds lines for people: of each record its title, its file, and where it stands on MED.
+// Adds lines for people: of each record its title, its status, its file, and where it stands on MED.
 void add_records(const DoctorSession& session, const std::vector<FetchedRecord>& records, Report& report);
 // Returns for Report::missing what names each record and why it is missing; nothing is missing: "".
 [[nodiscard]] std::string what_is_missing(const DoctorSession& session, const std::vector<MissingRecord>& missing);
-
-// Allergies, medicines and problems out of the records that a doctor just fetched: what she wants to know before she
-// opens a file (host/fhir/summary.h).
-struct EmergencySummary {
-  const std::vector<FetchedRecord>& records;  // by which the lines name their sources
-  fhir::Summary lines;
-  std::size_t read = 0;  // records that were read for it
-  std::size_t other = 0;  // records that have no coded entries, such as letters and pictures
-};
-
-// Reads the files of the records. What is no FHIR, or cannot be read any more, counts as another record.
-// REQUIRES: the records outlive the summary.
-[[nodiscard]] EmergencySummary summary_of(const std::vector<FetchedRecord>& records);
-[[nodiscard]] nlohmann::json to_json(const EmergencySummary& summary);
-// Adds it for people. An empty list says that nothing was found, which is not that there is nothing.
-void add_summary(const DoctorSession& session, const EmergencySummary& summary, Report& report);
 
 }  // namespace caduceus

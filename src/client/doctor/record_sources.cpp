@@ -46,7 +46,7 @@ std::vector<LeftOut> left_out_in(const Session& session, const json& index) {
     const std::string why = issues.is_array() && !issues.empty() ? text_in(issues.front(), "diagnostics") : "";
     const json entry = one.is_object() ? one.value("entry", json()) : json();
     all.push_back({text_in(one, "source"), entry.is_number_unsigned() ? entry.get<std::uint64_t>() : 0, text_in(one, "resource"),
-                   import_in_words(session.language(), why)});
+                   import_in_words(session.language(), why), !why.empty() && text_in(issues.front(), "code") == "business-rule"});
   }
   for (const json& one : index.value("failed", json::array())) {
     const std::string source = text_in(one, "source");
@@ -78,17 +78,22 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
   }
   if (only.empty()) sources.records = std::move(all);
   if (sources.records.size() > 4096) return session.fail(Phrase::too_many_records);
+  for (RecordSource& source : sources.records) {
+    source.subjects = subjects_in(source.file, source.media_type);
+    if (source.subjects.empty() && !source.patient.empty()) source.subjects.push_back({{source.patient}, {}, {}, {}, {}});
+  }
   return sources;
 }
 
 // Imports the files into a folder that the next operation erases.
-Result<std::filesystem::path> import_files(DoctorSession& session, const SourceInput& input, Purpose purpose) {
+Result<std::filesystem::path> import_files(DoctorSession& session, const SourceInput& input, Purpose purpose,
+                                           const fhir::Recognise& recognise) {
   TRY(const auto files, files_in(session, input.files));
   TRY_VOID(input.words.check(session, files.size()));
   TRY(auto folder, make_scratch(session));
   EmrFolder import(folder, purpose == Purpose::check ? EmrFolder::Files::linked : EmrFolder::Files::copied);
   for (const auto& file : files) {
-    const auto imported = import_file(session, file, input.words, import);
+    const auto imported = import_file(session, file, input.words, import, recognise);
     if (imported) continue;
     if (purpose == Purpose::write) return failure(import_in_words(session.language(), file, imported.error().message));
     import.fail(file, imported.error().message);
@@ -167,27 +172,23 @@ void add_left_out(const Session& session, const std::vector<LeftOut>& all, Repor
 }
 
 Result<Report> check_files(DoctorSession& session, const CheckInput& input) {
-  TRY(const roles::Card card, input.chart.patient.read(session));
-  roles::WriteSet met = session.step();  // which is not written
-  if (const auto good = roles::meet(met, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
-  Chart chart{card.patient.identity, one_line(input.chart.patient_name)};
-  if (const auto known = met.get(roles::patient_names, chart.patient); known && chart.name.empty()) chart.name = known->value;
+  TRY(Chart chart, find_chart(session, input.chart));
   const ImportedFiles files(session);
-  TRY(const Sources sources, read_sources(session, input.sources, Purpose::check));
-  TRY(const auto planned, plan_records(session, chart.patient, sources.records, Repeats::left_out));
-
-  const std::vector<std::string> names = names_in(sources.records);
-  const std::string why = contradiction(session, names, chart.name);
-  Report report{{"patient", "", to_string(chart.patient)},
+  TRY(const Sources sources, read_sources(session, input.sources, Purpose::check, recogniser(session, chart)));
+  TRY(const auto planned, plan_records(session, chart.patient(), sources.records, Repeats::left_out));
+  judge_sources(session, chart, sources);
+  const Judgement& judged = chart.judged;
+  Report report{{"patient", "", to_string(chart.patient())},
                 {"name", "", chart.name},
-                {"names", "", names},
-                {"fits", "", why.empty()},
-                {"why", "", why}};
+                {"names", "", judged.names},
+                {"person", "", judged.person},
+                {"fits", "", judged.refusal.empty()},
+                {"why", "", judged.refusal},
+                {"warnings", "", judged.warnings}};
   report.say(whom(session, chart));
-  std::string all;
-  for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-  report.say(names.empty() ? session.say(Phrase::no_names_found) : session.say(Phrase::names_found, {all}));
-  if (!why.empty()) report.say(why);
+  report.say(judged.person.empty() ? session.say(Phrase::no_names_found) : session.say(Phrase::names_found, {judged.person}));
+  if (!judged.refusal.empty()) report.say(session.say(Phrase::records_override, {judged.refusal}));
+  for (const std::string& warning : judged.warnings) report.say(warning);
   add_planned(session, planned, report);
   add_left_out(session, sources.left_out, report);
   report.say(session.say(Phrase::nothing_written_yet));
@@ -217,11 +218,11 @@ Result<void> SourceInput::check(const Session& session) const {
   return words.check(session, 1);
 }
 
-Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose) {
+Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose, const fhir::Recognise& recognise) {
   TRY_VOID(input.check(session));
   std::filesystem::path folder = input.emr;
   if (folder.empty()) {
-    TRY(folder, import_files(session, input, purpose));
+    TRY(folder, import_files(session, input, purpose, recognise));
   }
   TRY(Sources sources, read_import(session, folder, input.only));
   if (purpose == Purpose::write && sources.records.empty()) return session.fail(Phrase::no_records_in, {folder.string()});

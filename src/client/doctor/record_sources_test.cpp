@@ -32,16 +32,22 @@ TEST(record_sources, are_files_or_an_import) {
   EXPECT_NE(wrong_with(input).find("go with files"), std::string::npos);
 }
 
-TEST(record_sources, are_of_one_patient_and_of_hers) {
-  const EnglishSession english;
-  const std::vector<RecordSource> sources{{"", "", "", "", "Ann Lee", {}}, {"", "", "", "", "LEE, Ann", {}}, {"", "", "", "", "", {}}};
-  const std::vector<std::string> names = names_in(sources);
-  EXPECT_EQ(names, std::vector<std::string>{"Ann Lee"});
-  EXPECT_EQ(contradiction(english, names, ""), "");
-  EXPECT_EQ(contradiction(english, names, "Lee Ann"), "");
-  EXPECT_NE(contradiction(english, names, "Bo Wang").find("is it the right card?"), std::string::npos);
-  EXPECT_NE(contradiction(english, {"Ann Lee", "Bo Wang"}, "Ann Lee").find("several patients"), std::string::npos);
-  EXPECT_EQ(contradiction(english, {}, "Ann Lee"), "");
+TEST(record_sources, are_of_one_patient_and_of_this_one) {
+  const roles::MemoryTables tables;
+  const auto judged = [&](const clinical::Texts& names, const std::string& known) {
+    std::vector<clinical::Person> subjects;
+    for (const std::string& name : names) subjects.push_back({{name}, {}, {}, {}, {}});
+    KnownPatient patient;
+    if (!known.empty()) patient.person.names = {known};
+    return judge(roles::WriteSet(tables), patient, subjects, Language::english);
+  };
+  EXPECT_EQ(judged({"Ann Lee", "LEE, Ann"}, "").names, std::vector<std::string>{"Ann Lee"});
+  EXPECT_EQ(judged({"Ann Lee"}, "").refusal, "");
+  EXPECT_EQ(judged({"Ann Lee"}, "Lee Ann").refusal, "");
+  EXPECT_NE(judged({"Ann Lee"}, "Bo Wang").refusal.find("is it the right card?"), std::string::npos);
+  EXPECT_NE(judged({"Ann Lee", "Bo Wang"}, "").refusal.find("several patients"), std::string::npos);
+  EXPECT_NE(judged({"Ann Lee", "Bo Wang"}, "Ann Lee").refusal, "");
+  EXPECT_EQ(judged({}, "Ann Lee").refusal, "");
 }
 
 }  // namespace

@@ -1,31 +1,30 @@
-// Shows programs and people the records that were fetched, their summary, and those that are missing.
+// Shows programs and people the records that were fetched, with their statuses, and those that are missing.
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/fetched_records.h"
+#include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
-#include "host/fhir/bundle.h"
-#include "host/store/durable_file.h"
+#include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus {
 namespace {
 
-// Null of a file that is no FHIR.
-nlohmann::json bundle_in(const FetchedRecord& record) {
-  if (record.path.extension() != ".json") return nullptr;
-  const auto bytes = read_whole(record.path, fhir::most_bundle_size);
-  if (!bytes) return nullptr;
-  nlohmann::json json = nlohmann::json::parse(bytes->expose().begin(), bytes->expose().end(), nullptr, false);
-  const bool is_bundle = json.is_object() && json.value("resourceType", nlohmann::json()) == "Bundle";
-  return is_bundle ? std::move(json) : nlohmann::json();
+std::optional<roles::KnownStatus> known_status(const DoctorSession& session, const FetchedRecord& record) {
+  return session.step().get(roles::known_statuses, {record.hospital, record.file.htxm});
 }
-
-// "h2:1.1"
-std::string source_name(const FetchedRecord& record) { return record.hospital.name.value + ":" + to_text(record.file.place); }
+clinical::RecordStatus status_in(const std::optional<roles::KnownStatus>& known) {
+  return known ? chart_status(known->status.state) : clinical::RecordStatus::unknown;
+}
 
 }  // namespace
 
-nlohmann::json to_json(const std::vector<FetchedRecord>& records) {
+MissingRecord withdrawn_record(const DoctorSession& session, const Identity& hospital, const RecordPlace& place) {
+  return {hospital, place, "", status_text(clinical::Formatter(session.language()), clinical::RecordStatus::withdrawn),
+          std::string(MissingRecord::withdrawn)};
+}
+
+nlohmann::json records_json(const DoctorSession& session, const std::vector<FetchedRecord>& records) {
   nlohmann::json all = nlohmann::json::array();
   for (const FetchedRecord& record : records) {
     nlohmann::json row{{"place", to_text(record.file.place)},
@@ -42,6 +41,11 @@ nlohmann::json to_json(const std::vector<FetchedRecord>& records) {
       row["state"] = chain->is_final ? "anchored" : "in a block";
       row["doctor"] = to_string(chain->doctor);
     }
+    const auto known = known_status(session, record);
+    row["status"] = name_of(status_in(known));
+    row["status_text"] = status_text(clinical::Formatter(session.language()), status_in(known));
+    row["status_as_of"] = known ? nlohmann::json(known->as_of.value()) : nlohmann::json();
+    row["corrected_by"] = known && known->status.corrected_by ? nlohmann::json(to_hex(*known->status.corrected_by)) : nlohmann::json();
     all.push_back(std::move(row));
   }
   return all;
@@ -63,9 +67,10 @@ void add_records(const DoctorSession& session, const std::vector<FetchedRecord>&
   for (const FetchedRecord& record : records) {
     const auto& chain = record.file.on_chain;
     const Phrase state = !chain ? Phrase::not_on_chain : chain->is_final ? Phrase::anchored : Phrase::in_a_block;
-    report.say(record.hospital.name.value + " " + to_text(record.file.place) + "  " + one_line(record.title))
-        .say("    " + record.path.string())
-        .say("    " + session.say(state));
+    report.say(record.hospital.name.value + " " + to_text(record.file.place) + "  " + one_line(record.title));
+    const std::string status = status_text(clinical::Formatter(session.language()), status_in(known_status(session, record)));
+    if (!status.empty()) report.say("  ! " + status);
+    report.say("    " + record.path.string()).say("    " + session.say(state));
   }
 }
 
@@ -81,55 +86,6 @@ std::string what_is_missing(const DoctorSession& session, const std::vector<Miss
   std::string all;
   for (const auto& [why, records] : by_reason) all.append("\n  ").append(why).append(records);
   return session.say(Phrase::not_received, {std::to_string(missing.size()), all});
-}
-
-EmergencySummary summary_of(const std::vector<FetchedRecord>& records) {
-  EmergencySummary summary{records, {}};
-  summary.lines = fhir::summary_of(records.size(), [&](std::size_t i) {
-    nlohmann::json bundle = bundle_in(records[i]);
-    ++(bundle.is_null() ? summary.other : summary.read);
-    return bundle;
-  });
-  return summary;
-}
-
-nlohmann::json to_json(const EmergencySummary& summary) {
-  const auto list = [&](const std::vector<fhir::SummaryLine>& lines) {
-    nlohmann::json all = nlohmann::json::array();
-    for (const fhir::SummaryLine& line : lines) {
-      const FetchedRecord& record = summary.records[line.source];
-      all.push_back({{"text", line.text},
-                     {"date", line.date},
-                     {"hospital", record.hospital.name.value},
-                     {"place", to_text(record.file.place)},
-                     {"record", source_name(record)},
-                     {"title", record.title}});
-    }
-    return all;
-  };
-  return {{"allergies", list(summary.lines.allergies)},
-          {"medicines", list(summary.lines.medicines)},
-          {"problems", list(summary.lines.problems)},
-          {"read", summary.read},
-          {"other", summary.other}};
-}
-
-void add_summary(const DoctorSession& session, const EmergencySummary& summary, Report& report) {
-  const auto add = [&](Phrase title, const std::vector<fhir::SummaryLine>& lines) {
-    report.say(session.say(title));
-    std::vector<std::vector<std::string>> rows;
-    rows.reserve(lines.size());
-    for (const fhir::SummaryLine& line : lines) {
-      rows.push_back({"", one_line(line.date.substr(0, 10)), source_name(summary.records[line.source]), one_line(line.text)});
-    }
-    report.say_in_columns(rows);
-    if (lines.empty()) report.say("  " + session.say(Phrase::none_found));
-  };
-  add(Phrase::allergies, summary.lines.allergies);
-  add(Phrase::medicines, summary.lines.medicines);
-  add(Phrase::problems, summary.lines.problems);
-  report.say(session.say(Phrase::summed_up, {std::to_string(summary.read), std::to_string(summary.other)}));
-  report.say("");
 }
 
 }  // namespace caduceus

@@ -104,6 +104,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_pins(of_node);
   add_invitations(of_node);
   add_record_search(of_node);
+  add_identifier_systems(of_node);
   add_disputes(of_node);
   add_readmission(of_node);
   add_members(of_node);

@@ -83,6 +83,7 @@ void add_readmission(std::vector<Operation<Desk>>& table);      // readmit
 void add_members(std::vector<Operation<Desk>>& table);          // members, apply, admit, expel, rotate
 void add_shares(std::vector<Operation<Desk>>& table);  // shares
 void add_closing(std::vector<Operation<Desk>>& table);          // take-over, close
+void add_identifier_systems(std::vector<Operation<Desk>>& table);
 void add_invitations(std::vector<Operation<Desk>>& table);
 
 }  // namespace caduceus

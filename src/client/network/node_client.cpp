@@ -71,23 +71,46 @@ Result<void> NodeClient::exchange(const Frame& request, std::chrono::millisecond
   return failure("no node answered:\n  {0}", {*troubles});
 }
 
-Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
+Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
   auto client = hospitals_.find(hospital);
   if (client == hospitals_.end()) {
     TRY(const std::string address, address_of_(hospital));
     client = hospitals_.emplace(hospital, NodeClient(self_.copy(), {{hospital, address}}, roles::most_record_response)).first;
   }
+  return &client->second;
+}
+
+Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
+  if (upgraded_.contains(hospital)) return true;
+  TRY(NodeClient* const client, client_of(hospital));
+  // A hospital that is down costs one attempt to connect, and not three.
+  if (const auto connected = client->protocol(); !connected) return failure("{0}: {1}", {to_string(hospital), connected.error()});
+  TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
+  if (std::holds_alternative<roles::ProtocolNumber>(response)) upgraded_.insert(hospital);
+  return upgraded_.contains(hospital);
+}
+
+Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {
+  TRY(NodeClient* const client, client_of(hospital));
+  if (roles::needs_protocol_3(request)) {
+    TRY(const bool is_known, has_protocol_3(hospital));
+    if (!is_known)
+      return failure("{0} runs an earlier release, which does not know this request: it has to be upgraded first", {to_string(hospital)});
+  }
   roles::NumberedRequest numbered{0, std::move(request)};
-  if (const auto protocol = client->second.protocol(); protocol && *protocol == 1) {
+  if (const auto protocol = client->protocol(); protocol && *protocol == 1) {
     auto older = roles::for_protocol_1(std::move(numbered.request));
     if (!older)
       return failure("{0} runs release 0.1.0, which does not know this request: it has to be upgraded first", {to_string(hospital)});
     numbered.request = *std::move(older);
   }
   const std::chrono::seconds patience = patience_for(numbered.request);
-  auto answer = client->second.ask<roles::NumberedResponse>(numbered, patience);
-  if (!answer) answer = client->second.ask<roles::NumberedResponse>(numbered, patience);
-  if (!answer) return failure("{0}: {1}", {to_string(hospital), answer.error()});
+  auto answer = client->ask<roles::NumberedResponse>(numbered, patience);
+  if (!answer) answer = client->ask<roles::NumberedResponse>(numbered, patience);
+  if (!answer) {
+    upgraded_.erase(hospital);
+    return failure("{0}: {1}", {to_string(hospital), answer.error()});
+  }
   return std::move(answer->response);
 }
 
@@ -131,6 +154,9 @@ template Result<roles::PatientNames> RecordsClient::ask(const Identity&, roles::
 template Result<roles::RecordStatus> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::StreamedAnswer> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Uploaded> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::History> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Register> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::SignedStatuses> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<Ack> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<Reply> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<sup::Committed> RecordsClient::ask(const Identity&, roles::RecordRequest);

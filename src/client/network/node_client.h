@@ -1,6 +1,8 @@
 // Sends requests to nodes and waits for their answers: to any one of several nodes, or to a hospital's records port.
 #pragma once
 
+#include <set>
+
 #include "client/network/network_file.h"
 #include "core/roles/record_request.h"
 #include "host/net/client.h"
@@ -101,13 +103,19 @@ class RecordsClient {
   template <class T>
   [[nodiscard]] Result<T> ask(const Identity& hospital, roles::RecordRequest request);
 
+  // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
+  [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
+
   // Makes a failure of a response that is not the wanted one: the hospital refused, or answered something else.
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
 
  private:
+  [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
+
   AddressOf address_of_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
+  std::set<Identity> upgraded_;  // hospitals that are known to have protocol 3
 };
 
 }  // namespace caduceus

@@ -154,19 +154,9 @@ json disputes_json(const WriteSet& step) {
   return all;
 }
 
-// Asks every hospital that may have given something out, and SUP. Returns what could not be asked.
-std::vector<std::string> ask_everybody(Wallet& wallet) {
-  std::vector<std::string> troubles;
-  for (const Identity& hospital : keepers(wallet)) {
-    if (const auto read = read_log(wallet, hospital); !read) troubles.push_back(short_name(hospital) + ": " + wallet.say(read.error()));
-  }
-  if (const auto looked = hold_accesses_against_sup(wallet); !looked) troubles.push_back("SUP: " + wallet.say(looked.error()));
-  return troubles;
-}
-
 Result<Report> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
-  if (!input.is_offline) troubles = ask_everybody(wallet);
+  if (!input.is_offline) troubles = read_access_logs(wallet);
   const bool is_complete = !input.is_offline && troubles.empty();
 
   const WriteSet step = wallet.step();
@@ -209,7 +199,7 @@ Askers::Askers(const roles::WriteSet& step) {
     const auto* const consented = one.consented();
     const Bytes right = consented != nullptr ? bytes_of(consented->policy.id) : bytes_of(one.emergency().htxu);
     const Licence& licence = one.licence();
-    const bool is_signed = step.get(pat::verified_requests, entry_hash(one.entry)) == true;
+    const bool is_signed = step.get(pat::verified_requests, pat::entry_hash(one.entry)) == true;
     const auto [place, is_new] =
         all_.try_emplace({one.hospital, one.entry.time, licence.doctor, right}, Asker{is_signed, licence.hospital});
     if (!is_new) place->second.is_signed = place->second.is_signed && is_signed;
@@ -250,6 +240,15 @@ std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Acces
 void add_accesses(std::vector<Operation<Wallet>>& table) {
   table.push_back(
       operation("accesses", "who read what, when and why: hospitals' logs, held against SUP", "patient accesses --dir pat-a", accesses));
+}
+
+std::vector<std::string> read_access_logs(Wallet& wallet) {
+  std::vector<std::string> troubles;
+  for (const Identity& hospital : keepers(wallet)) {
+    if (const auto read = read_log(wallet, hospital); !read) troubles.push_back(short_name(hospital) + ": " + wallet.say(read.error()));
+  }
+  if (const auto looked = hold_accesses_against_sup(wallet); !looked) troubles.push_back("SUP: " + wallet.say(looked.error()));
+  return troubles;
 }
 
 }  // namespace caduceus

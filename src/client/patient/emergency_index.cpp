@@ -3,13 +3,13 @@
 #include <thread>
 
 #include "client/patient/wallet.h"
+#include "core/clinical/entry.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_records.h"
-#include "host/fhir/bundle.h"
 
 namespace caduceus {
 namespace {
@@ -49,7 +49,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t calls_at_once = med::PoolLimits{}.account_calls;
 
-// Finds the words for a record's entry: its writer's, or else FHIR's coded displays. Date and title stand there anyway.
+// Finds the words for a record's entry: its writer's, or else those of the clinical model. Date and title stand there anyway.
 std::vector<std::string> keywords_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
   std::vector<std::string> words;
   if (const auto note = pat::note_of(step, record.htxm())) {
@@ -57,10 +57,8 @@ std::vector<std::string> keywords_of(const roles::WriteSet& step, const pat::Hel
   }
   if (!words.empty() || record.notice.media_type.value != "application/fhir+json") return words;
   const auto bytes = step.get(pat::record_bytes, record.htxm());
-  const auto bundle = bytes ? fhir::import_bundle(bytes->value) : reject(Reject::truncated);
-  if (!bundle) return words;
-  for (const fhir::Emr& emr : bundle->records) words.insert(words.end(), emr.keywords.begin(), emr.keywords.end());
-  return words;
+  if (!bytes) return words;
+  return clinical::keywords_of(entries_of(clinical::Resources(as_text(bytes->value)), clinical::Formatter(Language::english), 0));
 }
 
 // Reads a value of her index on MED.
@@ -86,6 +84,18 @@ Result<void> add_calls(Wallet& wallet, std::uint64_t next, std::span<const pat::
 Result<std::optional<SealedEntry>> stored_entry(Wallet& wallet, const roles::EntryId& id) {
   TRY(const PatientAccount* const account, wallet.account());
   return stored<SealedEntry>(wallet, med::index_entry_key(account->key.identity.name.value, id));
+}
+
+// Writes, deletes or confirms the hospitals' own entries, as far as there is room for calls.
+Result<void> settle_hospital_entries(Wallet& wallet, std::uint64_t next) {
+  TRY(const PatientAccount* const account, wallet.account());
+  roles::WriteSet step = wallet.step();
+  for (const Identity& hospital : pat::hospital_entries_due(step)) {
+    if (pat::calls_to_submit(step).size() >= calls_at_once) break;
+    TRY(const auto there, stored_entry(wallet, roles::hospital_entry_id(pat::vault_of(step)->key, hospital)));
+    pat::settle_hospital_entry(step, {wallet.net(), account->key}, next, hospital, there, wallet.rng());
+  }
+  return wallet.commit(step);
 }
 
 // Passes over entries that a restored wallet has forgotten: MED never takes one that is there already, nor any call
@@ -208,19 +218,24 @@ bool is_published(const roles::WriteSet& step) {
   const auto vault = pat::vault_of(step);
   const bool is_awaited = std::ranges::any_of(
       pat::records_of(step), [](const pat::HeldRecord& one) { return one.on_med && !one.on_med->is_final && !one.erased; });
-  return !is_awaited && vault->call && pat::records_to_index(step).empty() && pat::entries_to_delete(step).empty();
+  return !is_awaited && vault->call && pat::records_to_index(step).empty() && pat::entries_to_delete(step).empty() &&
+         pat::hospital_entries_due(step).empty();
 }
 
 // Says whether nothing is left to do, as far as the wallet knows by itself.
-bool is_up_to_date(const roles::WriteSet& step) {
+bool is_up_to_date(roles::WriteSet step) {
+  pat::leave_out_replaced(step);  // the step is dropped
   return pat::count_outside_index(step) == 0 && pat::vault_of(step)->is_on_med && pat::calls_to_submit(step).empty() &&
-         pat::records_to_write_anew(step).empty() && pat::entries_to_delete(step).empty() && pat::hospitals_to_tell(step).empty();
+         pat::records_to_write_anew(step).empty() && pat::entries_to_delete(step).empty() && pat::hospitals_to_tell(step).empty() &&
+         pat::hospital_entries_due(step).empty();
 }
 
 Result<void> make_round(Wallet& wallet) {
   TRY_VOID(look_at_records(wallet));
   TRY(const std::uint64_t next, next_call(wallet));
   TRY_VOID(check_slot(wallet));
+  // A new keyslot waits for these calls, as it does for the entries of records.
+  TRY_VOID(settle_hospital_entries(wallet, next));
   if (pat::is_slot_due(wallet.step())) TRY_VOID(hand_out_slot(wallet));
   TRY_VOID(delete_old_entries(wallet, next));
   TRY_VOID(pass_over_entries(wallet));
@@ -277,6 +292,7 @@ Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital) {
 Result<void> publish_slot(Wallet& wallet) {
   TRY_VOID(hand_out_slot(wallet));
   TRY(const std::uint64_t next, next_call(wallet));
+  TRY_VOID(settle_hospital_entries(wallet, next));
   return add_calls(wallet, next, {});
 }
 

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "client/operation/chart_report.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_records.h"
 #include "host/fhir/visits.h"
@@ -38,7 +40,8 @@ json kind_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
   return kind.empty() ? json() : json(kind);
 }
 
-json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections) {
+json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections, roles::RecordState state,
+             bool is_excluded) {
   const auto indexed = step.get(pat::indexed_records, record.htxm());
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
@@ -56,6 +59,8 @@ json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const C
           {"height", record.on_med ? json(record.on_med->height.value()) : json()},
           {"replaced_by", correction == corrections.end() ? json() : json(correction->second.by)},
           {"withdrawn", correction != corrections.end() && correction->second.withdraws},
+          {"status", name_of(chart_status(state))},
+          {"excluded", is_excluded},
           {"indexed", indexed && indexed->is_on_med}};
 }
 
@@ -88,7 +93,11 @@ Result<Report> records(Wallet& wallet, const RecordsInput& input) {
   }
   const Corrections corrections = corrections_of(step);
   json all = json::array();
-  for (const pat::HeldRecord& record : shown) all.push_back(to_json(step, record, corrections));
+  const roles::Revisions revisions = pat::revisions_of(step);
+  const std::set<TransactionHash> excluded = pat::excluded_records(step);
+  for (const pat::HeldRecord& record : shown) {
+    all.push_back(to_json(step, record, corrections, revisions.status_of(record.notice.terms).state, excluded.contains(record.htxm())));
+  }
 
   // People read a whole list to its end, where the newest stands.
   if (!input.newest) {

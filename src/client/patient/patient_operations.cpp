@@ -17,6 +17,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_accesses(table);
   add_disputes(table);
   add_emergency_index(table);
+  add_exclusions(table);
   add_backup(table);
   add_recovery(table);
   return table;

@@ -1,18 +1,19 @@
+// caduceus patient summary, show: the chart of all records, and one record as it was written.
 #include "client/patient/patient_summary.h"
 
 #include <nlohmann/json.hpp>
 
+#include "client/operation/chart_report.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
-#include "core/base/shown_text.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-using nlohmann::json;
 
 struct SummaryInput : ListInput {
   std::filesystem::path ips;
@@ -22,90 +23,112 @@ struct SummaryInput : ListInput {
     command.add_option("--ips", ips, "also write it to a new file for other hospitals, in any country: IPS, as FHIR R4").makes_file();
   }
 };
+struct ShowInput : ListInput {
+  std::string record;
 
-// Null of what is no FHIR, or is too long to lie in the wallet.
-json bundle_in(const roles::WriteSet& step, const pat::HeldRecord& record) {
-  if (!record.notice.media_type.value.starts_with("application/fhir+json")) return nullptr;
-  const auto bytes = step.get(pat::record_bytes, record.htxm());
-  json parsed = bytes ? json::parse(as_text(bytes->value), nullptr, false) : json();
-  const bool is_bundle = parsed.is_object() && parsed.value("resourceType", json()) == "Bundle";
-  return is_bundle ? std::move(parsed) : json();
+  void declare(const Command& command) {
+    ListInput::declare(command);
+    command.add_option("--record", record, "which record: h2:1.2").required();
+  }
+};
+
+bool is_fhir(const pat::HeldRecord& record) { return record.notice.media_type.value.starts_with("application/fhir+json"); }
+bool is_long(const pat::HeldRecord& record) { return record.notice.size > roles::RecordNotice::most_inline; }
+
+clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions& revisions) {
+  const roles::RecordNotice& notice = record.notice;
+  const roles::RecordState state = revisions.status_of(notice.terms).state;
+  clinical::Source source{to_string(record.name()),         short_name(record.name().hospital),
+                          title_after_day(notice),          day_of(notice),
+                          seconds_at(notice.terms.written), std::uint64_t{notice.place.batch} << 32U | notice.place.index};
+  source.status = chart_status(state);
+  const bool is_notice = state == roles::RecordState::withdrawal || notice.terms.doctor.name.value == "desk";
+  source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;
+  return source;
 }
 
-json to_json(const std::vector<SummaryEntry>& entries) {
-  json all = json::array();
-  for (const SummaryEntry& one : entries) all.push_back({{"text", one.text}, {"date", one.date}, {"record", one.record}});
+std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language) {
+  std::vector<clinical::Coverage> all;
+  for (const Identity& hospital : pat::visited(step)) {
+    const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
+    if (cursor.asked == Time(0)) continue;
+    const bool is_behind = cursor.complete != cursor.asked;
+    all.push_back(
+        {say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up, {short_name(hospital), to_text(cursor.complete)}),
+         is_behind});
+  }
   return all;
 }
 
-void say_list(const Wallet& wallet, Phrase title, const std::vector<SummaryEntry>& entries, Report& report) {
-  report.say(wallet.say(title));
-  std::vector<std::vector<std::string>> rows;
-  rows.reserve(entries.size());
-  for (const SummaryEntry& one : entries) rows.push_back({"", one_line(one.date.substr(0, 10)), one.record, one_line(one.text)});
-  if (rows.empty()) rows.push_back({"", wallet.say(Phrase::none_found)});
-  report.say_in_columns(rows);
-}
-
 Result<Report> summary(Wallet& wallet, const SummaryInput& input) {
-  const Freshness freshness = look_first(wallet, input.is_offline);
+  Freshness freshness = look_first(wallet, input.is_offline);
+  LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
-  const PatientSummary found = summary_of(step);
-  Report report{{"allergies", "", to_json(found.allergies)},         {"medicines", "", to_json(found.medicines)},
-                {"problems", "", to_json(found.problems)},           {"left_out", "", to_json(found.left_out)},
-                {"immunizations", "", to_json(found.immunizations)}, {"results", "", to_json(found.results)},
-                {"procedures", "", to_json(found.procedures)}};
-  say_list(wallet, Phrase::allergies, found.allergies, report);
-  say_list(wallet, Phrase::medicines, found.medicines, report);
-  say_list(wallet, Phrase::problems, found.problems, report);
-  if (!found.immunizations.empty()) say_list(wallet, Phrase::immunizations, found.immunizations, report);
-  if (!found.results.empty()) say_list(wallet, Phrase::results, found.results, report);
-  if (!found.procedures.empty()) say_list(wallet, Phrase::procedures, found.procedures, report);
-  if (!found.left_out.empty()) report.say(wallet.say(Phrase::summary_leaves_out, {std::to_string(found.left_out.size())}));
+  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock());
+  const clinical::ChartPresenter presenter(found.chart);
+  Report report;
+  nlohmann::json members = caduceus::to_json(presenter);
+  for (auto& [key, value] : members.get_ref<nlohmann::json::object_t&>()) report.add({key, "", std::move(value)});
+  say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
   if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, found, input.ips, report));
   add_freshness(wallet, freshness, report);
   return report;
 }
 
+Result<Report> show(Wallet& wallet, const ShowInput& input) {
+  const Freshness freshness = look_first(wallet, input.is_offline);
+  TRY(const pat::HeldRecord record, find_record(wallet, input.record));
+  if (!is_fhir(record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
+  if (input.is_offline && is_long(record)) return wallet.refused(Phrase::no_bytes, Reject::too_long);
+  TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
+  Report report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
+                                wallet.language(), wall_clock());
+  report.troubles = freshness.troubles;
+  return report;
+}
+
 }  // namespace
 
-PatientSummary summary_of(const roles::WriteSet& step) {
-  const Corrections corrections = corrections_of(step);
-  std::vector<pat::HeldRecord> records = pat::records_of(step);
-  std::erase_if(records, [&](const pat::HeldRecord& one) { return one.erased || corrections.contains(one.htxm()); });
-  put_newest_first(records);
+LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles) {
+  const roles::Revisions revisions = pat::revisions_of(wallet.step());
+  LongRecords all;
+  for (const pat::HeldRecord& record : pat::records_of(wallet.step())) {
+    if (!is_fhir(record) || !is_long(record) || record.erased || has_ended(revisions.status_of(record.notice.terms).state)) continue;
+    const auto content = content_of(wallet, to_string(record.name()));
+    if (content) all.emplace(record.htxm(), as_text(content->bytes));
+    if (!content) troubles.push_back(to_string(record.name()) + ": " + wallet.say(content.error()));
+  }
+  return all;
+}
 
-  PatientSummary summary;
-  summary.lines = fhir::summary_of(records.size(), [&](std::size_t i) {
-    json bundle = bundle_in(step, records[i]);
-    const pat::HeldRecord& record = records[i];
-    if (bundle.is_null()) {
-      summary.left_out.push_back({title_after_day(record.notice), day_of(record.notice), to_string(record.name())});
-    }
-    return bundle;
-  });
-  const auto entries_of = [&](const std::vector<fhir::SummaryLine>& lines) {
-    std::vector<SummaryEntry> entries;
-    for (const fhir::SummaryLine& line : lines) {
-      const pat::HeldRecord& record = records[line.source];
-      entries.push_back({with_value(line), line.date.empty() ? day_of(record.notice) : line.date, to_string(record.name())});
-    }
-    return entries;
-  };
-  summary.allergies = entries_of(summary.lines.allergies);
-  summary.medicines = entries_of(summary.lines.medicines);
-  summary.problems = entries_of(summary.lines.problems);
-  summary.immunizations = entries_of(summary.lines.immunizations);
-  summary.results = entries_of(summary.lines.results);
-  summary.procedures = entries_of(summary.lines.procedures);
-  summary.records = std::move(records);
+std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t source) const {
+  const TransactionHash htxm = records[source].htxm();
+  if (const auto found = long_records.find(htxm); found != long_records.end()) return found->second;
+  const auto bytes = step.get(pat::record_bytes, htxm);
+  return bytes ? std::string(as_text(bytes->value)) : std::string();
+}
+
+PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now) {
+  PatientSummary summary{pat::records_of(step), std::move(long_records), {}};
+  std::erase_if(summary.records, [](const pat::HeldRecord& one) { return one.erased.has_value(); });
+  put_newest_first(summary.records);
+  const roles::Revisions revisions = pat::revisions_of(step);
+  clinical::ChartInput input{
+      {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language), language, seconds_at(now)};
+  for (const pat::HeldRecord& record : summary.records) {
+    clinical::Source& source = input.sources.emplace_back(source_of(record, revisions));
+    const bool is_away = source.content == clinical::Content::fhir && is_long(record) && !summary.long_records.contains(record.htxm());
+    if (is_away) source.content = clinical::Content::not_fetched;
+  }
+  summary.chart = chart_of(std::move(input));
   return summary;
 }
 
 void add_summary(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation("summary", "allergies, medicines and problems, as a doctor sees them in an emergency",
                             "patient summary --dir pat-a", summary));
+  table.push_back(operation("show", "show one FHIR record in words, with its status", "patient show --dir pat-a --record h1:1.2", show));
 }
 
 }  // namespace caduceus

@@ -1,5 +1,4 @@
-// Sums up a patient's records as a doctor would see them in an emergency: allergies, medicines and problems, out of all
-// records that are FHIR (host/fhir/summary.h). The document that she hands over herself has more.
+// Makes the chart of a patient's own records (core/clinical/chart.h), and the document that the patient hands over.
 #pragma once
 
 #include <string>
@@ -7,40 +6,28 @@
 
 #include "client/operation/report.h"
 #include "client/patient/wallet.h"
+#include "core/clinical/chart.h"
 #include "core/roles/patient/patient_records.h"
-#include "host/fhir/summary.h"
 
 namespace caduceus {
 
-struct SummaryEntry {
-  std::string text;
-  std::string date;    // as the record has it, or else the day that the record is about
-  std::string record;  // "h2:1.2"
-  friend bool operator==(const SummaryEntry&, const SummaryEntry&) = default;
-};
+// The FHIR records that are too long to lie in the wallet, by htxM.
+using LongRecords = std::map<TransactionHash, std::string>;
+// Fetches those that hold from their hospitals. One that does not come is counted as missing by the chart.
+[[nodiscard]] LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles);
 
-// Each list has the newest first.
 struct PatientSummary {
-  std::vector<SummaryEntry> allergies;
-  std::vector<SummaryEntry> medicines;
-  std::vector<SummaryEntry> problems;
-  std::vector<SummaryEntry> immunizations;
-  std::vector<SummaryEntry> results;
-  std::vector<SummaryEntry> procedures;
-  std::vector<SummaryEntry> left_out;  // records that a doctor has to read himself, by their titles: letters, pictures
+  std::vector<roles::patient::HeldRecord> records;  // the chart's sources, in their order
+  LongRecords long_records;
+  clinical::Chart chart;
 
-  // What it was made of: the records, and the lines that have their places among these.
-  std::vector<roles::patient::HeldRecord> records;
-  fhir::Summary lines;
+  [[nodiscard]] std::string json_of(const roles::WriteSet& step, std::size_t source) const;
 };
+// What was erased, corrected or withdrawn does not feed the chart.
+[[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now);
 
-// Reads the records that lie in the wallet. What was erased, corrected or withdrawn does not count.
-[[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step);
-
-// Makes a patient's summary into a document for doctors who are in no network of hers: HL7's International Patient
-// Summary (host/fhir/ips.h).
-// Writes the document in the wallet's language, and says what in it no program reads. REQUIRES: the summary was made of
-// the same step.
+// Writes HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network, and says what in it no
+// program reads. REQUIRES: the summary was made of the same step.
 [[nodiscard]] Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const PatientSummary& found,
                                           const std::filesystem::path& out, Report& report);
 

@@ -1,5 +1,8 @@
 #include "client/patient/patient_summary.h"
 
+#include <nlohmann/json.hpp>
+
+#include "client/operation/chart_report.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -16,6 +19,10 @@ struct SummaryOfWallet : PatientTest {
     made.terms.record = record_hash(made.salt, made.emr->value);
     return made;
   }
+  nlohmann::json chart() {
+    const PatientSummary summary = summary_of(view(), {}, Language::english, Time(1'800'000'000'000));
+    return caduceus::to_json(clinical::ChartPresenter(summary.chart));
+  }
   static std::string allergy(const std::string& name, const std::string& date) {
     return R"({"resourceType":"AllergyIntolerance","code":{"text":")" + name + R"("},"recordedDate":")" + date + R"("})";
   }
@@ -30,14 +37,19 @@ TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
   letter.title = {"2020-01-02 letter"};
   ASSERT_EQ(take(letter), true);
 
-  const PatientSummary summary = summary_of(view());
-  EXPECT_EQ(summary.allergies,
-            (std::vector<SummaryEntry>{{"Penicillin", "2024-05-06", "st-mary:1.2"}, {"Latex", "2019-02-01", "st-mary:1.1"}}));
-  ASSERT_EQ(summary.problems.size(), 1U);
-  EXPECT_EQ(summary.problems.front().text, "Asthma");
-  EXPECT_EQ(summary.problems.front().date.size(), 10U) << "the day of the record stands in for a missing one";
-  EXPECT_TRUE(summary.medicines.empty());
-  EXPECT_EQ(summary.left_out, (std::vector<SummaryEntry>{{"letter", "2020-01-02", "st-mary:1.4"}}));
+  const nlohmann::json shown = chart();
+  const auto brief = [&](const char* list) {
+    std::vector<std::string> all;
+    for (const auto& line : shown[list])
+      all.push_back(line.value("text", "") + "|" + line.value("date", "") + "|" + line.value("record", ""));
+    return all;
+  };
+  EXPECT_EQ(brief("allergies"), (std::vector<std::string>{"Penicillin|2024-05-06|st-mary:1.2", "Latex|2019-02-01|st-mary:1.1"}));
+  ASSERT_EQ(shown["problems"].size(), 1U);
+  EXPECT_EQ(shown["problems"][0]["text"], "Asthma");
+  EXPECT_EQ(shown["problems"][0].value("date", "").size(), 10U) << "the day of the record stands in for a missing one";
+  EXPECT_TRUE(shown["medicines"].empty());
+  EXPECT_EQ(brief("left_out"), std::vector<std::string>{"letter|2020-01-02|st-mary:1.4"});
 }
 
 TEST_F(SummaryOfWallet, forgets_what_a_doctor_withdrew) {
@@ -45,9 +57,9 @@ TEST_F(SummaryOfWallet, forgets_what_a_doctor_withdrew) {
   ASSERT_EQ(take(fhir(1, allergy("Latex", "2019-02-01"))), true);
   ASSERT_EQ(take(notice({1, 2}, 4)), true);
   const auto htxm = [&](std::uint32_t index) { return record_at(view(), {hospital_id, {1, index}})->htxm(); };
-  EXPECT_EQ(summary_of(view()).allergies.size(), 1U);
+  EXPECT_EQ(chart()["allergies"].size(), 1U);
   change([&](WriteSet& one) { one.put(record_notes, htxm(2), RecordNote{{}, htxm(1), true}); });
-  EXPECT_TRUE(summary_of(view()).allergies.empty());
+  EXPECT_TRUE(chart()["allergies"].empty());
 }
 
 }  // namespace

@@ -5,11 +5,13 @@
 
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet.h"
 #include "client/patient/wallet_backup.h"
 #include "client/words/refusals.h"
 #include "core/chain/sup_transaction.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_matching.h"
 
 namespace caduceus {
@@ -36,7 +38,6 @@ Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, const Envelope& 
 }
 
 void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outcome, Synced& synced) {
-  ++synced.letters;
   if (!outcome) {
     ++synced.refused;
     synced.troubles.push_back(wallet.say(Phrase::letter_dropped, {in_words(wallet.language(), outcome.error())}));
@@ -55,9 +56,9 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
   for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
     TRY(const MailList mail, wallet.hospitals().ask<MailList>(card.relay, Collect{after}));
     for (const NumberedEnvelope& one : mail.envelopes.items) {
-      TRY(const auto outcome, read_letter(wallet, one.envelope));
+      TRY_VOID(take_letter(wallet, one.envelope, synced));
       after = one.number;
-      count_letter(wallet, outcome, synced);
+      ++synced.letters;
     }
     if (after > 0) TRY_VOID(wallet.hospitals().ask<Done>(card.relay, Discard{after}));
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
@@ -159,10 +160,19 @@ Result<void> hold_accesses_against_sup(Wallet& wallet) {
   return {};
 }
 
-Result<Synced> sync(Wallet& wallet) {
+Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synced) {
+  TRY(const auto outcome, read_letter(wallet, envelope));
+  count_letter(wallet, outcome, synced);
+  return {};
+}
+
+Result<Synced> sync(Wallet& wallet, bool asks_all) {
   Synced synced;
   TRY_VOID(follow_departures(wallet, synced.troubles));
-  TRY_VOID(read_mail(wallet, synced));
+  // Records come from the other hospitals even while the one that keeps the mail is down.
+  const auto mail = read_mail(wallet, synced);
+  compare_with_hospitals(wallet, asks_all, synced);
+  TRY_VOID(mail);
   if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
   send_letters(wallet, synced.troubles);
   send_revocations(wallet, synced.troubles);
@@ -219,7 +229,10 @@ void add_standing(const WriteSet& step, Report& report) {
   const auto anchored = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return one.on_med && one.on_med->is_final; });
   const auto grants = pat::grants_of(step);
   const auto revoking = std::ranges::count_if(grants, [](const pat::HeldGrant& one) { return one.revocation && !one.revoked; });
+  std::size_t untold = 0;
+  for (const Identity& hospital : pat::visited(step)) untold += pat::exclusions_to_tell(step, hospital).size();
   report.add({"anchored", "", std::uint64_t(anchored)})
+      .add({"unconfirmed_exclusions", "", untold})
       .add({"not_in_index", "", pat::count_outside_index(step)})
       .add({"unsent", "", pat::letters_to_send(step).size()})
       .add({"being_revoked", "", std::uint64_t(revoking)});
@@ -228,7 +241,7 @@ void add_standing(const WriteSet& step, Report& report) {
 }  // namespace
 
 Result<Report> sync_round(Wallet& wallet) {
-  TRY(Synced synced, sync(wallet));
+  TRY(Synced synced, sync(wallet, wallet.is_first_round()));
   look_after_records(wallet, synced.troubles);
   Report report{
       {"letters", wallet.say(Phrase::letters), synced.letters},     {"refused", wallet.say(Phrase::refused_letters), synced.refused},

@@ -47,8 +47,11 @@ struct Synced {
   std::size_t questions = 0;  // open ones, in all
   std::vector<std::string> troubles;  // what is to be tried again
 };
-// Fetches and sends all that waits. Errors: her own mail cannot be had.
-[[nodiscard]] Result<Synced> sync(Wallet& wallet);
+// Reads one letter, and counts what it brought. A refused one is dropped, with its reason. Errors: it is to be read again.
+[[nodiscard]] Result<void> take_letter(Wallet& wallet, const roles::Envelope& envelope, Synced& synced);
+// Fetches and sends all that waits. With `asks_all`, every hospital is asked for what the mail lacked, whether its turn
+// has come or not. Errors: her own mail cannot be had.
+[[nodiscard]] Result<Synced> sync(Wallet& wallet, bool asks_all = false);
 // Does a whole round, as caduceus patient sync: sync(), and then her emergency index is brought up to date, as far as
 // the chain lets it without waiting. "letters" of the report counts what was read: with 0 and no troubles, there is no
 // news. Errors: as sync().

@@ -1,10 +1,12 @@
 // caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
 // that invites her, and the successor of one that has gone.
+#include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 
 namespace caduceus {
@@ -30,6 +32,7 @@ Result<void> forget_lost_visit(Wallet& wallet, const Identity& hospital) {
   if (refusal == nullptr) return {};
   if (refusal->reason.value != name(Reject::visit_unknown)) return RecordsClient::unexpected(hospital, *refusal);
   step.erase(pat::visits, hospital);
+  step.erase(pat::hospital_cursors, hospital);
   return wallet.commit(step);
 }
 
@@ -117,6 +120,9 @@ Result<Report> visit(Wallet& wallet, const VisitInput& input) {
   using State = BackupNews::State;
   const State backup = visited.backup.state;
   std::vector<std::string> troubles;
+  if (const auto indexed = bring_index_up_to_date(wallet, std::chrono::seconds(0)); !indexed) {
+    troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(indexed.error())}));
+  }
   keep_recoverable(wallet, troubles);
   const bool is_recoverable = recovery_standing(wallet).has_all;
   Report report{{"hospital", "", short_name(hospital)},

@@ -48,6 +48,8 @@ class Wallet final : public Session {
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
   [[nodiscard]] Rng& rng() { return random_; }
   [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
+  // Returns true once: for the first round of sync since the wallet was opened.
+  [[nodiscard]] bool is_first_round() { return !std::exchange(has_synced_, true); }
   // Errors: she has not registered.
   [[nodiscard]] Result<const PatientAccount*> account();
   [[nodiscard]] Result<roles::Card> card() const;
@@ -81,6 +83,7 @@ class Wallet final : public Session {
   RecordsClient hospitals_;
   std::optional<PatientAccount> account_;
   std::unique_ptr<TableFolder> tables_;
+  bool has_synced_ = false;
 };
 
 // Returns "h2" of a hospital's identity, as commands take and show it, with its key's version when that is not the

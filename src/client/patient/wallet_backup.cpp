@@ -4,6 +4,7 @@
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_grants.h"
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/patient_records.h"
@@ -16,7 +17,7 @@ namespace pat = roles::patient;
 using roles::TableId;
 
 constexpr TableId first_table = 60;  // a patient's (core/roles/patient/patient_*.h)
-constexpr TableId last_table = 89;
+constexpr TableId last_table = 90;
 // The tables that commands read. An entry of another one does no harm.
 constexpr std::tuple wallet_tables{
     pat::outbox,          pat::outbox_next,      pat::visits,         pat::held_records,      pat::record_bytes,
@@ -25,7 +26,7 @@ constexpr std::tuple wallet_tables{
     pat::disputes,        pat::disputes_by_hash, pat::vaults,         pat::indexed_records,   pat::next_entry,
     pat::calls,           pat::early_receipts,   pat::old_entries,    pat::other_entries,     pat::verified_requests,
     pat::numbered_ids,    pat::mail_read_at,     pat::record_notes,   pat::token_slots,       pat::early_notes,
-    pat::recoveries};
+    pat::recoveries,      pat::held_exclusions};
 // The last one makes the folder a wallet.
 constexpr std::array<std::string_view, 7> file_names{"account.keystore", "member", "genesis",        "network.json",
                                                      "light.json",       "card",   "member.keystore"};

@@ -67,12 +67,6 @@
   X(grant_of_hospital, "{0} is not of this grant: it is for records at {1}", "{0} 不属于该授权：该授权针对 {1} 的病历")                                                                         \
   X(bad_place_of_hospital, "\"{0}\" does not say which hospital: write h2:1.2", "“{0}”没有写明医院：请写 h2:1.2")                                                                               \
   /* The summary of an emergency. */                                                                                                                                                            \
-  X(allergies, "Allergies", "过敏")                                                                                                                                                             \
-  X(medicines, "Medicines", "用药")                                                                                                                                                             \
-  X(problems, "Problems", "健康问题")                                                                                                                                                           \
-  X(none_found, "nothing found in these records: that does not mean that there is none", "这些病历中未发现记录，但不代表没有")                                                                  \
-  X(summed_up, "Out of {0} records. {1} others, such as letters and pictures, have to be read.",                                                                                                \
-    "以上来自 {0} 份病历。另有 {1} 份（如信件、图片）需要您自行查看。")                                                                                                                         \
   X(read_all_of, "To read all of it: doctor emergency read --case {0} --all --out FOLDER",                                                                                                      \
     "读取全部病历：doctor emergency read --case {0} --all --out 文件夹")                                                                                                                        \
   X(index_is_empty, "the index has no entries", "索引中没有条目")                                                                                                                               \
@@ -178,9 +172,6 @@
   X(fhir_of_several, "these records are of several patients: send each one's by themselves", "这些病历属于多名患者：请分别发送")                                                                \
   X(fhir_whose_file, "whose file is this? Say it by the header X-Security-Context: Patient/ID",                                                                                                 \
     "这是谁的文件？请用请求头 X-Security-Context: Patient/ID 指明")                                                                                                                             \
-  X(fhir_other_patient,                                                                                                                                                                         \
-    "nothing was written: the records are of {0}, and this patient is {1}. If they are hers, the doctor adds them on his page",                                                                 \
-    "未写入任何内容：病历属于 {0}，而此患者是 {1}。如确属该患者，请医生在其页面中添加")                                                                                                         \
   X(fhir_written, "written", "已写入")                                                                                                                                                          \
   X(fhir_kept, "signed and kept: the hospital does not answer, and gets it as soon as it does. Do not send it again",                                                                           \
     "已签名并保存：医院没有响应，恢复后会自动送达。请勿重复发送")                                                                                                                               \
@@ -260,11 +251,6 @@
   /* Whom it is for. */                                                                                                                    \
   X(writes_for, "for {0} ({1})", "患者：{0}（{1}）")                                                                                       \
   X(writes_for_nameless, "for {0}, whose name is not known here: --patient-name sets it", "患者：{0}，尚无姓名：可用 --patient-name 设置") \
-  X(several_patients, "the records are of several patients: {0}. Choose one patient's with --only; --yes writes them all for this card",   \
-    "这些病历属于多名患者：{0}。请用 --only 选择其中一人的病历；--yes 会全部写入此就诊卡")                                                 \
-  X(other_patient,                                                                                                                         \
-    "the records are of {0}, and this card is of {1}: is it the right card? --yes writes them all the same, --patient-name sets her name", \
-    "这些病历属于 {0}，而此就诊卡属于 {1}：就诊卡是否正确？--yes 仍然写入，--patient-name 更改患者姓名")                                   \
   X(whose_card, "which patient? Give her card by --patient, or one whom you have met by --known",                                          \
     "哪位患者？请用 --patient 给出就诊卡，或用 --known 指明见过的患者")                                                                    \
   X(not_met, "{0} is no patient whose card you were shown: caduceus doctor patients lists them",                                           \

@@ -175,6 +175,8 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"{0} is not among the hospitals of this genesis: see caduceus consortium show",
      "此创世配置中没有医院 {0}：见 caduceus consortium show"},
     {"{0} refused: {1}", "{0} 拒绝了请求：{1}"},
+    {"{0} runs an earlier release, which does not know this request: it has to be upgraded first",
+     "{0} 运行的是较早的版本，不支持此请求：须先升级"},
     {"{0} runs release 0.1.0, which does not know this request: it has to be upgraded first",
      "{0} 运行的是 0.1.0 版本，不支持此请求：需先升级"},
     {"{0}; is it running, and is this its address?", "{0}；它是否在运行，地址是否正确？"},

@@ -127,13 +127,7 @@
     "尚未设置急诊访问：若您昏迷，医生将无法找到您的病历。")                                                                               \
   X(warns_not_in_index, "{0} of your records would not be found in an emergency yet: syncing adds them once they are on the chain.",      \
     "紧急情况下尚有 {0} 份病历无法找到：上链后，同步时会自动加入。")                                                                      \
-  X(summary_leaves_out, "{0} more of your records, such as letters and pictures, have to be read by the doctor.",                         \
-    "另有 {0} 份病历（如信件、图片）需由医生自行查看。")                                                                                  \
   X(summary_title, "Patient summary", "患者摘要")                                                                                         \
-  X(immunizations, "Vaccinations", "疫苗接种")                                                                                            \
-  X(results, "Results", "检查结果")                                                                                                       \
-  X(procedures, "Operations and treatments", "手术与治疗")                                                                                \
-  X(summary_others, "Not in this summary, and to be read by themselves", "未纳入本摘要、需另行查看的病历")                                \
   X(summary_in_words, "{0} ({1}) stands in the file in words alone: its record is not written as FHIR wants it",                          \
     "{0}（{1}）在文件中仅以文字列出：该病历不符合 FHIR 格式")                                                                             \
   /* Records. */                                                                                                                          \

@@ -5,15 +5,16 @@
 #include <string>
 #include <string_view>
 
+#include "client/words/chart_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
 #include "client/words/office_phrases.h"
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
+#include "core/base/language.h"
 
 namespace caduceus {
 
-enum class Language : std::uint8_t { english, chinese };
 // Takes "en" or "zh"; of nothing, what the environment says (LC_ALL, LC_MESSAGES, LANG).
 [[nodiscard]] Language language_of(const std::string& option);
 
@@ -51,6 +52,7 @@ enum class Language : std::uint8_t { english, chinese };
 #define CADUCEUS_PHRASES(X)      \
   CADUCEUS_COMMON_PHRASES(X)     \
   CADUCEUS_CHAIN_PHRASES(X)      \
+  CADUCEUS_CHART_PHRASES(X)      \
   CADUCEUS_OFFICE_PHRASES(X)     \
   CADUCEUS_DESK_PHRASES(X)       \
   CADUCEUS_DOCTOR_PHRASES(X)     \

@@ -1,14 +1,18 @@
-// Finds the records that a doctor may read now, with the copies of those that other programs had written.
+#include "client/doctor/readable_records.h"
+
 #include <algorithm>
+#include <fstream>
 #include <map>
 #include <set>
 
 #include "client/doctor/emr_import.h"
+#include "client/doctor/received_content.h"
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
-#include "fhir_service/agent_resources.h"
+#include "core/roles/doctor/doctor_statuses.h"
+#include "host/fhir/file.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -20,6 +24,12 @@ using Key = std::tuple<Identity, Identity, RecordPlace>;  // patient, hospital
 std::string id_of(const Key& key) {
   const auto& [patient, hospital, place] = key;
   return to_hex(hash({as_bytes("FHIR id"), encode(patient), encode(hospital), encode(place)})).substr(0, 32);
+}
+
+bool is_as_fetched(const roles::FetchedFile& file, ByteView bytes) {
+  RecordHasher hasher(file.salt, static_cast<std::uint32_t>(bytes.size()));
+  hasher.add(bytes);
+  return hasher.finish() == file.record;
 }
 
 class Shelf {
@@ -52,12 +62,15 @@ class Shelf {
       for (const roles::FetchedFile& file : access.files.items) {
         ReadableRecord& record = at({access.patient, access.hospital, file.place}, when);
         if (record.title.empty()) record.title = title_in_case(access.patient, access.hospital, file.place);
+        // The newest copy is the one that a web app has just fetched, and can show.
+        if (std::error_code ignored; record.fetched && std::filesystem::exists(file.file.value, ignored)) record.file.clear();
         take_file(record, file);
       }
     }
   }
 
   std::vector<ReadableRecord> finish() && {
+    for (ReadableRecord& record : all_) take_status(record);
     std::ranges::stable_sort(all_, {}, [](const ReadableRecord& one) { return std::pair(one.since, one.id); });
     return std::move(all_);
   }
@@ -95,8 +108,12 @@ class Shelf {
       record.htxm = one.htxm;
       record.is_own = true;
       if (const auto copy = copies_.find(record.id); copy != copies_.end()) record.file = copy->second;
+      record.written = one.record.written;
+      record.is_withdrawal = one.record.withdraws;
+      record.status = clinical::RecordStatus::current;
       if (const roles::Written* const later = roles::successor_of(all, one.htxm)) {
-        record.state = later->record.withdraws ? ReadableRecord::State::withdrawn : ReadableRecord::State::replaced;
+        record.status = later->record.withdraws ? clinical::RecordStatus::withdrawn : clinical::RecordStatus::corrected;
+        if (!later->record.withdraws) record.corrected_by = later->htxm;
       }
       if (one.record.replaces) record.replaces = to_hex(*one.record.replaces);
       if (record.place) places_.emplace(Key{patient, terms_.hospital, *record.place}, all_.size());
@@ -118,6 +135,21 @@ class Shelf {
       // What was asked for and did not come is not asked for by itself again: each answer is a use, and she sees it.
       if (has_uses && (came || !asked.contains({to_hex(policy.id), place}))) record.fetch_by = policy.id;
     }
+  }
+
+  void take_status(ReadableRecord& record) const {
+    if (record.fetched && record.fetched->on_chain) record.writer = record.fetched->on_chain->doctor;
+    const auto known = record.htxm ? view_.get(roles::known_statuses, {record.hospital, *record.htxm}) : std::nullopt;
+    if (!known) return;
+    const roles::StatedStatus& stated = known->status;
+    record.status_as_of = known->as_of;
+    record.writer = record.writer.value_or(stated.terms.doctor);
+    record.written = stated.terms.written;
+    // An author knows of a correction that the hospital does not have yet.
+    if (record.is_own && !has_ended(stated.state)) return;
+    record.status = chart_status(stated.state);
+    record.corrected_by = stated.corrected_by;
+    record.is_withdrawal = stated.state == roles::RecordState::withdrawal;
   }
 
   static void take_file(ReadableRecord& record, const roles::FetchedFile& file) {
@@ -181,6 +213,34 @@ std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const 
   shelf.add_granted();
   shelf.add_emergencies();
   return std::move(shelf).finish();
+}
+
+std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient) {
+  TokenTerms only;
+  only.patients.items = {patient};
+  return readable_records(session.step(), {session.self().hospital(), written_folder(session), only, session.now()});
+}
+
+std::string ReadableRecord::name() const { return hospital.name.value + (place ? ":" + to_text(*place) : ""); }
+
+std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
+
+std::string media_type_of_record(const std::filesystem::path& file) {
+  std::string beginning(4096, '\0');
+  std::ifstream in(file, std::ios::binary);
+  in.read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
+  beginning.resize(static_cast<std::size_t>(in.gcount()));
+  const std::string type = fhir::media_type_of(as_bytes(beginning), file);
+  return type == "application/json" && beginning.starts_with(R"({"resourceType":"Bundle")") ? "application/fhir+json" : type;
+}
+
+Checked<SecretBytes> read_unchanged(const ReadableRecord& record) {
+  constexpr std::size_t longest_record = 256U << 20U;  // bytes: it is in memory
+  if (record.file.empty()) return reject(Reject::record_unknown);
+  auto bytes = read_whole(record.file, longest_record);
+  if (!bytes) return reject(Reject::too_long);
+  if (record.fetched && !is_as_fetched(*record.fetched, bytes->expose())) return reject(Reject::record_hash);
+  return *std::move(bytes);
 }
 
 }  // namespace caduceus

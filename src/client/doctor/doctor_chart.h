@@ -1,0 +1,28 @@
+// Makes the chart of what a doctor may read of a patient (core/clinical/chart.h): by consent, or in an emergency.
+#pragma once
+
+#include "client/doctor/readable_records.h"
+#include "client/operation/report.h"
+#include "core/clinical/chart.h"
+#include "core/roles/doctor/doctor_cases.h"
+
+namespace caduceus {
+
+struct DoctorChart {
+  std::vector<ReadableRecord> records;  // the chart's sources, in their order
+  clinical::Chart chart;
+
+  // Returns a record's JSON; empty if its file is gone or was changed.
+  [[nodiscard]] std::string json_of(std::size_t source) const;
+};
+
+// REQUIRES: the records are one patient's.
+[[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
+                                   std::vector<clinical::Coverage> coverage = {});
+// Covers every record that the emergency names, and counts those that have not been fetched.
+[[nodiscard]] DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& opened);
+
+// Adds the chart under the key "summary", and for people.
+void add_chart(const DoctorChart& chart, Report& report);
+
+}  // namespace caduceus

@@ -1,0 +1,202 @@
+#include "client/doctor/known_patient.h"
+
+#include <nlohmann/json.hpp>
+#include <pugixml.hpp>
+#include <set>
+
+#include "client/operation/report.h"
+#include "host/fhir/bundle.h"
+#include "host/net/certificate.h"
+#include "host/store/durable_file.h"
+
+namespace caduceus {
+namespace {
+
+using clinical::Match;
+using clinical::Person;
+
+constexpr std::string_view network_system = "urn:ietf:rfc:3986";
+
+// CDA's elements may have any namespace prefix.
+pugi::xml_node child_named(const pugi::xml_node& node, std::string_view name) {
+  return node.find_child([&](const pugi::xml_node& child) {
+    const std::string_view full = child.name();
+    return full.substr(full.find(':') + 1) == name;
+  });
+}
+
+std::vector<Person> cda_subjects(ByteView bytes) {
+  pugi::xml_document document;
+  if (!document.load_buffer(bytes.data(), bytes.size())) return {};
+  const pugi::xml_node role = child_named(child_named(document.document_element(), "recordTarget"), "patientRole");
+  const pugi::xml_node patient = child_named(role, "patient"), name = child_named(patient, "name");
+  if (patient.empty()) return {};
+  nlohmann::json fhir{
+      {"name", {{"text", name.child_value()}, {"family", child_named(name, "family").child_value()}, {"given", nlohmann::json::array()}}},
+      {"gender", child_named(patient, "administrativeGenderCode").attribute("code").value()}};
+  for (const pugi::xml_node& part : name.children()) {
+    if (std::string_view(part.name()).ends_with("given")) fhir["name"]["given"].push_back(part.child_value());
+  }
+  const std::string born = child_named(patient, "birthTime").attribute("value").value();
+  if (born.size() >= 8) fhir["birthDate"] = born.substr(0, 4) + "-" + born.substr(4, 2) + "-" + born.substr(6, 2);
+  for (const pugi::xml_node& id : role.children()) {
+    if (id.attribute("extension").empty()) continue;
+    fhir["identifier"].push_back(
+        {{"system", std::string("urn:oid:") + id.attribute("root").value()}, {"value", id.attribute("extension").value()}});
+  }
+  return {clinical::person_of(clinical::Value::parse(json_line(fhir)))};
+}
+
+std::vector<std::string> named_systems_in(const roles::WriteSet& view) {
+  const roles::IdentifierSystems systems = view.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{});
+  std::vector<std::string> all;
+  all.reserve(systems.items.size());
+  for (const auto& one : systems.items) all.push_back(one.value);
+  return all;
+}
+
+// Adds what is not known yet.
+void complete(Person& known, const Person& more) {
+  constexpr std::size_t most_names = 16;
+  if (more.birth_date.size() > known.birth_date.size()) known.birth_date = more.birth_date;
+  if (known.sex.empty()) known.sex = more.sex;
+  for (const std::string& name : more.names) {
+    if (known.names.size() < most_names && std::ranges::count(known.names, name) == 0) known.names.push_back(name);
+  }
+  for (const clinical::Identifier& one : more.identifiers) {
+    if (known.identifiers.size() <= 2 * roles::most_numbers && std::ranges::count(known.identifiers, one) == 0)
+      known.identifiers.push_back(one);
+  }
+}
+
+Phrase difference_of(Match match) {
+  if (match == Match::other_birth_date) return Phrase::differs_in_birth;
+  if (match == Match::other_number) return Phrase::differs_in_number;
+  return match == Match::other_sex ? Phrase::differs_in_sex : Phrase::differs_in_name;
+}
+
+std::string in_words(const clinical::Formatter& format, const Person& person) {
+  return clinical::first_of({described(format, person), person.identifiers.empty() ? "" : person.identifiers.back().value, person.id});
+}
+
+}  // namespace
+
+std::string patient_id(const Identity& patient) {
+  // Of a patient's name nobody makes a dot: it is hexadecimal.
+  return patient.name.value + (patient.version == 1 ? "" : "." + std::to_string(patient.version));
+}
+
+void ask_register(DoctorSession& session, const std::optional<Identity>& patient) {
+  const auto known = session.hospitals().ask<roles::Register>(session.self().hospital(), roles::AskRegister{patient});
+  if (!known) return;
+  roles::WriteSet step = session.step();
+  if (step.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{}) != known->systems)
+    step.put(roles::named_systems, Byte{0}, known->systems);
+  if (patient && step.get(roles::registered_births, *patient).value_or(Text<0, 10>{}) != known->born)
+    step.put(roles::registered_births, *patient, known->born);
+  // A disk that fails is noticed by whatever is written next.
+  if (!step.writes().empty()) static_cast<void>(session.write(step));
+}
+
+std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type) {
+  const bool is_fhir = media_type == "application/fhir+json";
+  if (!is_fhir && media_type != "application/hl7-v3+xml") return {};
+  const auto bytes = read_whole(file, is_fhir ? fhir::most_records_size : fhir::most_bundle_size);
+  if (!bytes) return {};
+  return is_fhir ? subjects_of(clinical::Resources(as_text(bytes->expose()))) : cda_subjects(bytes->expose());
+}
+
+std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Person& person) {
+  std::set<Identity> all;
+  const auto add_if_met = [&](const Identity& who) {
+    const auto is_met = decode<Identity>(encode(who)) ? view.get(roles::doctor_patients, who) : std::nullopt;
+    if (is_met) all.insert(who);
+  };
+  const std::size_t dot = person.id.find('.');
+  const unsigned long version = dot == std::string::npos ? 1 : std::strtoul(person.id.c_str() + dot + 1, nullptr, 10);
+  const Identity by_id{Role::patient, {person.id.substr(0, dot)}, static_cast<decltype(Identity::version)>(version)};
+  if (patient_id(by_id) == person.id) add_if_met(by_id);
+  const std::vector<std::string> systems = named_systems_in(view);
+  for (const clinical::Identifier& one : person.identifiers) {
+    if (!identifies(one, systems)) continue;
+    const auto named = one.system == network_system ? parse_certificate_name(one.value) : reject(Reject::certificate_name);
+    if (const auto* const who = named ? std::get_if<Identity>(&*named) : nullptr) add_if_met(*who);
+    if (const auto owner = roles::patient_of(view, {{one.system}, {one.value}})) all.insert(*owner);
+  }
+  return {all.begin(), all.end()};
+}
+
+Match KnownPatient::match(const roles::WriteSet& view, const Person& seen) const {
+  const Match compared = compare(person, seen, systems);
+  if (compared <= Match::other_spelling || refuses(compared)) return compared;
+  return std::ranges::any_of(patients_named_by(view, seen), [&](const Identity& who) { return who != identity; }) ? Match::other_number
+                                                                                                                  : compared;
+}
+
+KnownPatient known_patient(const roles::WriteSet& view, const Identity& patient) {
+  KnownPatient known{patient, {}, named_systems_in(view)};
+  Person& person = known.person;
+  person.id = patient_id(patient);
+  person.identifiers.push_back({std::string(network_system), certificate_name(patient), {}});
+  person.birth_date = view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value;
+  if (const auto name = view.get(roles::patient_names, patient)) person.names.push_back(name->value);
+  const roles::PatientNumbers numbers = view.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{});
+  for (const roles::PatientNumber& one : numbers.items) person.identifiers.push_back({one.system.value, one.value.value, {}});
+  for (const roles::PatientFacts& facts : roles::facts_of(view, patient)) {
+    complete(person, {facts.name.value.empty() ? clinical::Texts() : clinical::Texts{facts.name.value},
+                      facts.birth_date.value,
+                      facts.sex.value,
+                      {},
+                      {}});
+  }
+  return known;
+}
+
+Judgement judge(const roles::WriteSet& view, KnownPatient known, std::span<const Person> subjects, Language language) {
+  const clinical::Formatter format(language);
+  const KnownPatient before = known;
+  Judgement judged;
+  clinical::Texts people;
+  for (const Person& seen : subjects) {
+    const auto is_seen = [&](const std::string& name) { return clinical::is_same_name(name, seen.name()); };
+    const bool is_new_name = !seen.names.empty() && std::ranges::none_of(judged.names, is_seen);
+    if (is_new_name) judged.names.push_back(seen.name());
+    people.push_back(described(format, seen));
+    const Match match = known.match(view, seen);
+    judged.is_recognised = judged.is_recognised || before.match(view, seen) < Match::unknown;
+    if (match == Match::other_spelling) {
+      const std::string warning = say(language, Phrase::records_other_spelling, {in_words(format, seen), in_words(format, known.person)});
+      if (std::ranges::count(judged.warnings, warning) == 0) judged.warnings.push_back(warning);
+    }
+    if (!refuses(match)) {
+      complete(known.person, seen);
+    } else if (judged.refusal.empty() && refuses(before.match(view, seen))) {
+      judged.refusal = say(language, Phrase::records_of_other,
+                           {in_words(format, seen), in_words(format, before.person), say(language, difference_of(match))});
+    } else if (judged.refusal.empty()) {
+      judged.refusal =
+          say(language, Phrase::records_of_several, {format.clauses({in_words(format, known.person), in_words(format, seen)})});
+    }
+  }
+  judged.person = format.clauses(people);
+  return judged;
+}
+
+std::optional<roles::PatientFacts> facts_in(std::span<const Person> subjects) {
+  constexpr std::size_t longest_system = 512, longest_value = 256;
+  Person person;
+  for (const Person& one : subjects) {
+    // A reference alone vouches for no number: nothing beside it could be compared.
+    if (!one.names.empty() || !one.birth_date.empty() || one.identifiers.size() > 1 || !one.id.empty()) complete(person, one);
+  }
+  roles::PatientFacts facts{{person.name()}, {person.birth_date}, {person.sex}, {}, false};
+  for (const clinical::Identifier& one : person.identifiers) {
+    const bool fits = !one.system.empty() && one.system.size() <= longest_system && !one.value.empty() && one.value.size() <= longest_value;
+    if (fits && one.system != network_system && facts.numbers.items.size() < roles::most_numbers)
+      facts.numbers.items.push_back({{one.system}, {one.value}});
+  }
+  const bool is_empty = person.names.empty() && person.birth_date.empty() && person.sex.empty() && facts.numbers.items.empty();
+  return is_empty ? std::nullopt : std::optional(facts);
+}
+
+}  // namespace caduceus

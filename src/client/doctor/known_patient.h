@@ -1,0 +1,51 @@
+// Knows a patient as the doctor's agent does, and judges whether records are that patient's (docs/chart.md, "The right
+// patient"). Commands, web apps and FHIR all write through judge().
+#pragma once
+
+#include <filesystem>
+
+#include "client/doctor/doctor_session.h"
+#include "core/clinical/person.h"
+#include "core/roles/doctor/patient_names.h"
+
+namespace caduceus {
+
+// Returns the id of a patient's Patient resource at the agent.
+[[nodiscard]] std::string patient_id(const Identity& patient);
+
+// Asks the doctor's hospital for its identifier systems, and for the birth date in its register. If it does not answer,
+// what it said before counts.
+void ask_register(DoctorSession& session, const std::optional<Identity>& patient);
+
+// Returns whom a file is about: the subjects of a FHIR record, or the patient in the header of a CDA document.
+[[nodiscard]] std::vector<clinical::Person> subjects_in(const std::filesystem::path& file, const std::string& media_type);
+
+// Finds the patients of the agent whom a person's id or numbers name.
+[[nodiscard]] std::vector<Identity> patients_named_by(const roles::WriteSet& view, const clinical::Person& person);
+
+struct KnownPatient {
+  Identity identity;
+  clinical::Person person;
+  std::vector<std::string> systems;  // that the hospital has named
+
+  // Says how somebody whom a record names compares. Another patient's id or number refuses, too.
+  [[nodiscard]] clinical::Match match(const roles::WriteSet& view, const clinical::Person& seen) const;
+};
+// Gathers what the hospital's register and the doctor's current records say.
+[[nodiscard]] KnownPatient known_patient(const roles::WriteSet& view, const Identity& patient);
+
+struct Judgement {
+  std::vector<std::string> names;  // in the records, each person's once
+  std::string person;              // whom they are about, in words
+  std::string refusal;             // why they may not be this patient's; empty if nothing speaks against it
+  std::vector<std::string> warnings;
+  bool is_recognised = false;  // a number or a name agrees
+};
+// Compares everybody whom the records name with the patient, and with each other.
+[[nodiscard]] Judgement judge(const roles::WriteSet& view, KnownPatient known, std::span<const clinical::Person> subjects,
+                              Language language);
+
+// Returns what the agent is to remember of a record with these subjects. Nothing: it names nobody.
+[[nodiscard]] std::optional<roles::PatientFacts> facts_in(std::span<const clinical::Person> subjects);
+
+}  // namespace caduceus

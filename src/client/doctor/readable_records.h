@@ -1,0 +1,72 @@
+// Finds the records that a doctor may read now, each with its status and its file.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <string>
+
+#include "client/doctor/access_tokens.h"
+#include "client/doctor/doctor_session.h"
+#include "core/roles/doctor/doctor_grants.h"
+
+namespace caduceus {
+
+// Returns the folder that holds copies of what other programs have written through the agent.
+[[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
+// Copies of what other programs had written: whoever POSTs a resource may read it again. Each is named by its htxM.
+// Returns the files by their htxM, in hexadecimal.
+[[nodiscard]] std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder);
+// Keeps a file that does not change any more: as another name of the same bytes, where the file system can do that.
+[[nodiscard]] Result<void> keep_copy(const std::filesystem::path& folder, const std::string& htxm, const std::filesystem::path& file);
+
+// What a doctor may read now, record by record: what patients grant him, what an emergency of the last day brought, and
+// what he wrote himself. A grant that ended or was taken back gives nothing, although its files may still lie here.
+struct ReadableRecord {
+  std::string id;  // of its DocumentReference, Binary, Bundle and Provenance
+  Identity patient;
+  Identity hospital;
+  std::optional<RecordPlace> place;  // none: he signed it, and his hospital does not have it yet
+  std::string title;
+  Time since;  // when the agent got to know of it
+  std::optional<TransactionHash> htxm;  // unknown before it was fetched
+  std::filesystem::path file;  // has its bytes; empty: they are not here
+  std::optional<roles::FetchedFile> fetched;  // as the hospital gave it
+  std::optional<roles::GrantId> fetch_by;  // the grant by which its hospital can be asked for the bytes
+  bool is_own = false;  // he wrote it
+  clinical::RecordStatus status = clinical::RecordStatus::unknown;  // as its hospital has signed it, or as its author knows it
+  Time status_as_of;                                                // 0 if no hospital has said it
+  std::optional<TransactionHash> corrected_by;
+  bool is_withdrawal = false;  // it only withdraws another record
+  std::optional<Identity> writer;
+  Time written;  // 0 if that is not known
+  std::string replaces;  // another one's id
+
+  // Returns "h1:1.2", or the hospital alone for a record that has no place yet.
+  [[nodiscard]] std::string name() const;
+};
+
+// Whose agent it is, and for whom it reads.
+struct ReaderTerms {
+  Identity hospital;  // the doctor's
+  std::filesystem::path written;  // the folder of written_copies()
+  const TokenTerms& token;
+  Time now;
+};
+
+// Returns the id under which a record is served, whether it may be read or not.
+[[nodiscard]] std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,
+                                    const RecordPlace& place);
+
+// Returns the records in the order in which they came. A record to which there are several rights is there once.
+[[nodiscard]] std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms);
+
+// Returns those of one patient.
+[[nodiscard]] std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient);
+
+// Tells what a file is, by its first bytes.
+[[nodiscard]] std::string media_type_of_record(const std::filesystem::path& file);
+
+// Returns a record's bytes. Errors: there is no file, it is too long, or somebody has changed it since it was fetched.
+[[nodiscard]] Checked<SecretBytes> read_unchanged(const ReadableRecord& record);
+
+}  // namespace caduceus

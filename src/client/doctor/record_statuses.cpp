@@ -1,0 +1,45 @@
+#include "client/doctor/record_statuses.h"
+
+#include <set>
+
+#include "core/roles/doctor/doctor_statuses.h"
+
+namespace caduceus {
+
+Result<void> ask_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
+                          std::span<const TransactionHash> records) {
+  if (records.empty()) return {};
+  TRY(const bool is_known, session.hospitals().has_protocol_3(hospital));
+  if (!is_known) return {};
+  TRY(const MemberAccount account, session.account_of(hospital));
+  for (; !records.empty(); records = records.subspan(std::min(records.size(), most_records_at_once))) {
+    const auto some = records.first(std::min(records.size(), most_records_at_once));
+    TRY(const auto said,
+        session.hospitals().ask<roles::SignedStatuses>(hospital, roles::AskStatuses{patient, {{some.begin(), some.end()}}}));
+    const auto is_good = said.patient == patient ? verify(session.self().ppub, account.key, said) : reject(Reject::letter_parties);
+    if (!is_good) return session.refused(session.say(Phrase::answer_of, {hospital.name.value}), is_good.error());
+    roles::WriteSet step = session.step();
+    roles::note_statuses(step, hospital, said.records.items, said.time);
+    TRY_VOID(session.write(step));
+  }
+  return {};
+}
+
+std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vector<ReadableRecord>& records, Time since) {
+  std::map<std::pair<Identity, Identity>, std::vector<TransactionHash>> due;  // by hospital and patient
+  for (const ReadableRecord& one : records) {
+    const bool may_change = one.status == clinical::RecordStatus::current || one.status == clinical::RecordStatus::unknown;
+    if (one.fetched && may_change && one.status_as_of < since) due[{one.hospital, one.patient}].push_back(one.fetched->htxm);
+  }
+  std::set<Identity> silent;
+  std::vector<std::string> troubles;
+  for (const auto& [whose, hashes] : due) {
+    const auto asked = silent.contains(whose.first) ? Result<void>() : ask_statuses(session, whose.first, whose.second, hashes);
+    if (asked) continue;
+    silent.insert(whose.first);
+    troubles.push_back(session.say(Phrase::statuses_not_asked, {whose.first.name.value, session.say(asked.error())}));
+  }
+  return troubles;
+}
+
+}  // namespace caduceus

@@ -1,0 +1,42 @@
+// caduceus hospital identifiers: the systems of patient numbers by which this hospital's doctors tell patients apart.
+#include "client/hospital/desk.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+struct SystemsInput {
+  std::vector<std::string> systems;
+  bool is_cleared = false;
+
+  void declare(const Command& command) {
+    const Option named = command.add_option("--system", systems, "the URI of a system of record numbers; these replace those named before");
+    command.add_flag("--none", is_cleared, "name no system any more").excludes(named);
+  }
+};
+
+Result<Report> identifier_systems(Desk& desk, const SystemsInput& input) {
+  roles::NameSystems order;
+  for (const std::string& given : input.systems) {
+    const std::string uri = one_line(given);
+    order.systems.items.push_back({uri});
+    const bool is_uri = uri.find(':') != std::string::npos && uri.find(' ') == std::string::npos;
+    if (!is_uri || !decode<roles::NameSystems>(encode(order))) return desk.fail(Phrase::systems_bad, {shown_text(uri, 100)});
+  }
+  if (input.is_cleared || !input.systems.empty()) TRY_VOID(desk.ask<roles::Done>(order));
+  TRY(const roles::Register known, desk.ask<roles::Register>(roles::AskRegister{}));
+  std::vector<std::string> systems;
+  Report report;
+  for (const auto& one : known.systems.items) report.say(systems.emplace_back(one.value));
+  if (systems.empty()) report.say(desk.say(Phrase::systems_none));
+  return report.add({"systems", "", systems});
+}
+
+}  // namespace
+
+void add_identifier_systems(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation("identifiers", "show or name the identifier systems that tell this hospital's patients apart",
+                            "hospital identifiers --dir h1 --system urn:example:mrn", identifier_systems));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,20 @@
+// Reports a chart, or the view of one record, to programs and people. docs/chart.md has the keys.
+#pragma once
+
+#include "client/operation/report.h"
+#include "core/clinical/presentation.h"
+
+namespace caduceus {
+
+[[nodiscard]] nlohmann::json to_json(const clinical::ChartPresenter& presenter);
+// Adds the chart as lines for people: the patient first, then what the chart covers, then its sections.
+void say_chart(const clinical::ChartPresenter& presenter, Report& report);
+
+// Returns "current", "corrected", "withdrawn" or "unknown".
+[[nodiscard]] std::string_view name_of(clinical::RecordStatus status);
+// Reports a FHIR record as it was written, under its status.
+[[nodiscard]] Report record_report(const clinical::Resources& record, const clinical::Source& source, Language language, Time now);
+
+[[nodiscard]] constexpr clinical::Seconds seconds_at(Time time) { return static_cast<clinical::Seconds>(time.value() / 1000); }
+
+}  // namespace caduceus

@@ -1,0 +1,128 @@
+// caduceus patient exclude, include, exclusions: what emergencies leave out (docs/protocol.md §7, "Exclusions").
+#include <nlohmann/json.hpp>
+
+#include "client/patient/emergency_index.h"
+#include "client/patient/own_records.h"
+#include "client/patient/patient_operations.h"
+#include "client/patient/record_history.h"
+#include "client/patient/recovery.h"
+#include "core/roles/patient/patient_history.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+struct IncludeInput {
+  std::string record;
+  std::string hospital;
+
+  void declare(const Command& command) {
+    const Option one = command.add_option("--record", record, "a record, with all its versions: h2:1.2");
+    command.add_option("--hospital", hospital, "a hospital, with all that it has and will have").excludes(one);
+  }
+};
+struct ExcludeInput : IncludeInput {
+  bool is_sure = false;
+
+  void declare(const Command& command) {
+    IncludeInput::declare(command);
+    command.add_flag("--yes", is_sure, "you have read the warning");
+  }
+};
+
+Report exclusions_report(const Wallet& wallet) {
+  const roles::WriteSet step = wallet.step();
+  nlohmann::json all = nlohmann::json::array();
+  std::vector<std::vector<std::string>> rows;
+  const auto add = [&](const Identity& hospital, const Bytes32& subject, const std::string& record, const std::string& title) {
+    if (!pat::is_excluded(step, hospital, subject)) return;
+    const bool is_confirmed = std::ranges::count(pat::exclusions_to_tell(step, hospital), subject, &roles::Exclusion::subject) == 0;
+    all.push_back({{"hospital", short_name(hospital)}, {"record", record}, {"title", title}, {"is_confirmed", is_confirmed}});
+    rows.push_back({record.empty() ? short_name(hospital) : record, is_confirmed ? "" : wallet.say(Phrase::exclusion_waits),
+                    record.empty() ? wallet.say(Phrase::exclusion_whole) : title});
+  };
+  std::vector<Identity> hospitals = pat::visited(step);
+  step.for_each_under(pat::departures, {}, [&](const Identity& hospital, const pat::Departure& /*departure*/) {
+    hospitals.push_back(hospital);
+    return true;
+  });
+  for (const Identity& hospital : hospitals) add(hospital, roles::subject_of(hospital), "", "");
+  const roles::Revisions revisions = pat::revisions_of(step);
+  for (const pat::HeldRecord& record : pat::records_of(step)) {
+    if (revisions.status_of(record.notice.terms).state != roles::RecordState::current || record.erased) continue;
+    add(record.name().hospital, revisions.first_version(record.htxm()), to_string(record.name()), title_after_day(record.notice));
+  }
+  Report report{{"exclusions", "", std::move(all)}, {"warning", "", wallet.say(Phrase::exclusion_warning)}};
+  report.say_in_columns(rows);
+  if (rows.empty()) report.say(wallet.say(Phrase::exclusion_none));
+  return report;
+}
+
+struct ExclusionTarget {
+  Identity hospital;
+  Bytes32 subject{};
+  std::optional<pat::HeldRecord> record;
+};
+Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& input) {
+  if (input.record.empty() && input.hospital.empty()) return wallet.fail(Phrase::exclusion_what);
+  if (!input.record.empty()) {
+    TRY(pat::HeldRecord record, find_record(wallet, input.record));
+    return ExclusionTarget{record.name().hospital, pat::revisions_of(wallet.step()).first_version(record.htxm()), record};
+  }
+  TRY(const Identity hospital, wallet.hospital(input.hospital));
+  if (!pat::visit_at(wallet.step(), hospital)) return wallet.fail(Phrase::exclusion_not_linked, {short_name(hospital)});
+  return ExclusionTarget{hospital, roles::subject_of(hospital), std::nullopt};
+}
+
+// The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
+Result<Report> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
+  roles::WriteSet step = wallet.step();
+  pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
+  TRY_VOID(wallet.commit(step));
+  std::vector<std::string> troubles;
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    if (const auto told = tell_exclusions(wallet, hospital); !told) troubles.push_back(wallet.say(told.error()));
+  }
+  if (const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(0)); !done) {
+    troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));
+  }
+  keep_recoverable(wallet, troubles);
+  if (!is_excluded && target.record && pat::excluded_records(wallet.step()).contains(target.record->htxm())) {
+    troubles.push_back(wallet.say(Phrase::exclusion_by_hospital, {to_string(target.record->name())}));
+  }
+  Report report = exclusions_report(wallet);
+  report.troubles = std::move(troubles);
+  return report;
+}
+
+Result<Report> exclude(Wallet& wallet, const ExcludeInput& input) {
+  TRY(const ExclusionTarget target, target_of(wallet, input));
+  if (!input.is_sure) return wallet.fail(Phrase::exclusion_confirm, {wallet.say(Phrase::exclusion_warning)});
+  return choose(wallet, target, true);
+}
+
+Result<Report> include(Wallet& wallet, const IncludeInput& input) {
+  TRY(const ExclusionTarget target, target_of(wallet, input));
+  return choose(wallet, target, false);
+}
+
+Result<Report> list_exclusions(Wallet& wallet, const ListInput& input) {
+  const Freshness freshness = look_first(wallet, input.is_offline);
+  Report report = exclusions_report(wallet);
+  add_freshness(wallet, freshness, report);
+  return report;
+}
+
+}  // namespace
+
+void add_exclusions(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation("exclude", "keep a record or a hospital out of emergency access",
+                            "patient exclude --dir pat-a --record h1:1.2 --yes", exclude));
+  table.push_back(operation("include", "let emergency access have an excluded record or hospital again",
+                            "patient include --dir pat-a --record h1:1.2", include));
+  table.push_back(
+      operation("exclusions", "list what you have excluded from emergency access", "patient exclusions --dir pat-a", list_exclusions));
+}
+
+}  // namespace caduceus

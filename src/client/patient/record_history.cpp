@@ -1,0 +1,102 @@
+#include "client/patient/record_history.h"
+
+#include "client/patient/access_report.h"
+#include "core/roles/patient/patient_history.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+// Asks for the letters that a page shows to be missing, for as long as that brings any. Returns whether all have come.
+Result<bool> fetch_missed(Wallet& wallet, const Identity& hospital, const roles::History& page, Synced& synced) {
+  for (std::size_t before = SIZE_MAX;;) {
+    const std::vector<TransactionHash> missed = pat::missed_records(wallet.step(), hospital, page);
+    if (missed.empty() || missed.size() >= before) return missed.empty();
+    before = missed.size();
+    for (std::span rest = missed; !rest.empty(); rest = rest.subspan(std::min(rest.size(), roles::AskLetters::most))) {
+      const auto some = rest.first(std::min(rest.size(), roles::AskLetters::most));
+      TRY(const roles::MailList mail, wallet.hospitals().ask<roles::MailList>(hospital, roles::AskLetters{{{some.begin(), some.end()}}}));
+      for (const roles::NumberedEnvelope& one : mail.envelopes.items) TRY_VOID(take_letter(wallet, one.envelope, synced));
+      if (missed.size() > roles::AskLetters::most) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.records)}));
+    }
+  }
+}
+
+// Returns how many entries the hospital's access log has of the patient.
+Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Synced& synced) {
+  bool has_all = true;
+  for (roles::AskHistory ask{pat::cursor_at(wallet.step(), hospital).after};;) {
+    TRY(const roles::History page, wallet.hospitals().ask<roles::History>(hospital, ask));
+    TRY(const bool has_page, fetch_missed(wallet, hospital, page, synced));
+    has_all = has_all && has_page;
+    roles::WriteSet step = wallet.step();
+    pat::take_history(step, hospital, ask, page);
+    TRY_VOID(wallet.commit(step));
+    if (page.is_all) {
+      TRY_VOID(tell_exclusions(wallet, hospital));
+      if (!has_all) return wallet.fail(Phrase::history_incomplete);
+      return page.accesses;
+    }
+    // A page that brought nothing at all may be the first of endless ones that a hospital makes up.
+    const bool is_barren = pat::missed_records(wallet.step(), hospital, page).size() >= page.records.items.size();
+    if (is_barren || ask.after >= page.records.items.back().place) return wallet.fail(Phrase::history_incomplete);
+    ask.after = page.records.items.back().place;
+  }
+}
+
+void fetch_dispute_replies(Wallet& wallet, Synced& synced) {
+  for (const pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
+    if (!dispute.is_told || dispute.reply) continue;
+    const auto mail = wallet.hospitals().ask<roles::MailList>(dispute.hospital, roles::AskLetters{{{dispute.hash()}}});
+    // The next comparison tries again.
+    if (mail && !mail->envelopes.items.empty()) static_cast<void>(take_letter(wallet, mail->envelopes.items.front().envelope, synced));
+  }
+}
+
+void fetch_accesses(Wallet& wallet, Synced& synced) {
+  const std::size_t before = pat::accesses_of(wallet.step()).size();
+  for (std::string& trouble : read_access_logs(wallet)) synced.troubles.push_back(std::move(trouble));
+  synced.accesses += std::max(before, pat::accesses_of(wallet.step()).size()) - before;
+}
+
+}  // namespace
+
+void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
+  constexpr std::uint64_t mail_may_expire = 25ULL * 86'400'000;  // ms
+  bool has_asked = false, lacks_accesses = false;
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    const Time now = wall_clock();
+    if (!is_forced && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
+    const auto is_known = wallet.hospitals().has_protocol_3(hospital);
+    if (is_known && !*is_known) continue;
+    has_asked = true;
+    const auto accesses = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
+    if (!accesses) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
+    roles::WriteSet step = wallet.step();
+    pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
+    // Hospitals that only hold the keyslot write letters, too.
+    const bool was_away = cursor.complete != Time(0) && distance(cursor.complete, now) > mail_may_expire;
+    lacks_accesses = lacks_accesses || (accesses && (was_away || *accesses > pat::log_head_of(step, hospital).number));
+    cursor.asked = now;
+    if (accesses) cursor.complete = now;
+    step.put(pat::hospital_cursors, hospital, cursor);
+    if (const auto kept = wallet.commit(step); !kept) synced.troubles.push_back(wallet.say(kept.error()));
+  }
+  if (has_asked) fetch_dispute_replies(wallet, synced);
+  if (lacks_accesses) fetch_accesses(wallet, synced);
+}
+
+Result<void> tell_exclusions(Wallet& wallet, const Identity& hospital) {
+  const pat::PatientSelf& self = wallet.self();
+  for (const roles::Exclusion& one : pat::exclusions_to_tell(wallet.step(), hospital)) {
+    TRY_VOID(
+        wallet.hospitals().ask<roles::Done>(hospital, roles::sign_exclusion(self.ppub, self.keys.signing, hospital, one, wallet.rng())));
+    roles::WriteSet step = wallet.step();
+    pat::exclusion_is_told(step, hospital, one);
+    TRY_VOID(wallet.commit(step));
+  }
+  return {};
+}
+
+}  // namespace caduceus
