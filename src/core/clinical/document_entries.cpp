@@ -250,7 +250,7 @@ void EntryReader::read_other() {
   if (type == "ServiceRequest" && is_directive(resource_["code"])) entry_.kind = Kind::directive;
   if (is_among(type, {"", "Bundle"})) entry_.not_understood.push_back(format_.say({"this kind of entry", "此类条目"}));
   time_by({"date", "authoredOn", "occurrenceDateTime", "effectiveDateTime", "dateTime", "period", "created", "started", "authored"});
-  const auto* const known = std::ranges::find(type_names, std::string_view(type), &TypeName::type);
+  const auto known = std::ranges::find(type_names, std::string_view(type), &TypeName::type);
   entry_.type_name = known == type_names.end() ? type : format_.say(known->name);
   if (entry_.name.empty()) entry_.name = std::exchange(entry_.type_name, {});
   read_elements();

@@ -25,7 +25,7 @@ constexpr auto time_units = std::to_array<TimeUnit>({
 
 const TimeUnit* time_unit(const std::string& written) {
   const std::string name = lower_case(written);
-  const auto* const found = std::ranges::find_if(time_units, [&](const TimeUnit& unit) {
+  const auto found = std::ranges::find_if(time_units, [&](const TimeUnit& unit) {
     return is_among(name, {unit.code, unit.one.english, unit.many.english, unit.many.chinese});
   });
   return found == time_units.end() ? nullptr : found;

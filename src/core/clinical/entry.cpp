@@ -132,7 +132,7 @@ void EntryReader::obey(const Value& status, std::initializer_list<std::string_vi
   if (status.is_null()) return;
   const std::string code = status_code(status);
   if (is_among(code, usual)) return;
-  const auto* const known = std::ranges::find(others, std::string_view(code), &std::pair<std::string_view, Status>::first);
+  const auto known = std::ranges::find(others, std::string_view(code), &std::pair<std::string_view, Status>::first);
   if (known != others.end()) return become(known->second, format_.code(code));
   if (code == "entered-in-error") return become(Status::in_error, format_.code(code));
   if (code == "unknown") return become(Status::current, format_.say({"status unknown", "状态未知"}));

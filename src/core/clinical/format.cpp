@@ -85,7 +85,7 @@ std::string take_entity(std::string_view& markup) {
       {{"lt", "<"}, {"gt", ">"}, {"amp", "&"}, {"quot", "\""}, {"apos", "'"}, {"nbsp", " "}, {"micro", "µ"}});
   const std::size_t end = markup.substr(0, 12).find(';');
   const std::string name(end == std::string_view::npos ? "" : markup.substr(1, end - 1));
-  const auto* const known = std::ranges::find(entities, std::string_view(name), &std::pair<std::string_view, std::string_view>::first);
+  const auto known = std::ranges::find(entities, std::string_view(name), &std::pair<std::string_view, std::string_view>::first);
   const bool is_hex = name.starts_with("#x");
   std::string character = known != entities.end() ? std::string(known->second) : "";
   if (name.starts_with('#')) character = utf8_of(std::strtoul(name.c_str() + (is_hex ? 2 : 1), nullptr, is_hex ? 16 : 10));
@@ -106,7 +106,7 @@ std::string_view take_tag(std::string_view& markup) {
 }  // namespace
 
 std::string first_of(std::initializer_list<std::string> texts) {
-  const auto* const found = std::ranges::find_if(texts, [](const std::string& text) { return !text.empty(); });
+  const auto found = std::ranges::find_if(texts, [](const std::string& text) { return !text.empty(); });
   return found == texts.end() ? std::string() : *found;
 }
 

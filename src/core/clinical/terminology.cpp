@@ -25,7 +25,7 @@ constexpr auto systems = std::to_array<System>({
 std::string canonical_system(std::string system) {
   if (system.starts_with("https://")) system.erase(4, 1);
   if (system.ends_with('/')) system.pop_back();
-  const auto* const known = std::ranges::find(systems, std::string_view(system), &System::oid);
+  const auto known = std::ranges::find(systems, std::string_view(system), &System::oid);
   return known == systems.end() ? system : std::string(known->uri);
 }
 
@@ -278,7 +278,7 @@ bool has_code(const Value& concepts, std::initializer_list<std::string_view> cod
 
 std::string system_name(const std::string& system) {
   const std::string uri = canonical_system(system);
-  const auto* const known = std::ranges::find(systems, std::string_view(uri), &System::uri);
+  const auto known = std::ranges::find(systems, std::string_view(uri), &System::uri);
   if (known != systems.end()) return std::string(known->name);
   return uri.find("hl7.org/") != std::string::npos && uri.find("/sid/") == std::string::npos ? std::string() : system;
 }
