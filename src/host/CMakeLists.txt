@@ -107,6 +107,7 @@ caduceus_library(records
 caduceus_test(records CHEAP_ARGON2
   SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp
           records/record_answers_test.cpp records/record_backings_test.cpp records/record_deliveries_test.cpp
+          records/record_history_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
           records/record_vault_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk doctor_roles threshold_world)

@@ -5,19 +5,19 @@ import { fileURLToPath } from 'node:url';
 import { doctor, verified } from './consent.mjs';
 import { expect } from './story.mjs';
 
-const allergy = join(dirname(fileURLToPath(import.meta.url)), 'allergy.json');
+const here = dirname(fileURLToPath(import.meta.url));
 
 export async function emergency(story, net) {
   story.chapter('emergency');
   const scan = net.path('scan'), noisy = net.path('scan.noisy');
-  await story.step('allergy', async () => {
-    await net.call('emr', 'import', allergy, '--out', net.path('allergy.emr'));
-    await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), '--emr', net.path('allergy.emr'));
+  const card = ['--patient', net.path('pat-a', 'card')];
+  const { record: wrong } = await story.step('mistake', async () => {
+    const { records: [written] } = await net.of('dr-lee', 'doctor', 'write', ...card, join(here, 'wrong_chart.json'));
     await story.until(async () => {
       await net.of('pat-a', 'patient', 'sync');
       return net.of('pat-a', 'patient', 'records', '--verify');
     }, ({ records }) => records.length === 25 && records.every((one) => one.state === 'anchored'), { patience: 90_000 });
-    return {};
+    return { record: written.place };
   });
   await story.step('biometrics', async () => {
     expect((await net.labCall('scan', '--new', '--out', scan)).status === 0, 'no scan');
@@ -28,7 +28,14 @@ export async function emergency(story, net) {
     expect(done.version === 3, `the keyslot has version ${done.version}`);
     return { holders: done.holders.length, entries: published };
   });
-  const open = ['doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--reason', '1'];
+  // From here until the step "wakes" the wallet stays closed.
+  await story.step('allergy', async () => {
+    await net.of('dr-lee', 'doctor', 'write', ...card, join(here, 'allergy.json'));
+    await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', 'another patient\'s');
+    await story.until(() => net.of('h1', 'hospital', 'status'), ({ unpublished }) => unpublished === 0, { patience: 90_000 });
+    return {};
+  });
+  const open = ['doctor', 'emergency', 'open', ...card, '--reason', '1'];
   await story.step('pin', async () => {
     writeFileSync(net.path('guessed-pin'), '000000\n', { mode: 0o600 });
     const { status, err } = await net.attemptOf(doctor, ...open, '--scan', scan, '--pin-file', net.path('guessed-pin'), '--lang', 'en');
@@ -40,6 +47,7 @@ export async function emergency(story, net) {
     expect(drawn.status === 0, drawn.err);
     opened = await net.of(doctor, ...open, '--scan', noisy, ...net.withPin);
     expect(opened.entries.length === 25, `${opened.entries.length} entries`);
+    expect(opened.entries.filter((one) => one.is_newer).length === 1 && opened.ended[0]?.place === wrong, JSON.stringify(opened));
     return { changed: drawn.json?.changed, bits: drawn.json?.bits, entries: opened.entries.length };
   });
   await story.step('read', async () => {
@@ -62,7 +70,8 @@ export async function emergency(story, net) {
     const { records, missing, summary } = json;
     expect(missing.length > 0 && missing.every((one) => one.hospital === 'h2') && records.length + missing.length === 25, JSON.stringify(missing));
     expect(summary.allergies.some((one) => /penicillin/i.test(one.text)), JSON.stringify(summary));
-    return { records: records.length, missing: missing.length, allergy: summary.allergies[0].text };
+    expect(!/insulin/i.test(JSON.stringify(json)) && !summary.is_complete, JSON.stringify(summary));
+    return { records: records.length, missing: missing.length, allergy: summary.allergies[0].name };
   });
   let htxu;
   await story.step('wakes', async () => {

@@ -86,7 +86,7 @@ struct ChartInput {
 };
 struct Chart {
   roles::Card card;
-  KnownPatient known;
+  ExpectedPatient known;
   std::string name;  // as the agent knows it after the operation; empty when nobody said it
   std::string given_name;  // by --patient-name
   Judgement judged{};

@@ -126,15 +126,15 @@ std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Perso
   return {all.begin(), all.end()};
 }
 
-Match KnownPatient::match(const roles::WriteSet& view, const Person& seen) const {
+Match ExpectedPatient::match(const roles::WriteSet& view, const Person& seen) const {
   const Match compared = compare(person, seen, systems);
   if (compared <= Match::other_spelling || refuses(compared)) return compared;
   return std::ranges::any_of(patients_named_by(view, seen), [&](const Identity& who) { return who != identity; }) ? Match::other_number
                                                                                                                   : compared;
 }
 
-KnownPatient known_patient(const roles::WriteSet& view, const Identity& patient) {
-  KnownPatient known{patient, {}, named_systems_in(view)};
+ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patient) {
+  ExpectedPatient known{patient, {}, named_systems_in(view)};
   Person& person = known.person;
   person.id = patient_id(patient);
   person.identifiers.push_back({std::string(network_system), certificate_name(patient), {}});
@@ -152,9 +152,9 @@ KnownPatient known_patient(const roles::WriteSet& view, const Identity& patient)
   return known;
 }
 
-Judgement judge(const roles::WriteSet& view, KnownPatient known, std::span<const Person> subjects, Language language) {
+Judgement judge(const roles::WriteSet& view, ExpectedPatient known, std::span<const Person> subjects, Language language) {
   const clinical::Formatter format(language);
-  const KnownPatient before = known;
+  const ExpectedPatient before = known;
   Judgement judged;
   clinical::Texts people;
   for (const Person& seen : subjects) {

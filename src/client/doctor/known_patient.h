@@ -23,7 +23,7 @@ void ask_register(DoctorSession& session, const std::optional<Identity>& patient
 // Finds the patients of the agent whom a person's id or numbers name.
 [[nodiscard]] std::vector<Identity> patients_named_by(const roles::WriteSet& view, const clinical::Person& person);
 
-struct KnownPatient {
+struct ExpectedPatient {
   Identity identity;
   clinical::Person person;
   std::vector<std::string> systems;  // that the hospital has named
@@ -32,7 +32,7 @@ struct KnownPatient {
   [[nodiscard]] clinical::Match match(const roles::WriteSet& view, const clinical::Person& seen) const;
 };
 // Gathers what the hospital's register and the doctor's current records say.
-[[nodiscard]] KnownPatient known_patient(const roles::WriteSet& view, const Identity& patient);
+[[nodiscard]] ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patient);
 
 struct Judgement {
   std::vector<std::string> names;  // in the records, each person's once
@@ -42,7 +42,7 @@ struct Judgement {
   bool is_recognised = false;  // a number or a name agrees
 };
 // Compares everybody whom the records name with the patient, and with each other.
-[[nodiscard]] Judgement judge(const roles::WriteSet& view, KnownPatient known, std::span<const clinical::Person> subjects,
+[[nodiscard]] Judgement judge(const roles::WriteSet& view, ExpectedPatient known, std::span<const clinical::Person> subjects,
                               Language language);
 
 // Returns what the agent is to remember of a record with these subjects. Nothing: it names nobody.

@@ -37,7 +37,7 @@ TEST(record_sources, are_of_one_patient_and_of_this_one) {
   const auto judged = [&](const clinical::Texts& names, const std::string& known) {
     std::vector<clinical::Person> subjects;
     for (const std::string& name : names) subjects.push_back({{name}, {}, {}, {}, {}});
-    KnownPatient patient;
+    ExpectedPatient patient;
     if (!known.empty()) patient.person.names = {known};
     return judge(roles::WriteSet(tables), patient, subjects, Language::english);
   };

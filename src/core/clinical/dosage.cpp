@@ -28,7 +28,7 @@ const TimeUnit* time_unit(const std::string& written) {
   const auto found = std::ranges::find_if(time_units, [&](const TimeUnit& unit) {
     return is_among(name, {unit.code, unit.one.english, unit.many.english, unit.many.chinese});
   });
-  return found == time_units.end() ? nullptr : found;
+  return found == time_units.end() ? nullptr : &*found;
 }
 
 class DosageWriter {

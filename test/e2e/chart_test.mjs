@@ -1,0 +1,118 @@
+// What a doctor is shown by the commands: the right patient, each record's status, an emergency while the wallet is closed,
+// and what the patient has excluded.
+//   node chart_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { share } from '../../tools/demo/consent.mjs';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+const net = new Devnet(forTest('chart'));
+const input = (name) => join(import.meta.dirname, '../clinical', name);
+const card = ['--patient', net.path('pat-a', 'card')], scan = net.path('scan');
+const patient = (...args) => net.of('pat-a', 'patient', ...args);
+const reader = (...args) => net.of('dr-okafor', 'doctor', ...args);
+const write = async (doctor, name) => (await net.of(doctor, 'doctor', 'write', ...card, input(name))).records[0].place;
+const published = (hospital) => until(`${hospital} has published`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
+const indexed = () => until('the index is complete', async () => {
+  await patient('sync');
+  return (await patient('records', '--verify')).records.every((one) => one.indexed);
+});
+const names = (lines) => lines.map((line) => line.name);
+
+async function emergency() {
+  const opened = await reader('emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);
+  return { opened, ...await reader('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('emergency'), ...net.withPin) };
+}
+
+async function refusesOtherPeople() {
+  for (const name of ['a16-namesake.json', 'cda.xml']) {
+    const { status, err } = await net.attemptOf('dr-lee', 'doctor', 'write', ...card, input(name));
+    assert.equal(status, 1, `${name} was written`);
+    assert.match(err, /--yes/);
+  }
+}
+
+async function tellsAnEarlierReader(wrong) {
+  const grant = await share(net, { patient: 'pat-a', hospital: 'h1', records: [wrong], who: 'dr-garcia' });
+  const fetch = () => net.of('dr-garcia', 'doctor', 'fetch', '--grant', grant, '--out', net.path('granted'));
+  const chart = () => net.of('dr-garcia', 'doctor', 'chart', ...card, '--offline');
+  assert.equal((await fetch()).records[0].status, 'current');
+  assert.deepEqual(names((await chart()).summary.medicines), ['Insulin glargine 60 units']);
+
+  await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', 'another patient\'s');
+  const told = await until('the reader has a message', async () => {
+    await net.of('dr-garcia', 'doctor', 'sync');
+    const now = await chart();
+    return now.records[0].status === 'withdrawn' && now;
+  });
+  assert.deepEqual(told.summary.medicines, []);
+  assert.equal(told.summary.patient.birth_date, '', 'the heading comes from a withdrawn record');
+  assert.equal((await net.of('dr-garcia', 'doctor', 'show', ...card, '--record', `h1:${wrong}`)).status, 'withdrawn');
+  assert.equal((await fetch()).records[0].status, 'withdrawn');
+}
+
+async function isCompleteWhileTheWalletIsClosed(wrong) {
+  const newest = await write('dr-chen', 'a18-written-last.json');
+  await published('h2');
+  const { opened, summary, records, hospitals } = await emergency();
+  assert.deepEqual(opened.entries.filter((one) => one.is_newer).map((one) => `${one.hospital}:${one.place}`), [`h2:${newest}`]);
+  assert.deepEqual(opened.ended, [{ hospital: 'h1', place: wrong, status: 'withdrawn' }]);
+  assert.deepEqual(hospitals.map((one) => [one.hospital, one.state]), [['h1', 'answered'], ['h2', 'answered']]);
+  assert.ok(names(summary.allergies).includes('Vancomycin') && summary.is_complete, JSON.stringify(summary));
+  assert.doesNotMatch(JSON.stringify([opened, summary, records]), /insulin/i);
+  assert.match(summary.patient.line, /Ida Brennholt.*1948-01-01.*female/);
+
+  await net.daemon('h2').stop();
+  const without = await reader('emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);
+  await net.start('h2');
+  assert.notEqual(without.hospitals.find((one) => one.hospital === 'h2').state, 'answered');
+  assert.equal((await reader('chart', '--case', without.case, '--offline')).summary.is_complete, false);
+  await until('h2 lists the record', async () => (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer));
+
+  await patient('sync');
+  const { accesses, complete } = await patient('accesses');
+  assert.ok(complete && accesses.every((one) => !one.concern), JSON.stringify(accesses));
+  assert.ok(accesses.some((one) => one.kind === 'read' && one.hospital === 'h2' && one.in_log && one.on_sup), JSON.stringify(accesses));
+}
+
+// Each case is another doctor's, who has fetched nothing before.
+async function leavesOutWhatIsExcluded(secret) {
+  const entries = async (doctor) => {
+    const opened = await net.of(doctor, 'doctor', 'emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);
+    assert.ok(opened.hospitals.every((one) => one.state === 'answered') && !/exclu/i.test(JSON.stringify(opened)), JSON.stringify(opened));
+    return [...opened.entries, ...opened.ended].map((one) => `${one.hospital}:${one.place}`);
+  };
+  const unwarned = await net.attemptOf('pat-a', 'patient', 'exclude', '--record', `h1:${secret}`);
+  assert.equal(unwarned.status, 1);
+  assert.match(unwarned.err, /--yes/);
+  await patient('exclude', '--record', `h1:${secret}`, '--yes');
+  await patient('exclude', '--hospital', 'h2', '--yes');
+  assert.equal((await patient('exclusions')).exclusions.length, 2);
+  await until('the index has changed', async () => (await patient('sync')).not_in_index === 0);
+  await until('nothing excluded is named', async () => (await entries('dr-garcia')).every((one) => one !== `h1:${secret}` && !one.startsWith('h2')));
+
+  await patient('include', '--record', `h1:${secret}`);
+  assert.ok((await entries('dr-chen')).includes(`h1:${secret}`));
+}
+
+async function main() {
+  await net.up();
+  assert.equal((await run(net.lab, ['scan', '--new', '--out', scan])).status, 0);
+  for (const hospital of ['h1', 'h2']) await patient('visit', '--hospital', hospital);
+  await write('dr-lee', 'a02-allergy-critical.json');
+  const secret = await write('dr-lee', 'a07-suspected.json');
+  const wrong = await write('dr-lee', 'a17-later-withdrawn.json');
+  await refusesOtherPeople();
+  await published('h1');
+  await patient('biometrics', 'enrol', '--scan', scan, '--holder', 'h1', '--holder', 'h3');
+  await indexed();
+
+  await tellsAnEarlierReader(wrong);
+  await isCompleteWhileTheWalletIsClosed(wrong);
+  await leavesOutWhatIsExcluded(secret);
+  await net.down();
+}
+
+await runAndReset(net, main);
