@@ -88,10 +88,13 @@ function membershipChangeIsRefused() {
  * The hospital's doctor opens the emergency index, and reads a record at every hospital that it names.
  * @param {Devnet} net decides which program the doctor uses
  * @param {string} hospital
+ * @param {number} count of the patient's records
  */
-async function emergencyAccess(net, hospital) {
+async function emergencyAccess(net, hospital, count) {
   const emergency = (...args) => net.of(doctorOf(hospital), 'doctor', 'emergency', ...args);
   const opened = await emergency('open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan.noisy'), '--reason', '1');
+  assert.equal(opened.entries.length, count);
+  if (net === after) assert.deepEqual(opened.hospitals.map((one) => one.state === 'answered'), [true, true, false], 'h3 is not upgraded');
   // The demo that made the archive tampered with one record, to see it refused.
   const intact = opened.entries.filter((entry) => entry.hospital !== 'h3' || entry.place !== '1.1');
   const wanted = new Map(intact.map((entry) => [entry.hospital, `${entry.hospital}:${entry.place}`]));
@@ -119,10 +122,23 @@ async function enrolment(net, hospital) {
   await until(`${patient} has the record`, async () => (await net.of(patient, 'patient', 'records')).records.length === 1);
 }
 
+/** The upgraded wallet adds the hospitals' own entries to an index that the release made. Doctors of both programs open it afterwards. */
+async function walletAddsHospitalEntries() {
+  const { account } = await after.of('pat-a', 'patient', 'init', ...after.where, '--relay', 'h1');
+  const entries = async () => (await after.of('pat-a', 'light', 'index', '--account', account.match(/[0-9a-f]{64}/)[0])).entries;
+  const ofRecords = await until('MED answers', entries);
+  await until('the index has an entry for each of three hospitals', async () => {
+    await after.of('pat-a', 'patient', 'sync');
+    return (await entries()) === ofRecords + 3;
+  });
+  return ofRecords;
+}
+
 async function sharedSecretsWorkInMixedNetwork() {
+  const ofRecords = await walletAddsHospitalEntries();
   for (const hospital of ['h1', 'h3']) {
     const net = running[hospital] === newVersion ? after : before;
-    await emergencyAccess(net, hospital);
+    await emergencyAccess(net, hospital, ofRecords);
     await enrolment(net, hospital);
     console.log(`ok      emergency access and enrolment at ${hospital}, with ${running[hospital]}`);
   }

@@ -38,7 +38,7 @@ const publish = (member = 'pat-a') => net.attemptOf(member, 'patient', 'publish'
 async function opens(account, slot, count) {
   await until(`${count} entries under the slot ${slot}`, async () => {
     const index = await net.of('pat-a', 'light', 'index', '--account', account);
-    return index.slot === slot && index.entries === count;
+    return index.slot === slot && index.entries === count + 1;  // and the entry of the hospital
   });
   const found = await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--patient', net.path('pat-a', 'card'), '--scan', scan, '--reason', '1', ...net.withPin);
   expect(found.entries.length === count, JSON.stringify(found));

@@ -91,13 +91,12 @@ Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session
 // Returns the entries of all the patient's records. Their ids follow from the vault key; gaps are entries that she deleted.
 Result<std::vector<IndexEntry>> index_entries(const DoctorSession& session, LightSession& med, const VaultKey& vault,
                                               const Identity& account, std::uint32_t count) {
-  constexpr std::uint32_t at_once = 32, longest_gap = 128;
+  constexpr std::uint32_t at_once = 32;
   const auto index_bytes = from_hex(account.name.value);
   const auto index = index_bytes ? decode<Bytes32>(*index_bytes) : reject(Reject::too_short);
   if (!index) return session.refused(session.say(Phrase::no_index), index.error());
   std::vector<IndexEntry> entries;
-  std::uint32_t gap = 0;
-  for (std::uint32_t first = 0; entries.size() < count && gap < longest_gap && first < roles::most_entries; first += at_once) {
+  for (std::uint32_t first = 0, found = 0; found < count && first < roles::most_entries; first += at_once) {
     std::vector<std::uint64_t> asked;
     for (std::uint32_t n = first; n < first + at_once; ++n) {
       const Bytes key = med::index_entry_key(account.name.value, roles::entry_id(vault, n));
@@ -106,8 +105,8 @@ Result<std::vector<IndexEntry>> index_entries(const DoctorSession& session, Ligh
     for (std::uint32_t i = 0; i < at_once; ++i) {
       TRY(const auto answer, med.wait_for(asked[i]));
       const auto& value = std::get<std::optional<Bytes>>(answer.proven);
-      gap = value ? 0 : gap + 1;
       if (!value) continue;
+      ++found;
       const auto sealed = decode<SealedEntry>(*value);
       auto entry = sealed ? open_entry(vault, *index, *sealed) : tl::unexpected(sealed.error());
       if (!entry) {  // the others are worth having without it

@@ -10,9 +10,13 @@ namespace pat = roles::patient;
 
 // Asks for the letters that a page shows to be missing, for as long as that brings any. Returns whether all have come.
 Result<bool> fetch_missed(Wallet& wallet, const Identity& hospital, const roles::History& page, Synced& synced) {
+  bool is_reversed = false;
   for (std::size_t before = SIZE_MAX;;) {
-    const std::vector<TransactionHash> missed = pat::missed_records(wallet.step(), hospital, page);
-    if (missed.empty() || missed.size() >= before) return missed.empty();
+    std::vector<TransactionHash> missed = pat::missed_records(wallet.step(), hospital, page);
+    if (missed.empty() || (missed.size() >= before && is_reversed)) return missed.empty();
+    // A record that the hospital cannot read holds up those after it in a request.
+    is_reversed = missed.size() >= before;
+    if (is_reversed) std::ranges::reverse(missed);
     before = missed.size();
     for (std::span rest = missed; !rest.empty(); rest = rest.subspan(std::min(rest.size(), roles::AskLetters::most))) {
       const auto some = rest.first(std::min(rest.size(), roles::AskLetters::most));
@@ -31,7 +35,7 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
     TRY(const bool has_page, fetch_missed(wallet, hospital, page, synced));
     has_all = has_all && has_page;
     roles::WriteSet step = wallet.step();
-    pat::take_history(step, hospital, ask, page);
+    pat::take_history(step, hospital, ask, page, wall_clock());
     TRY_VOID(wallet.commit(step));
     if (page.is_all) {
       TRY_VOID(tell_exclusions(wallet, hospital));
@@ -69,10 +73,10 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     const Time now = wall_clock();
     if (!is_forced && !pat::is_catch_up_due(wallet.step(), hospital, now)) continue;
     const auto is_known = wallet.hospitals().has_protocol_3(hospital);
-    if (is_known && !*is_known) continue;
-    has_asked = true;
-    const auto accesses = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
-    if (!accesses) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
+    const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
+    has_asked = has_asked || !is_older;
+    const auto accesses = is_known.value_or(false) ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known ? Failure() : is_known.error());
+    if (!accesses && !is_older) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
     roles::WriteSet step = wallet.step();
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.

@@ -65,6 +65,9 @@ struct Exclusion {
   bool is_excluded = true;
   Time time;
 
+  // A choice that is dated further ahead is refused, so that a later one can always be made.
+  [[nodiscard]] bool is_in_reach(Time now) const { return time <= now + 366ULL * 86'400'000; }
+
   static auto fields(auto& self, auto visit) { return visit(self.subject, self.is_excluded, self.time); }
   friend bool operator==(const Exclusion&, const Exclusion&) = default;
 };

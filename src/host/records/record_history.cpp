@@ -77,6 +77,7 @@ void RecordHistory::give(const RecordCall& call, const std::shared_ptr<Listing>&
 
 void RecordHistory::on(RecordCall call, const roles::SetExclusion& request) {
   if (request.patient != call.caller || request.hospital != context_.self()) return context_.refuse(call, Reject::caller_other);
+  if (!request.exclusion.is_in_reach(context_.now())) return context_.refuse(call, Reject::request_time);
   const auto visit = context_.visit_of(call.caller);
   if (!visit) return context_.refuse(call, visit.error());
   context_.work([this, visit = *visit,

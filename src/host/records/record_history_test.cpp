@@ -134,6 +134,11 @@ TEST_F(RecordHistoryTest, AnExclusionCoversEveryVersionAndOutlastsARestart) {
   const SecretKey token = emergency_token(factors(2)[0], slot);
   EXPECT_NE(reason(read_by({{1, 1}}, {&token})), "");
 
+  const SecretKey of_other = emergency_token(factors(2)[1], slot);
+  EXPECT_EQ(reason(read_by({{1, 1}, {1, 2}}, {&of_other, &of_other})), "");
+  EXPECT_EQ(states_for(guest().identity(), kept).size(), 1U) << "naming its number tells nothing of it";
+  EXPECT_EQ(refusal(patient(), exclusion(kept[0], true, UINT64_MAX)), name_of(Reject::request_time)) << "it could never be undone";
+
   get<roles::Done>(patient(), exclusion(kept[0], false, 1));
   EXPECT_EQ(current_in(list_of(asking, slot)), std::vector{kept[1]}) << "an earlier choice is replayed";
   get<roles::Done>(patient(), exclusion(kept[0], false, 3));

@@ -121,7 +121,7 @@ Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::s
     step.erase(bodies_in_doubt, uploads[i].body);
     notify(step, {delivery.patient, NewRecord{htxm}});
     if (note.value) notify(step, {delivery.patient, NewNote{htxm}});
-    if (note.value && note.value->replaces) notify_readers(step, *note.value->replaces);
+    if (note.value && note.value->replaces) notify_readers(step, hospital, *note.value->replaces);
     bytes += uploads[i].size;
   }
   const Delivered answer{batch, n};

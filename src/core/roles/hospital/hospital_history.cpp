@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_backing.h"
@@ -12,24 +13,37 @@
 namespace caduceus::roles {
 namespace {
 
-// Returns who has asked for which of the patient's records, by the access log.
-std::set<std::pair<Identity, RecordPlace>> readings_of(const WriteSet& step, const Identity& patient) {
+// Returns who has asked for each of the patient's records, by the access log: when first in an emergency, or 0 if with consent.
+using Readings = std::map<RecordPlace, std::map<Identity, Time>>;
+Readings readings_of(const WriteSet& step, const Identity& patient) {
   constexpr Table<std::uint64_t, LoggedEntry> unverified_entries{log_entries.id};
   std::vector<std::uint64_t> numbers;
   step.for_each_under(log_of_patients, encode(patient), [&](const auto& /*key*/, std::uint64_t number) {
     numbers.push_back(number);
     return true;
   });
-  std::set<std::pair<Identity, RecordPlace>> all;
+  Readings all;
   for (const std::uint64_t number : numbers) {
     const auto entry = step.get(unverified_entries, number);
     CHECK(entry.has_value());
     if (const auto* const granted = std::get_if<LoggedGrantRequest>(&entry->request)) {
-      for (const RecordPlace& place : granted->records.items) all.emplace(granted->licence.licence.doctor, place);
+      for (const RecordPlace& place : granted->records.items) all[place][granted->licence.licence.doctor] = Time(0);
     } else {
       const auto& emergency = std::get<LoggedEmergencyRequest>(entry->request);
-      for (const RecordPlace& place : emergency.scope.records.items) all.emplace(emergency.licence.licence.doctor, place);
+      for (const RecordPlace& place : emergency.scope.records.items) all[place].emplace(emergency.licence.licence.doctor, entry->time);
     }
+  }
+  return all;
+}
+
+// Leaves out whoever named the record in an emergency after it was excluded, and so was not given it.
+std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings, const PatientFile& file) {
+  const auto found = readings.find(record.place);
+  if (found == readings.end()) return {};
+  const Time until = file.excluded_since(record).value_or(Time(UINT64_MAX));
+  std::set<Identity> all;
+  for (const auto& [doctor, time] : found->second) {
+    if (time == Time(0) || time < until) all.insert(doctor);
   }
   return all;
 }
@@ -64,13 +78,17 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
     records_.push_back(*std::move(record));
   }
   for (const Exclusion& one : exclusions_of(step, patient)) {
-    if (one.is_excluded) excluded_.insert(one.subject);
+    if (one.is_excluded) excluded_.emplace(one.subject, one.time);
   }
 }
 
-bool PatientFile::is_excluded(const HeldRecord& record) const {
-  const auto is_chosen = [&](const Bytes32& subject) { return excluded_.contains(subject); };
-  return !excluded_.empty() && std::ranges::any_of(subjects_of(record.terms, hospital_, revisions_), is_chosen);
+std::optional<Time> PatientFile::excluded_since(const HeldRecord& record) const {
+  if (excluded_.empty()) return std::nullopt;
+  std::optional<Time> since;
+  for (const Bytes32& subject : subjects_of(record.terms, hospital_, revisions_)) {
+    if (const auto found = excluded_.find(subject); found != excluded_.end()) since = std::min(found->second, since.value_or(found->second));
+  }
+  return since;
 }
 
 EmergencyList PatientFile::emergency_list(const Bytes32& slot) const {
@@ -96,19 +114,19 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
   std::vector<StatedStatus> all;
   for (const TransactionHash& htxm : ask.records.items) {
     const auto record = step.get(held_records, htxm);
-    if (!record || record->patient != ask.patient || !readings.contains({doctor, record->place})) continue;
+    if (!record || record->patient != ask.patient || !readings.contains(record->place)) continue;
     if (!file) file.emplace(step, hospital, ask.patient);
-    all.push_back(file->status_of(*record));
+    if (readers_of(*record, readings, *file).contains(doctor)) all.push_back(file->status_of(*record));
   }
   return all;
 }
 
-void notify_readers(WriteSet& step, const TransactionHash& htxm) {
+void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm) {
   const auto record = step.get(held_records, htxm);
   CHECK(record.has_value());
-  for (const auto& [doctor, place] : readings_of(step, record->patient)) {
-    if (place == record->place) notify(step, {doctor, NewStatus{htxm}});
-  }
+  const Readings readings = readings_of(step, record->patient);
+  if (!readings.contains(record->place)) return;
+  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient))) notify(step, {doctor, NewStatus{htxm}});
 }
 
 Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request, const Bytes32& proof) {

@@ -2,7 +2,7 @@
 // emergency may read (docs/protocol.md §5, §7). The work follows that patient's records and accesses, and nobody else's.
 #pragma once
 
-#include <set>
+#include <map>
 
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
@@ -21,7 +21,9 @@ class PatientFile {
   PatientFile(const WriteSet& step, Identity hospital, const Identity& patient);
 
   [[nodiscard]] StatedStatus status_of(const HeldRecord& record) const { return revisions_.status_of(record.terms); }
-  [[nodiscard]] bool is_excluded(const HeldRecord& record) const;
+  // Returns since when the patient has had a record left out of emergencies.
+  [[nodiscard]] std::optional<Time> excluded_since(const HeldRecord& record) const;
+  [[nodiscard]] bool is_excluded(const HeldRecord& record) const { return excluded_since(record).has_value(); }
 
   // Lists what an emergency may read, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
   [[nodiscard]] EmergencyList emergency_list(const Bytes32& slot) const;
@@ -30,7 +32,7 @@ class PatientFile {
   Identity hospital_;
   std::vector<HeldRecord> records_;  // by place
   Revisions revisions_;
-  std::set<Bytes32> excluded_;
+  std::map<Bytes32, Time> excluded_;
 };
 
 // Returns the statuses of those records that the access log shows this doctor to have asked for. Anybody else gets
@@ -38,7 +40,7 @@ class PatientFile {
 [[nodiscard]] std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor,
                                                      const AskStatuses& ask);
 // Has everybody who asked for this record told that it was corrected or withdrawn.
-void notify_readers(WriteSet& step, const TransactionHash& htxm);
+void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
 
 // Returns the keyslot among `slots` under which the proof was made. Errors: Reject::emergency_marks.
 [[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,

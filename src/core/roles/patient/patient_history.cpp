@@ -20,6 +20,13 @@ bool is_missed(const WriteSet& step, const Identity& hospital, const History::Re
   return step.get(records_by_hash, record.htxm) != RecordName{hospital, record.place};
 }
 
+// Says whether a subject is known to be another hospital, or a record that another one keeps.
+bool is_of_another(const WriteSet& step, const Identity& hospital, const Bytes32& subject) {
+  if (const auto name = step.get(records_by_hash, subject)) return !keeps_records_of(step, hospital, name->hospital);
+  return std::ranges::any_of(visited(step),
+                             [&](const Identity& other) { return subject_of(other) == subject && !keeps_records_of(step, hospital, other); });
+}
+
 }  // namespace
 
 HospitalCursor cursor_at(const WriteSet& step, const Identity& hospital) {
@@ -45,7 +52,7 @@ std::vector<TransactionHash> missed_records(const WriteSet& step, const Identity
   return all;
 }
 
-void take_history(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page) {
+void take_history(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page, Time now) {
   HospitalCursor cursor = cursor_at(step, hospital);
   const bool follows_cursor = cursor.after == asked.after;
   for (const History::Record& record : page.records.items) {
@@ -57,9 +64,9 @@ void take_history(WriteSet& step, const Identity& hospital, const AskHistory& as
   for (const Exclusion& one : page.exclusions.items) {
     const auto own = step.get(held_exclusions, one.subject);
     // Another device of the patient may have chosen later. No hospital has a say in another one's records.
-    if (!own || (own->exclusion.time < one.time && keeps_records_of(step, hospital, own->hospital))) {
+    const bool is_news = !own || (own->exclusion.time < one.time && keeps_records_of(step, hospital, own->hospital));
+    if (is_news && one.is_in_reach(now) && !is_of_another(step, hospital, one.subject))
       step.put(held_exclusions, one.subject, HeldExclusion{one, hospital});
-    }
   }
 }
 

@@ -34,7 +34,7 @@ inline constexpr Table<Identity, HospitalCursor> hospital_cursors{111};
 [[nodiscard]] std::vector<TransactionHash> missed_records(const WriteSet& step, const Identity& hospital, const History& page);
 // Moves the cursor over the page's records, up to the first one that is still missed. The last page's exclusions are
 // taken over where they are later than the wallet's.
-void take_history(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page);
+void take_history(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page, Time now);
 
 [[nodiscard]] Revisions revisions_of(const WriteSet& step);
 // Notes a choice, later than any before it whatever the clock says.

@@ -78,7 +78,7 @@ void make_old(WriteSet& step, const VaultKey& vault, const TransactionHash& htxm
 
 std::vector<Identity> hospitals_with_entries(const WriteSet& step) {
   std::vector<Identity> all;
-  step.for_each_under(hospital_entries, {}, [&](const Identity& hospital, const HospitalEntry& /*entry*/) {
+  step.for_each_under(hospital_entries, {}, [&](const Identity& hospital, const Bytes32& /*token*/) {
     all.push_back(hospital);
     return true;
   });
@@ -94,6 +94,18 @@ std::optional<SecretKey> wanted_token(const WriteSet& step, const Vault& vault, 
 }
 Bytes32 name_of_token(const std::optional<SecretKey>& token) {
   return token ? mac(*token, {as_bytes("entry")}) : hash({as_bytes("no entry")});
+}
+
+// Says whether a call that waits writes or deletes this entry. A backup has the calls, so a recovered wallet knows it too:
+// MED would refuse a second call of the same version, and every call after it.
+bool has_call_for(const WriteSet& step, const EntryId& id) {
+  return std::ranges::any_of(calls_to_submit(step), [&](const med::SignedCall& one) {
+    const auto operation = decode<med::IndexOperation>(one.call.input.value);
+    if (!operation) return false;
+    const auto* const written = std::get_if<med::PutEntry>(&*operation);
+    const auto* const deleted = std::get_if<med::DeleteEntry>(&*operation);
+    return (written != nullptr && written->entry.id == id) || (deleted != nullptr && deleted->id == id);
+  });
 }
 
 // Makes old entries of all, so that the index begins anew.
@@ -249,9 +261,8 @@ std::vector<Identity> hospital_entries_due(const WriteSet& step) {
   for (const Identity& hospital : hospitals_with_entries(step)) all.insert(hospital);
   std::vector<Identity> due;
   for (const Identity& hospital : all) {
-    const HospitalEntry entry = step.get(hospital_entries, hospital).value_or(HospitalEntry{});
-    const bool waits = entry.call && step.get(calls, *entry.call);
-    if (!waits && entry.confirmed != name_of_token(wanted_token(step, *vault, hospital))) due.push_back(hospital);
+    const bool is_right = step.get(hospital_entries, hospital) == name_of_token(wanted_token(step, *vault, hospital));
+    if (!is_right && !has_call_for(step, hospital_entry_id(vault->key, hospital))) due.push_back(hospital);
   }
   return due;
 }
@@ -265,7 +276,7 @@ void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint6
   if (token) remember_token_slot(step, vault->slot.hash());
   auto there = stored ? open_entry(vault->key, account.index_key(), *stored) : reject(Reject::record_unknown);
   if (stored ? there && name_of_token(std::move(there->token)) == wanted : !token) {
-    step.put(hospital_entries, hospital, HospitalEntry{wanted, {}});
+    step.put(hospital_entries, hospital, wanted);
     return;
   }
   const EntryId id = hospital_entry_id(vault->key, hospital);
@@ -274,7 +285,8 @@ void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint6
     const IndexEntry entry{{}, {}, hospital, list_place, *std::move(token)};
     operation = med::PutEntry{seal_entry(vault->key, account.index_key(), id, stored ? stored->version + 1 : 1, entry, rng)};
   }
-  step.put(hospital_entries, hospital, HospitalEntry{{}, calls_after(step, account, next, rng).add(operation)});
+  calls_after(step, account, next, rng).add(operation);
+  step.put(hospital_entries, hospital, Bytes32{});
 }
 
 void leave_out_replaced(WriteSet& step) {
@@ -290,7 +302,7 @@ std::vector<EntryId> entries_to_delete(const WriteSet& step) {
   std::vector<EntryId> all = all_old_entries(step);
   const auto vault = vault_of(step);
   if (vault && vault->call) return all;
-  const std::size_t both = all.size() + records_of(step).size();
+  const std::size_t both = all.size() + records_of(step).size() + visited(step).size();
   const std::size_t too_many = both - std::min<std::size_t>(both, med::IndexLimits::entries);
   all.resize(std::min(all.size(), too_many));
   return all;

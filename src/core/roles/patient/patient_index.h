@@ -81,15 +81,9 @@ inline constexpr Table<Byte, std::uint32_t> next_entry{79};  // one, under 0
 inline constexpr Table<std::uint64_t, med::SignedCall> calls{80};  // by number, until a final block has them
 inline constexpr Table<EntryId, TransactionHash> old_entries{82};  // that are to go, each with its record
 
-// What the wallet knows of a hospital's entry, which holds the token of that hospital's list (docs/protocol.md §7).
-struct HospitalEntry {
-  Bytes32 confirmed{};  // names what a final block was seen to have
-  std::optional<std::uint64_t> call;  // that was made since
-
-  static auto fields(auto& self, auto visit) { return visit(self.confirmed, self.call); }
-};
-// Table 112. No backup has it: MED says it again.
-inline constexpr Table<Identity, HospitalEntry> hospital_entries{112};
+// Table 112: names the list token that a final block was seen to have in a hospital's entry (docs/protocol.md §7). No backup has
+// it: MED says it again.
+inline constexpr Table<Identity, Bytes32> hospital_entries{112};
 
 // Her account on MED.
 struct MedAccount {

@@ -1,3 +1,4 @@
+#include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
 #include "test/patient_wallet.h"
 
@@ -264,6 +265,61 @@ TEST_F(UpkeepTest, corrected_withdrawn_and_erased_records_leave_the_index) {
   std::vector<EntryId> all{entry_id(vault, 0), entry_id(vault, 1), entry_id(vault, 2)};
   std::ranges::sort(all);
   EXPECT_EQ(entries_that_go(), all) << "what withdraws another says nothing else";
+}
+
+TEST_F(UpkeepTest, AHospitalsEntryIsWrittenOnceEvenByARecoveredWallet) {
+  const auto settle = [&](std::uint64_t next, const std::optional<SealedEntry>& stored) {
+    change([&](WriteSet& one) { settle_hospital_entry(one, account, next, hospital_id, stored, world.rng); });
+  };
+  ASSERT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
+  settle(4, std::nullopt);
+  const SealedEntry sealed = std::get<med::PutEntry>(operations(4).at(0)).entry;
+  EXPECT_EQ(sealed.id, hospital_entry_id(vault, hospital_id));
+  change([&](WriteSet& one) { one.erase(hospital_entries, hospital_id); });  // a backup has the call, and not this table
+  EXPECT_TRUE(hospital_entries_due(view()).empty());
+
+  are_final(5);
+  ASSERT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
+  settle(5, sealed);
+  EXPECT_TRUE(calls_to_submit(view()).empty());
+  EXPECT_TRUE(hospital_entries_due(view()).empty());
+
+  change([&](WriteSet& one) { choose_exclusion(one, hospital_id, subject_of(hospital_id), true, Sharing::now); });
+  ASSERT_EQ(hospital_entries_due(view()), std::vector{hospital_id});
+  settle(5, sealed);
+  EXPECT_EQ(std::get<med::DeleteEntry>(operations(5).at(0)).id, sealed.id);
+  EXPECT_EQ(entries_that_go().size(), 3U);
+}
+
+TEST_F(UpkeepTest, AnExcludedRecordLeavesTheIndexWithItsCorrection) {
+  note(2, {{}, htxm(1), false});
+  change([&](WriteSet& one) { choose_exclusion(one, hospital_id, htxm(1), true, Sharing::now); });
+  EXPECT_EQ(excluded_records(view()), (std::set{htxm(1), htxm(2)}));
+  EXPECT_EQ(entries_that_go().size(), 2U);
+  EXPECT_EQ(count_outside_index(view()), 0U);
+  change([&](WriteSet& one) { choose_exclusion(one, hospital_id, htxm(1), false, Time(0)); });
+  EXPECT_GT(exclusions_to_tell(view(), hospital_id).at(0).time, Sharing::now) << "whatever the clock says";
+  EXPECT_EQ(records_to_index(view()).at(0).htxm(), htxm(2));
+}
+
+TEST_F(UpkeepTest, AHospitalReportsExclusionsOnlyOfItsOwnRecords) {
+  const auto report = [&](const Identity& from, Time time) {
+    History page;
+    page.exclusions.items = {{htxm(1), true, time}};
+    change([&](WriteSet& one) { take_history(one, from, {}, page, Sharing::now); });
+    return excluded_records(view()).size();
+  };
+  EXPECT_EQ(report(world.employer.signing.identity, Sharing::now), 0U);
+  EXPECT_EQ(report(hospital_id, Time(UINT64_MAX)), 0U);
+  EXPECT_EQ(report(hospital_id, Sharing::now), 1U);
+}
+
+TEST_F(UpkeepTest, TheCursorStopsBeforeTheFirstRecordThatIsMissed) {
+  History page;
+  page.records.items = {{{1, 1}, htxm(1)}, {{1, 2}, htxm(2), true}, {{1, 3}, htxm(3)}, {{2, 1}, {7}}};
+  EXPECT_EQ(missed_records(view(), hospital_id, page), (std::vector<TransactionHash>{htxm(2), {7}})) << "a note, and a record";
+  change([&](WriteSet& one) { take_history(one, hospital_id, {}, page, Sharing::now); });
+  EXPECT_EQ(cursor_at(view(), hospital_id).after, (RecordPlace{1, 1}));
 }
 
 TEST_F(UpkeepTest, an_erased_record_leaves_the_index) {

@@ -80,6 +80,10 @@ void BackedUpTables::for_each_from(TableId table, ByteView first, const Visit& v
 }
 
 bool stays(const WriteSet& step, TableId table, ByteView key) {
+  if (table == held_exclusions.id) {
+    const auto subject = decode<Bytes32>(key);
+    return subject && step.get(held_exclusions, *subject);
+  }
   if (table != visits.id && table != doctors.id) return false;
   const auto with = decode<Identity>(key);
   if (!with) return false;

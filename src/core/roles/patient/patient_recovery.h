@@ -68,7 +68,7 @@ class BackedUpTables final : public Tables {
 };
 
 // Says whether the wallet's own entry stays although a newer backup has another one: an agreement that is in force is not
-// given up for the one that it replaced.
+// given up for the one that it replaced, nor an exclusion for an earlier choice. Later ones come from the hospitals.
 [[nodiscard]] bool stays(const WriteSet& step, TableId table, ByteView key);
 
 // Orders hospitals as places for her backup: her relay, then the others by chance, though always alike for one locator.
