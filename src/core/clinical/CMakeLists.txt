@@ -8,3 +8,8 @@ caduceus_library(clinical
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp value.cpp versions.cpp
   USES base
   PRIVATE_USES nlohmann_json::nlohmann_json)
+
+caduceus_test(clinical
+  SOURCES chart_properties_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
+  USES clinical
+  DEFINES CADUCEUS_CLINICAL="${CMAKE_SOURCE_DIR}/test/clinical")

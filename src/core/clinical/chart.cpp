@@ -31,7 +31,23 @@ void choose_patient(Chart& chart, const std::vector<Person>& people) {
     const Person seen{one.names, one.birth_date, one.sex, {}, {}};
     const bool is_new = chart.others.size() < most_others && std::ranges::find(chart.others, seen) == chart.others.end();
     if (is_new && refuses(compare(patient, seen, {}))) chart.others.push_back(seen);
-    if (patient.names.empty() && !refuses(compare(patient, seen, {}))) patient.names = one.names;
+    if (refuses(compare(patient, seen, {}))) continue;
+    if (patient.names.empty()) patient.names = one.names;
+    if (patient.sex.empty()) patient.sex = one.sex;
+  }
+}
+
+// Labels the entries of each record in which every Patient has another birth date than the chart's.
+void label_strangers(Chart& chart) {
+  std::map<std::size_t, bool> is_strange;
+  for (const Entry& entry : chart.entries) {
+    if (!entry.person) continue;
+    bool& so_far = is_strange.emplace(entry.source, true).first->second;
+    so_far = so_far && compare(chart.patient, *entry.person, {}) == Match::other_birth_date;
+  }
+  const std::string label = Formatter(chart.language).say({"its record names another person", "所在病历写的是另一人"});
+  for (Entry& entry : chart.entries) {
+    if (is_strange[entry.source]) entry.labels.push_back(label);
   }
 }
 
@@ -84,6 +100,7 @@ Chart chart_of(ChartInput input) {
     if (chart.sources[i].feeds_chart() && chart.sources[i].content == Content::fhir) read_source(chart, i, input.json_of(i), people);
   }
   choose_patient(chart, people);
+  label_strangers(chart);
   chart.fates.assign(chart.entries.size(), Fate::shown);
   chart.newest = reconcile_versions(chart);
   merge_entries(chart);

@@ -1,6 +1,7 @@
 // Reads documents and encounters, and shows any other resource element by element.
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
@@ -68,6 +69,17 @@ bool is_text_only(const Resources& record, const Resource& composition, const Va
   return entries.empty() ? section["emptyReason"].is_null() : !std::ranges::all_of(entries, is_here);
 }
 
+// Returns the sections of a document at every depth, the outer ones first.
+std::vector<const Value*> all_sections(const Value& composition) {
+  std::vector<const Value*> all;
+  for (const Value& section : composition["section"].list()) all.push_back(&section);
+  // NOLINTNEXTLINE(modernize-loop-convert): inner sections add to the list
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (const Value& inner : (*all[i])["section"].list()) all.push_back(&inner);
+  }
+  return all;
+}
+
 }  // namespace
 
 void EntryReader::attach(const Value& attachment) {
@@ -79,7 +91,8 @@ void EntryReader::attach(const Value& attachment) {
 }
 
 void EntryReader::read_document() {
-  entry_.kind = Kind::document;
+  const bool is_about_care = is_directive(resource_["type"]) || std::ranges::any_of(resource_["category"].list(), is_directive);
+  entry_.kind = is_about_care ? Kind::directive : Kind::document;
   name_by(resource_["description"]);
   name_by(resource_["type"]);
   if (entry_.name.empty()) entry_.name = format_.say({"Document", "文件"});
@@ -124,20 +137,23 @@ void EntryReader::read_composition() {
   fact({"By", "作者"}, referenced_names(resource_["author"]));
   entry_.parts = sections_of(resource_);
   entry_.has_unread_text = std::ranges::any_of(entry_.parts, &Entry::has_unread_text);
-  std::vector<const Value*> waiting{&resource_};
-  while (!waiting.empty()) {
-    const Value& section = *waiting.back();
-    waiting.pop_back();
-    for (const Value& inner : section["section"].list()) waiting.push_back(&inner);
-    for (const Value& reference : section["entry"].list()) {
-      if (const auto member = record_.index_of(reference, from_)) entry_.members.push_back(*member);
+  for (const Value* const section : all_sections(resource_)) {
+    bool lacks_entries = false;
+    for (const Value& reference : (*section)["entry"].list()) {
+      const auto member = record_.index_of(reference, from_);
+      if (member) entry_.members.push_back(*member);
+      lacks_entries = lacks_entries || !member;
     }
+    if (!lacks_entries || !kind_of_section((*section)["code"]) || !narrative_text((*section)["text"]).empty()) continue;
+    entry_.not_understood.push_back(format_.say({"entries of \"{0}\" that are not in this record", "“{0}”中不在本病历内的条目"},
+                                                {first_of({(*section)["title"].text(), format_.name((*section)["code"])})}));
   }
 }
 
 void add_text_sections(const Resources& record, const Resource& composition, const Formatter& format, std::vector<Entry>& entries) {
   const Value& resource = *composition.value;
-  for (const Value& section : resource["section"].list()) {
+  for (const Value* const one : all_sections(resource)) {
+    const Value& section = *one;
     const auto kind = kind_of_section(section["code"]);
     const std::string text = narrative_text(section["text"]);
     if (!kind || text.empty() || !is_text_only(record, composition, section)) continue;
@@ -147,9 +163,7 @@ void add_text_sections(const Resources& record, const Resource& composition, con
     for (const char c : text) entry.name += c == '\n' ? std::string("; ") : std::string{c};
     entry.is_named = true;
     entry.is_denial = is_denial_phrase(entry.name);
-    entry.status = status_code(resource["status"]) == "entered-in-error" ? Status::in_error : Status::current;
-    entry.labels.push_back(entry.status == Status::in_error ? format.code("entered-in-error")
-                                                            : format.say({"text of a document, not coded", "文书原文，未编码"}));
+    entry.labels.push_back(format.say({"text of a document, not coded", "文书原文，未编码"}));
     if (seconds_of(resource["date"].text())) entry.time = resource["date"].text();
     entry.position = composition.position;
     entry.is_whole_resource = false;
@@ -207,12 +221,30 @@ void EntryReader::read_other_status() {
                           : is_among(status, {"draft", "proposed"})                                        ? Status::planned
                                                                                                            : Status::current;
   if (!is_among(status, {"", "active", "final", "current"})) become(standing, format_.code(status));
-  if (is_among(resource_["intent"].raw(), {"proposal", "option"})) become(Status::planned, format_.code(resource_["intent"].raw()));
+  const std::string& intent = resource_["intent"].raw();
+  if (is_among(intent, {"proposal", "option"})) become(Status::planned, format_.code(intent));
+  if (intent == "plan" && entry_.type != "CarePlan") become(Status::current, format_.code(intent));
+  if (resource_["actuality"].raw() == "potential") become(Status::current, format_.say({"did not happen", "未实际发生"}));
   if (resource_["doNotPerform"].is_true()) {
     entry_.labels.insert(entry_.labels.begin(), format_.say({"must not be done", "禁止执行"}));
     entry_.reason = reasons();
     if (entry_.status == Status::current) entry_.status = Status::forbidden;
   }
+}
+
+// A care plan that forbids an activity is an alert.
+void EntryReader::read_prohibitions() {
+  Texts forbidden;
+  for (const Value& activity : resource_["activity"].list()) {
+    const Value& detail = activity["detail"];
+    if (!detail["doNotPerform"].is_true() || is_among(detail["status"].raw(), {"cancelled", "entered-in-error"})) continue;
+    forbidden.push_back(first_of({format_.list({format_.name(detail["code"]), format_.name(detail["productCodeableConcept"]),
+                                                referenced_name(detail["productReference"]), detail["description"].text()}),
+                                  "?"}));
+  }
+  if (forbidden.empty()) return;
+  entry_.kind = Kind::alert;
+  entry_.value = format_.labelled(format_.say({"must not be done", "禁止执行"}), format_.clauses(forbidden));
 }
 
 void EntryReader::read_elements() {
@@ -247,7 +279,13 @@ void EntryReader::read_other() {
   read_other_status();
   const bool is_harm = type == "DetectedIssue" || (type == "AdverseEvent" && resource_["actuality"].raw() != "potential");
   if (is_harm || entry_.status == Status::forbidden) entry_.kind = Kind::alert;
-  if (type == "ServiceRequest" && is_directive(resource_["code"])) entry_.kind = Kind::directive;
+  if (is_among(type, {"ServiceRequest", "CarePlan", "Goal"}) &&
+      (is_directive(resource_["code"]) || is_directive(resource_["description"]) || is_directive(resource_["category"])))
+    entry_.kind = Kind::directive;
+  read_prohibitions();
+  Texts conditions;
+  for (const Value& one : resource_["condition"].list()) conditions.push_back(format_.name(one["code"]));
+  if (type == "FamilyMemberHistory") entry_.value = format_.labelled(format_.name(resource_["relationship"]), format_.list(conditions));
   if (is_among(type, {"", "Bundle"})) entry_.not_understood.push_back(format_.say({"this kind of entry", "此类条目"}));
   time_by({"date", "authoredOn", "occurrenceDateTime", "effectiveDateTime", "dateTime", "period", "created", "started", "authored"});
   const auto known = std::ranges::find(type_names, std::string_view(type), &TypeName::type);

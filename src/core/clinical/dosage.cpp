@@ -58,22 +58,31 @@ class DosageWriter {
     return format_.say({"{0} to {1}", "{0} 至 {1}"}, {shown_number(least), shown_number(most)});
   }
   // Returns "8 hours". A unit that is missing is said to be missing.
-  [[nodiscard]] std::string time(const std::string& number, const std::string& unit) const {
+  [[nodiscard]] std::string span_of_time(const std::string& number, const std::string& unit) const {
     if (number.empty()) return {};
     const TimeUnit* const known = time_unit(unit);
     if (known != nullptr) return number + " " + format_.say(number == "1" ? known->one : known->many);
     return number + " " + first_of({unit, format_.say({"(unit not stated)", "（单位未注明）"})});
   }
-  [[nodiscard]] std::string time(const Value& quantity) const {
+  [[nodiscard]] std::string span_of_time(const Value& quantity) const {
     const std::string unit = time_unit(quantity["code"].text()) != nullptr ? quantity["code"].text() : unit_of(quantity);
-    return time(quantity["comparator"].text() + shown_number(quantity["value"]), unit);
+    return span_of_time(quantity["comparator"].text() + shown_number(quantity["value"]), unit);
+  }
+
+  // Returns the dose and the rate that an element has. A bare number could be read as tablets or as milligrams.
+  [[nodiscard]] std::string dose_and_rate(const Value& element) const {
+    const Value& quantity = element["dose"].is_null() ? element["doseQuantity"] : element["dose"];
+    const std::string dose = first_of({shown_quantity(quantity), format_.choice(element, "dose")});
+    const bool lacks_unit = !quantity["value"].is_null() && unit_of(quantity).empty();
+    return format_.list(
+        {lacks_unit ? around({"{0} (unit not stated)", "{0}（单位未注明）"}, dose) : dose, format_.choice(element, "rate")});
   }
 
   [[nodiscard]] std::string amount() const {
-    Texts all{format_.list({shown_quantity(dosage_["dose"]), format_.choice(dosage_, "dose"), format_.choice(dosage_, "rate")})};
+    Texts all{dose_and_rate(dosage_)};
     const auto doses = dosage_["doseAndRate"].list();
     for (const Value& one : doses) {
-      const std::string both = format_.list({format_.choice(one, "dose"), format_.choice(one, "rate")});
+      const std::string both = dose_and_rate(one);
       all.push_back(doses.size() > 1 && !both.empty() ? format_.labelled(format_.name(one["type"]), both) : both);
     }
     return format_.clauses(all);
@@ -86,8 +95,8 @@ class DosageWriter {
     if (length.empty()) return around({"{0} times (period not stated)", "{0} 次（周期未注明）"}, is_once ? "" : often);
     const TimeUnit* const known = time_unit(unit);
     if (known == nullptr || number_of(repeat_["period"]) != 1.0 || !repeat_["periodMax"].is_null()) {
-      return is_once ? format_.say({"every {0}", "每 {0} 1 次"}, {time(length, unit)})
-                     : format_.say({"{0} times every {1}", "每 {1} {0} 次"}, {often, time(length, unit)});
+      return is_once ? format_.say({"every {0}", "每 {0} 1 次"}, {span_of_time(length, unit)})
+                     : format_.say({"{0} times every {1}", "每 {1} {0} 次"}, {often, span_of_time(length, unit)});
     }
     // "Once a day" beside "on Mondays" has been read as daily, which is fatal with methotrexate.
     if (known->code == "d" && !repeat_["dayOfWeek"].list().empty()) {
@@ -109,7 +118,7 @@ class DosageWriter {
   }
 
   [[nodiscard]] std::string bounds() const {
-    const std::string length = first_of({time(repeat_["boundsDuration"]), shown_range(repeat_["boundsRange"])});
+    const std::string length = first_of({span_of_time(repeat_["boundsDuration"]), shown_range(repeat_["boundsRange"])});
     return first_of({around({"for {0}", "共 {0}"}, length), format_.period(repeat_["boundsPeriod"])});
   }
 
@@ -117,20 +126,24 @@ class DosageWriter {
     const std::string reason = format_.name(dosage_["asNeededCodeableConcept"]);
     const std::string needed = dosage_["asNeededBoolean"].is_true() ? format_.say({"as needed", "必要时"}) : "";
     const std::string count = span(repeat_["count"], repeat_["countMax"]);
-    return format_.list(
-        {around({"on {0} only", "仅{0}"}, format_.names(repeat_["dayOfWeek"])), rhythm(), format_.name(dosage_["timing"]["code"]),
-         around({"at {0}", "{0}"}, times_in(repeat_["timeOfDay"])),
-         joined({time(shown_number(repeat_["offset"]), "min"), format_.names(repeat_["when"])}, " "),
-         around({"on {0}", "{0}"}, times_in(dosage_["timing"]["event"])),
-         around({"over {0}", "每次持续 {0}"}, time(span(repeat_["duration"], repeat_["durationMax"]), repeat_["durationUnit"].text())),
-         first_of({around({"as needed for {0}", "{0}时按需使用"}, reason), needed}),
-         count == "1" ? format_.say({"once only", "仅 1 次"}) : around({"{0} times in all", "共 {0} 次"}, count), bounds()});
+    const Value& coded = dosage_["timing"]["code"];
+    const bool reads_as_daily = !repeat_["dayOfWeek"].list().empty() && has_code(coded, {"QD"});
+    return format_.list({around({"on {0} only", "仅{0}"}, format_.names(repeat_["dayOfWeek"])), rhythm(),
+                         reads_as_daily ? "" : format_.name(coded), around({"at {0}", "{0}"}, times_in(repeat_["timeOfDay"])),
+                         joined({span_of_time(shown_number(repeat_["offset"]), "min"), format_.names(repeat_["when"])}, " "),
+                         around({"on {0}", "{0}"}, times_in(dosage_["timing"]["event"])),
+                         around({"over {0}", "每次持续 {0}"},
+                                span_of_time(span(repeat_["duration"], repeat_["durationMax"]), repeat_["durationUnit"].text())),
+                         first_of({around({"as needed for {0}", "{0}时按需使用"}, reason), needed}),
+                         count == "1" ? format_.say({"once only", "仅 1 次"}) : around({"{0} times in all", "共 {0} 次"}, count),
+                         bounds()});
   }
 
   [[nodiscard]] std::string limit() const {
     const Value& per_period = dosage_["maxDosePerPeriod"];
-    const std::string most = shown_quantity(per_period["numerator"]);
-    const std::string period = first_of({time(per_period["denominator"]), format_.say({"a period that is not stated", "未注明的时段"})});
+    const std::string most = shown_quantity(per_period["numerator"]), unit = unit_of(per_period["denominator"]);
+    const std::string period = first_of({span_of_time(per_period["denominator"]), unit.empty() ? "" : span_of_time("1", unit),
+                                         format_.say({"a period that is not stated", "未注明的时段"})});
     return format_.list({most.empty() ? "" : format_.say({"at most {0} in {1}", "每 {1} 最多 {0}"}, {most, period}),
                          around({"at most {0} at a time", "每次最多 {0}"}, shown_quantity(dosage_["maxDosePerAdministration"])),
                          around({"at most {0} in a lifetime", "终生累计最多 {0}"}, shown_quantity(dosage_["maxDosePerLifetime"]))});
@@ -167,9 +180,10 @@ class DosageWriter {
                    "rateRange"});
     look(repeat_, {"boundsDuration", "boundsRange", "boundsPeriod", "count", "countMax", "duration", "durationMax", "durationUnit",
                    "frequency", "frequencyMax", "period", "periodMax", "periodUnit", "dayOfWeek", "timeOfDay", "when", "offset"});
-    const bool is_later_step = number_of(dosage_["sequence"]).value_or(1) > 1;
-    return format_.clauses({is_later_step ? around({"afterwards, as step {0}", "此后的第 {0} 步"}, dosage_["sequence"].text()) : "",
-                            dosage_.text(), dosage_["text"].text(), format_.names(dosage_["additionalInstruction"]),
+    look(dosage_["timing"], {"event", "repeat", "code"});
+    for (const Value& one : dosage_["doseAndRate"].list())
+      look(one, {"type", "doseQuantity", "doseRange", "rateRatio", "rateQuantity", "rateRange"});
+    return format_.clauses({dosage_.text(), dosage_["text"].text(), format_.names(dosage_["additionalInstruction"]),
                             dosage_["patientInstruction"].text(), around({"not understood: {0}", "无法解析：{0}"}, format_.list(unknown))});
   }
 

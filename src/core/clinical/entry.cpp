@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
@@ -40,8 +41,43 @@ void void_members(std::vector<Entry>& entries, const Formatter& format) {
     for (const std::size_t member : entries[next].members) {
       if (std::exchange(entries[member].status, Status::in_error) == Status::in_error) continue;
       entries[member].labels.push_back(format.code("entered-in-error"));
+      // A document only quotes an allergy or a medicine, which may hold in the record that it came from.
+      if (entries[member].kind < Kind::result) entries[member].lineage = {};
       waiting.push_back(member);
     }
+  }
+}
+
+// A device without a patient is an implant if an operation put it in, or if a document lists it.
+void find_implants(const Resources& record, std::vector<Entry>& entries) {
+  const auto take = [&](std::optional<std::size_t> i) {
+    if (i && entries[*i].type == "Device") entries[*i].kind = Kind::implant;
+  };
+  for (std::size_t i = 0; i < record.all().size(); ++i) {
+    const Resource& one = record.all()[i];
+    for (const std::size_t member : entries[i].members) take(member);
+    for (const Value& focal : (*one.value)["focalDevice"].list()) {
+      const std::string action = lower_case(written_name(focal["action"]) + status_code(focal["action"]));
+      const bool is_removed = action.find("explant") != std::string::npos || action.find("remov") != std::string::npos;
+      if (!is_removed && entries[i].status == Status::current) take(record.index_of(focal["manipulated"], one));
+    }
+  }
+}
+
+// Applies what a resource says about others of its record.
+void follow_references(const Resources& record, std::size_t from, std::vector<Entry>& entries) {
+  const Resource& one = record.all()[from];
+  const Value& resource = *one.value;
+  // A product or a device is shown by the entries that use it. An analyser and an authoring program are not the patient's.
+  for (const std::string_view element : {"medicationReference", "device", "author"}) {
+    const auto used = record.index_of(resource[element], one);
+    if (!used || !is_among(entries[*used].type, {"Medication", "Device"})) continue;
+    if (entries[*used].kind == Kind::other || entries[from].type == "DeviceUseStatement") entries[*used].kind = Kind::context;
+  }
+  if (entries[from].type != "List") return;
+  for (const Value& item : resource["entry"].list()) {
+    const auto listed = record.index_of(item["item"], one);
+    if (listed && item["deleted"].is_true()) entries[*listed].not_understood.emplace_back("List.entry.deleted");
   }
 }
 
@@ -56,7 +92,13 @@ Entry EntryReader::read() && {
   read_by_type();
   read_lineage();
   for (std::string& one : unknown_modifiers(resource_)) entry_.not_understood.push_back(std::move(one));
-  if (!entry_.is_named && entry_.kind < Kind::other) {
+  // Older versions of FHIR negate with these elements.
+  for (const std::string_view negation : {"notGiven", "wasNotGiven", "wasNotTaken", "notDone", "notPerformed"}) {
+    if (resource_[negation].is_true()) entry_.not_understood.emplace_back(negation);
+  }
+  if (resource_["taken"].raw() == "n") entry_.not_understood.emplace_back("taken \"n\"");
+  const bool lacks_value = entry_.kind == Kind::result && entry_.value.empty();
+  if ((!entry_.is_named && entry_.kind < Kind::other) || lacks_value) {
     if (std::string text = narrative_text(resource_["text"]); !text.empty()) entry_.notes.push_back(std::move(text));
   }
   if (entry_.name.empty()) {
@@ -135,7 +177,7 @@ void EntryReader::obey(const Value& status, std::initializer_list<std::string_vi
   const auto known = std::ranges::find(others, std::string_view(code), &std::pair<std::string_view, Status>::first);
   if (known != others.end()) return become(known->second, format_.code(code));
   if (code == "entered-in-error") return become(Status::in_error, format_.code(code));
-  if (code == "unknown") return become(Status::current, format_.say({"status unknown", "状态未知"}));
+  if (is_among(code, {"", "unknown"})) return become(Status::current, format_.say({"status unknown", "状态未知"}));
   entry_.not_understood.push_back(status.key() + " \"" + code + "\"");
 }
 
@@ -182,13 +224,12 @@ std::vector<Entry> entries_of(const Resources& record, const Formatter& format, 
   std::vector<Entry> entries;
   entries.reserve(record.all().size());
   for (const Resource& one : record.all()) entries.push_back(EntryReader(record, one, format, now).read());
+  find_implants(record, entries);
   for (std::size_t i = 0; i < record.all().size(); ++i) {
-    const Resource& one = record.all()[i];
-    if (entries[i].type == "Composition") add_text_sections(record, one, format, entries);
-    // A product or a device is shown by the entries that use it, and a file by the document that has it.
-    const Value& resource = *one.value;
-    const auto used = record.index_of(entries[i].kind == Kind::implant ? resource["device"] : resource["medicationReference"], one);
-    if (used && is_among(entries[*used].type, {"Medication", "Device"})) entries[*used].kind = Kind::context;
+    follow_references(record, i, entries);
+    const std::size_t first = entries.size();
+    if (entries[i].type == "Composition") add_text_sections(record, record.all()[i], format, entries);
+    for (std::size_t section = first; section < entries.size(); ++section) entries[i].members.push_back(section);
   }
   void_members(entries, format);
   return entries;

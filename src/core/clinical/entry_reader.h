@@ -36,6 +36,8 @@ class EntryReader {
 
   // finding_entries.cpp
   void read_allergy();
+  void read_allergen();
+  void read_reaction(const Value& reaction);
   void read_condition();
   void read_certainty();
   void expire_pregnancy();
@@ -52,6 +54,9 @@ class EntryReader {
   void read_product();
   void read_prescription();
   void read_dispense();
+  void read_use();
+  void read_dosages();
+  void forbid();
   // Returns when the last of the dosages ends. Nothing: one of them has no end.
   [[nodiscard]] std::optional<Seconds> end_of_dosages() const;
 
@@ -69,6 +74,7 @@ class EntryReader {
   void read_encounter();
   void read_other();
   void read_other_status();
+  void read_prohibitions();
   void read_elements();
   void attach(const Value& attachment);
   [[nodiscard]] std::vector<Entry> sections_of(const Value& parent) const;

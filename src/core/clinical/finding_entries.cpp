@@ -1,7 +1,39 @@
 // Reads allergies, conditions, alerts, directives, devices, procedures and immunizations.
+#include <algorithm>
+
 #include "core/clinical/entry_reader.h"
 
 namespace caduceus::clinical {
+namespace {
+
+// Says whether a text reports anaphylaxis, and does not deny it.
+bool reports_anaphylaxis(const std::string& text) {
+  constexpr std::size_t reach = 16;  // of a negation, in bytes
+  const std::string words = " " + lower_case(text);
+  const std::size_t at = std::min({words.find("anaphyla"), words.find("anafila"), words.find("过敏性休克"), words.find("過敏性休克")});
+  if (at == std::string::npos) return false;
+  std::string before = words.substr(at - std::min(at, reach), std::min(at, reach));
+  if (const std::size_t clause = before.find_last_of(",;.("); clause != std::string::npos) before.replace(0, clause + 1, " ");
+  const std::initializer_list<std::string_view> negations{" no ", " not ", " non", " never ", " without ", " denies ", "无", "否认"};
+  return std::ranges::none_of(negations, [&](std::string_view negation) { return before.find(negation) != std::string::npos; });
+}
+
+// Returns the extension of an element whose URL ends so, or null.
+const Value& extension_of(const Value& element, std::string_view ending) {
+  for (const Value& one : element["extension"].list()) {
+    if (one["url"].raw().ends_with(ending)) return one;
+  }
+  return element[""];
+}
+
+// Adds a substance to an allergy's name, unless one of the two says all that the other does.
+void add_substance(std::string& name, const std::string& substance) {
+  if (lower_case(name).find(lower_case(substance)) != std::string::npos) return;
+  const bool says_more = lower_case(substance).find(lower_case(name)) != std::string::npos;
+  name = says_more ? substance : name + " / " + substance;
+}
+
+}  // namespace
 
 void EntryReader::read_certainty() {
   const Value& verification = resource_["verificationStatus"];
@@ -17,37 +49,63 @@ void EntryReader::read_certainty() {
   if (code == "differential") entry_.certainty = Certainty::differential;
 }
 
+void EntryReader::read_allergen() {
+  const Value& risk = extension_of(resource_, "substanceExposureRisk");
+  const Value& coded = resource_["code"].is_null() ? extension_of(risk, "substance")["valueCodeableConcept"] : resource_["code"];
+  name_by(coded);
+  if (has_code(extension_of(risk, "exposureRisk")["valueCodeableConcept"], {"no-known-reaction-risk"}))
+    become(Status::refuted, format_.say({"no known risk of a reaction", "无已知反应风险"}));
+  entry_.is_denial = is_denial(coded);
+  if (entry_.is_denial || !entry_.is_named) return;
+  // A text such as "antibiotic" or "see note" must not hide the substance that the code names.
+  const bool says_nothing = is_denial_phrase(entry_.name) ||
+                            is_among(lower_case(entry_.name), {"allergy", "drug allergy", "other", "unknown", "过敏", "药物过敏"});
+  for (const Value& coding : codings_of(coded)) {
+    const std::vector<Code> codes = codes_of(coding);
+    if (codes.empty() || !is_specific(codes.front()) || is_denial(coding) || (coding["display"].raw().empty() && !says_nothing)) continue;
+    const std::string substance = format_.name(coding);
+    const std::string first_word = lower_case(entry_.name.substr(0, entry_.name.find(' ')));
+    if (says_nothing || lower_case(substance).find(first_word) == std::string::npos) add_substance(entry_.name, substance);
+    return;
+  }
+}
+
+void EntryReader::read_reaction(const Value& reaction) {
+  constexpr std::size_t longest_name = 4096;
+  // A substance with a name of its own says more than "drug allergy" or a class of drugs.
+  const std::string named = entry_.name;
+  name_by(reaction["substance"]);
+  if (!named.empty()) entry_.name = named;
+  if (entry_.name.size() < longest_name) {
+    add_substance(entry_.name, format_.name(reaction["substance"]));
+  } else {
+    fact({"Substance", "物质"}, format_.name(reaction["substance"]));
+  }
+  entry_.is_denial = entry_.is_denial && entry_.name == named;
+  const std::string signs = first_of({format_.names(reaction["manifestation"]), reaction["description"].text()});
+  const std::string severity = status_code(reaction["severity"]);
+  entry_.reactions.push_back(severity.empty() || signs.empty() ? signs + format_.code(severity)
+                                                               : format_.say({"{0} ({1})", "{0}（{1}）"}, {signs, format_.code(severity)}));
+  const bool is_anaphylaxis = has_code(reaction["manifestation"], {"39579001"}) || reports_anaphylaxis(signs) ||
+                              reports_anaphylaxis(reaction["description"].text());
+  if (severity == "severe" || is_anaphylaxis) entry_.criticality = Criticality::high;
+  if (signs != reaction["description"].text()) entry_.notes.push_back(reaction["description"].raw());
+  for (const Value& note : reaction["note"].list()) entry_.notes.push_back(note["text"].raw());
+}
+
 void EntryReader::read_allergy() {
   entry_.kind = Kind::allergy;
-  name_by(resource_["code"]);
-  if (is_denial_phrase(entry_.name) && !is_denial(resource_["code"]) && !entry_.codes.empty()) {
-    entry_.name = joined({system_name(entry_.codes.front().system), entry_.codes.front().code, "/", entry_.name}, " ");
-  }
-  const std::string named = entry_.name;
+  read_allergen();
   const std::string criticality = status_code(resource_["criticality"]);
-  entry_.criticality = criticality == "high" ? Criticality::high : criticality == "low" ? Criticality::low : Criticality::not_stated;
-  Texts substances{named};
-  for (const Value& reaction : resource_["reaction"].list()) {
-    name_by(reaction["substance"]);
-    // A substance with a name of its own says more than "drug allergy" or a class of drugs.
-    const std::string substance = format_.name(reaction["substance"]);
-    if (lower_case(named).find(lower_case(substance)) == std::string::npos) substances.push_back(substance);
-    const std::string signs = first_of({format_.names(reaction["manifestation"]), reaction["description"].text()});
-    const std::string severity = status_code(reaction["severity"]), words = lower_case(signs);
-    entry_.reactions.push_back(severity.empty() || signs.empty()
-                                   ? signs + format_.code(severity)
-                                   : format_.say({"{0} ({1})", "{0}（{1}）"}, {signs, format_.code(severity)}));
-    const bool is_anaphylaxis =
-        has_code(reaction["manifestation"], {"39579001"}) || words.starts_with("anaphyla") || signs.starts_with("过敏性休克");
-    if (severity == "severe" || is_anaphylaxis) entry_.criticality = Criticality::high;
-    if (signs != reaction["description"].text()) entry_.notes.push_back(reaction["description"].raw());
-    for (const Value& note : reaction["note"].list()) entry_.notes.push_back(note["text"].raw());
-  }
+  if (criticality == "low") entry_.criticality = Criticality::low;
+  if (criticality == "high" || reports_anaphylaxis(entry_.name)) entry_.criticality = Criticality::high;
+  if (!is_among(criticality, {"", "low", "high"}) && !entry_.is_denial)
+    entry_.labels.push_back(format_.labelled(format_.say({"risk", "风险"}), format_.code(criticality)));
+  for (const Value& reaction : resource_["reaction"].list()) read_reaction(reaction);
   std::erase(entry_.reactions, "");
   std::erase(entry_.notes, "");
-  entry_.name = joined(substances, " / ");
-  entry_.is_denial =
-      is_denial(resource_["code"]) && entry_.reactions.empty() && entry_.name == named && entry_.criticality != Criticality::high;
+  if (entry_.is_denial && (!entry_.reactions.empty() || entry_.criticality == Criticality::high))
+    entry_.not_understood.push_back(format_.say({"a denial that has a reaction or a high risk", "否认过敏，却记有反应或高风险"}));
   obey(resource_["clinicalStatus"], {"active"}, {{"inactive", Status::past}, {"resolved", Status::past}});
   read_certainty();
   if (resource_["type"].raw() == "intolerance") entry_.labels.push_back(format_.code("intolerance"));
@@ -60,8 +118,13 @@ void EntryReader::read_allergy() {
 void EntryReader::expire_pregnancy() {
   constexpr Seconds longest_pregnancy = 305 * one_day;
   entry_.kind = Kind::pregnancy;
-  if (entry_.status == Status::current && end_of(entry_.time).value_or(now_) + longest_pregnancy < now_) {
-    become(Status::past, format_.say({"recorded more than ten months ago", "记录于十个多月前"}));
+  if (entry_.status != Status::current) return;
+  const std::string onset = first_of({resource_["onsetDateTime"].text(), resource_["onsetPeriod"]["start"].text()});
+  const bool is_due_date = entry_.time.empty() && !resource_["valueDateTime"].is_null();
+  if (end_of(first_of({onset, entry_.time})).value_or(now_) + longest_pregnancy < now_) {
+    become(Status::past, format_.say({"more than ten months ago", "十个多月前"}));
+  } else if (is_due_date && end_of(resource_["valueDateTime"].text()).value_or(now_) + 31 * one_day < now_) {
+    become(Status::past, format_.say({"the date has passed", "日期已过"}));
   }
 }
 
@@ -78,9 +141,9 @@ void EntryReader::read_condition() {
         {"resolved", Status::past}});
   read_certainty();
   const std::string abatement = format_.choice(resource_, "abatement");
-  const bool has_abated = !abatement.empty() && resource_["abatementBoolean"].raw() != "false";
-  if (has_abated && resource_["clinicalStatus"].is_null()) become(Status::past, format_.code("resolved"));
   entry_.end = seconds_of(first_of({resource_["abatementDateTime"].text(), resource_["abatementPeriod"]["end"].text()}));
+  const bool has_abated = !abatement.empty() && resource_["abatementBoolean"].raw() != "false" && entry_.end.value_or(now_) <= now_;
+  if (has_abated && resource_["clinicalStatus"].is_null()) become(Status::past, format_.code("resolved"));
   time_by({"recordedDate", "onsetDateTime", "onsetPeriod"});
   entry_.specimen = format_.names(resource_["bodySite"]);
   fact({"Since", "起始"}, format_.choice(resource_, "onset"));
@@ -124,25 +187,29 @@ void EntryReader::read_provision(const Value& provision, bool is_exception) {
 
 void EntryReader::read_consent() {
   const Value& categories = resource_["category"];
-  bool is_about_care = is_directive(resource_["scope"]) || has_code(resource_["scope"], {"treatment"});
-  for (const Value& category : categories.list()) is_about_care = is_about_care || is_directive(category);
+  const Value& provision = resource_["provision"];
+  // The usual consent to an operation is no directive; any refusal of a treatment is one.
+  const bool only_permits = provision["type"].raw() == "permit" && provision["provision"].is_null();
+  const bool is_about_care = is_directive(resource_["scope"]) || (has_code(resource_["scope"], {"treatment"}) && !only_permits) ||
+                             std::ranges::any_of(categories.list(), is_directive) ||
+                             std::ranges::any_of(provision["code"].list(), is_directive);
   if (!is_about_care) return read_other();
   entry_.kind = Kind::directive;
   for (const Value& category : categories.list()) name_by(category);
   entry_.name = first_of({format_.names(categories), format_.name(resource_["scope"])});
   obey(resource_["status"], {"active"},
        {{"draft", Status::planned}, {"proposed", Status::planned}, {"rejected", Status::cancelled}, {"inactive", Status::past}});
-  obey_period(resource_["provision"]["period"]);
+  obey_period(provision["period"]);
   time_by({"dateTime"});
-  read_provision(resource_["provision"], false);
+  read_provision(provision, false);
   fact({"Scope", "范围"}, format_.name(resource_["scope"]));
   fact({"Policy", "依据"}, format_.name(resource_["policyRule"]));
   if (!resource_["sourceAttachment"].is_null()) attach(resource_["sourceAttachment"]);
 }
 
 void EntryReader::read_device(const Value& device) {
-  // A device without a patient is an analyser, or the software that wrote the record.
-  entry_.kind = device["patient"].is_null() && &device == &resource_ ? Kind::context : Kind::implant;
+  // A device without a patient may be an analyser. The resources that refer to it decide (entries_of).
+  entry_.kind = device["patient"].is_null() && &device == &resource_ ? Kind::other : Kind::implant;
   name_by(device["type"]);
   name_by(device["deviceName"]["name"]);
   entry_.is_denial = is_denial(device["type"]);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdlib>
 #include <set>
+#include <utility>
 
 #include "core/base/result.h"
 #include "core/base/shown_text.h"
@@ -93,13 +94,16 @@ std::string take_entity(std::string_view& markup) {
   return character.empty() ? "&" : character;
 }
 
-// Consumes the tag with which the markup begins, and returns the white space that it stands for.
+// Consumes the tag with which the markup begins, and returns the text that it stands for.
 std::string_view take_tag(std::string_view& markup) {
   const std::string tag = lower_case(std::string(markup.substr(1, markup.substr(0, 16).find_first_of(" >\t\n/", 2) - 1)));
   if (is_among(tag, {"script", "style"})) markup.remove_prefix(std::min(markup.size() - 1, markup.find("</")));
   markup.remove_prefix(std::min(markup.size() - 1, markup.find('>')) + 1);
   if (is_among(tag, {"br", "/p", "/div", "/li", "/tr", "/table", "/caption", "/h1", "/h2", "/h3", "/h4", "/h5", "/h6"})) return "\n";
   if (tag == "sup") return "^";
+  // Text that was struck out must not read as if it held.
+  if (is_among(tag, {"del", "s", "strike"})) return "[✗ ";
+  if (is_among(tag, {"/del", "/s", "/strike"})) return "]";
   return is_among(tag, {"/td", "/th"}) ? " " : "";
 }
 
@@ -169,7 +173,7 @@ std::string unit_of(const Value& quantity) {
   if (unit.starts_with('{') && unit.find('}') == unit.size() - 1) return unit.substr(1, unit.size() - 2);
   for (const auto& [ucum, usual] : spellings) replace_all(unit, ucum, usual);
   // Without the sign, 4.1 10³/L could be read as one number.
-  return unit.starts_with("10") ? "× " + unit : unit;
+  return !unit.empty() && unit.front() >= '0' && unit.front() <= '9' ? "× " + unit : unit;
 }
 
 std::string shown_quantity(const Value& quantity) {
@@ -186,7 +190,8 @@ std::string shown_range(const Value& range) {
 }
 
 std::string shown_ratio(const Value& ratio) {
-  const std::string part = shown_quantity(ratio["numerator"]), whole = shown_quantity(ratio["denominator"]);
+  const std::string part = shown_quantity(ratio["numerator"]);
+  const std::string whole = first_of({shown_quantity(ratio["denominator"]), unit_of(ratio["denominator"])});
   if (part.empty() || whole.empty()) return part;
   return part + (unit_of(ratio["numerator"]).empty() && unit_of(ratio["denominator"]).empty() ? ":" : " / ") + whole;
 }

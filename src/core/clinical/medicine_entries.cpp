@@ -12,6 +12,26 @@ constexpr Seconds supply_margin = 30 * one_day;
 // Pharmacies seldom hand out more at once.
 constexpr Seconds usual_supply = 90 * one_day;
 
+// Returns how long a dosage lasts by its duration or its number of doses. A dose that is kept for a need has no end.
+std::optional<Seconds> length_of(const Value& dosage) {
+  const Value& repeat = dosage["timing"]["repeat"];
+  if (const auto length = duration_of(repeat["boundsDuration"])) return length;
+  if (dosage["asNeededBoolean"].is_true() || !dosage["asNeededCodeableConcept"].is_null() || !repeat["boundsPeriod"].is_null()) return {};
+  const bool is_single = repeat["count"].raw() == "1" && repeat["countMax"].is_null() && repeat["period"].is_null();
+  return is_single && dosage["timing"]["event"].is_null() ? std::optional(supply_margin) : std::nullopt;
+}
+
+// Returns when a dosage ends by its dates: its period, or the last of the days on which alone it is given.
+std::optional<Seconds> last_day_of(const Value& dosage) {
+  const Value& timing = dosage["timing"];
+  std::optional<Seconds> last = end_of(timing["repeat"]["boundsPeriod"]["end"].text());
+  // Beside a rhythm or a text, an event is only the start.
+  if (dosage["asNeededBoolean"].is_true() || !timing["repeat"].is_null() || !timing["code"].is_null() || !dosage["text"].is_null())
+    return last;
+  for (const Value& event : timing["event"].list()) last = std::max(last, end_of(event.text()));
+  return last;
+}
+
 }  // namespace
 
 void EntryReader::read_product() {
@@ -26,7 +46,7 @@ void EntryReader::read_product() {
     strengths.push_back(joined({ingredients.back(), shown_ratio(one["strength"])}, " "));
   }
   if (!entry_.is_named && !joined(ingredients, "").empty()) {
-    entry_.name = joined(ingredients, " + ");
+    entry_.name = joined(strengths, " + ");
     entry_.is_named = true;
     entry_.synonyms = ingredients;
     std::erase(entry_.synonyms, "");
@@ -47,10 +67,11 @@ std::optional<Seconds> EntryReader::end_of_dosages() const {
   // Durations are added up, since the steps of a taper follow each other.
   std::optional<Seconds> by_duration = end_of(entry_.time);
   std::optional<Seconds> last;
+  // A prescription that can be refilled outlasts the duration of one supply.
+  const bool has_refills = number_of(resource_["dispenseRequest"]["numberOfRepeatsAllowed"]).value_or(0) > 0;
   for (const Value& dosage : dosages) {
-    const Value& repeat = dosage["timing"]["repeat"];
-    std::optional<Seconds> end = end_of(repeat["boundsPeriod"]["end"].text());
-    if (const auto length = duration_of(repeat["boundsDuration"]); length && by_duration) end = *by_duration += *length;
+    std::optional<Seconds> end = last_day_of(dosage);
+    if (const auto length = length_of(dosage); length && by_duration && !has_refills) end = *by_duration += *length;
     if (!end) return std::nullopt;
     last = std::max(last.value_or(*end), *end);
   }
@@ -70,6 +91,7 @@ void EntryReader::read_prescription() {
   obey(resource_["intent"], {"order", "original-order", "reflex-order", "filler-order", "instance-order", is_reported ? "plan" : "order"},
        {{"proposal", Status::planned}, {"plan", Status::planned}, {"option", Status::planned}});
   const Value& dispensing = resource_["dispenseRequest"];
+  fact({"Replaces", "取代"}, referenced_name(resource_["priorPrescription"]));
   fact({"Quantity", "数量"}, shown_quantity(dispensing["quantity"]));
   fact({"Prescription valid", "处方有效期"}, format_.period(dispensing["validityPeriod"]));
   // The last supply can be collected on the last day, and is taken afterwards.
@@ -104,13 +126,55 @@ void EntryReader::read_dispense() {
          lasts.empty() ? format_.say({"dispensed", "已发药"}) : format_.say({"dispensed for {0}", "已发药，可用 {0}"}, {lasts}));
 }
 
+// Reads a statement or an administration.
+void EntryReader::read_use() {
+  time_by({"effectiveDateTime", "effectivePeriod", "dateAsserted"});
+  const bool is_administration = entry_.type == "MedicationAdministration";
+  const bool was_given = is_administration && status_code(resource_["status"]) == "completed";
+  if (was_given) become(Status::past, format_.say({"given once", "已给药一次"}));
+  obey(resource_["status"], {"active", was_given ? "completed" : "active"},
+       {{"in-progress", Status::current},
+        {"completed", Status::past},
+        {"intended", Status::planned},
+        {"on-hold", Status::paused},
+        {"stopped", Status::stopped},
+        {"not-taken", Status::not_done},
+        {"not-done", Status::not_done}});
+  obey_period(resource_["effectivePeriod"]);
+  // Wards often do not record the end of an infusion.
+  if (is_administration && entry_.status <= Status::paused && !entry_.end && end_of(entry_.time).value_or(now_) + usual_supply < now_)
+    become(Status::past, format_.say({"no end was recorded", "未记录结束时间"}));
+}
+
+void EntryReader::read_dosages() {
+  for (const Value* element : {&resource_["dosageInstruction"], &resource_["dosage"]}) {
+    const auto dosages = element->list();
+    // Dosages with one number are taken together, and the others follow each other.
+    const bool has_steps =
+        std::ranges::any_of(dosages, [&](const Value& one) { return one["sequence"].raw() != (*element)["sequence"].raw(); });
+    for (const Value& dosage : dosages) {
+      Facts parts = dosage_of(format_, dosage);
+      if (parts.empty()) continue;
+      if (has_steps && !dosage["sequence"].raw().empty())
+        parts.insert(parts.begin(), {format_.say({"Step", "阶段"}), dosage["sequence"].text()});
+      entry_.doses.push_back(std::move(parts));
+    }
+  }
+}
+
+// An order not to give a medicine that has ended says nothing about what the patient takes.
+void EntryReader::forbid() {
+  const bool is_in_force = entry_.status <= Status::planned;
+  if (entry_.status != Status::in_error) entry_.status = is_in_force ? Status::forbidden : Status::cancelled;
+  entry_.labels.insert(entry_.labels.begin(), is_in_force ? format_.say({"must not be given", "禁止使用"})
+                                                          : format_.say({"an earlier order not to give it", "曾有禁用医嘱"}));
+  entry_.reason = format_.list({entry_.reason, reasons()});
+}
+
 void EntryReader::read_medicine() {
   entry_.kind = Kind::medicine;
   read_product();
-  for (const Value* dosages : {&resource_["dosageInstruction"], &resource_["dosage"]}) {
-    for (const Value& dosage : dosages->list()) entry_.doses.push_back(dosage_of(format_, dosage));
-  }
-  std::erase(entry_.doses, Facts());
+  read_dosages();
   entry_.reason = format_.list({format_.names(resource_["statusReason"]), format_.name(resource_["statusReasonCodeableConcept"]),
                                 referenced_name(resource_["statusReasonReference"])});
   if (entry_.type == "MedicationRequest") {
@@ -118,30 +182,14 @@ void EntryReader::read_medicine() {
   } else if (entry_.type == "MedicationDispense") {
     read_dispense();
   } else {
-    time_by({"effectiveDateTime", "effectivePeriod", "dateAsserted"});
-    const bool was_given = entry_.type == "MedicationAdministration" && status_code(resource_["status"]) == "completed";
-    if (was_given) become(Status::past, format_.say({"given once", "已给药一次"}));
-    obey(resource_["status"], {"active", was_given ? "completed" : "active"},
-         {{"in-progress", Status::current},
-          {"completed", Status::past},
-          {"intended", Status::planned},
-          {"on-hold", Status::paused},
-          {"stopped", Status::stopped},
-          {"not-taken", Status::not_done},
-          {"not-done", Status::not_done}});
-    obey_period(resource_["effectivePeriod"]);
+    read_use();
   }
   if (const auto end = end_of_dosages(); end && *end < now_ && entry_.status <= Status::paused) {
     entry_.end = end;
     become(Status::past, format_.say({"the course has ended", "疗程已结束"}));
   }
-  if (!resource_["doNotPerform"].is_true()) return fact({"For", "用于"}, reasons());
-  // An order not to give a medicine that has ended says nothing about what the patient takes.
-  const bool is_in_force = entry_.status <= Status::planned;
-  if (entry_.status != Status::in_error) entry_.status = is_in_force ? Status::forbidden : Status::cancelled;
-  entry_.labels.insert(entry_.labels.begin(), is_in_force ? format_.say({"must not be given", "禁止使用"})
-                                                          : format_.say({"an earlier order not to give it", "曾有禁用医嘱"}));
-  entry_.reason = format_.list({entry_.reason, reasons()});
+  if (resource_["doNotPerform"].is_true()) return forbid();
+  fact({"For", "用于"}, reasons());
 }
 
 }  // namespace caduceus::clinical

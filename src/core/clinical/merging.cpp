@@ -19,10 +19,25 @@ constexpr std::size_t most_conflicts = 8;  // that one line spells out; the othe
 bool is_observed(const Entry& entry) { return is_among(entry.type, {"Observation", "DiagnosticReport"}); }
 bool is_order(const Entry& entry) { return entry.type == "MedicationRequest"; }
 bool is_dispense(const Entry& entry) { return entry.type == "MedicationDispense"; }
+bool is_supply(const Entry& entry) { return is_dispense(entry) || entry.type == "MedicationAdministration"; }
+bool is_doubtful(const Entry& entry) { return entry.certainty >= Certainty::unconfirmed && entry.certainty <= Certainty::preliminary; }
+bool has_identity(const Entry& entry) { return !entry.lineage.id.empty() || !entry.lineage.identifiers.empty(); }
+bool is_coded(const Entry& entry) { return std::ranges::any_of(entry.codes, is_specific); }
+
+// Says whether an ending can end another resource of its hospital. If it cannot, the two are shown as a conflict.
+bool can_end(const Entry& ending, const Entry& entry) {
+  if (!entry.not_understood.empty()) return false;
+  // A local code may stand for any substance that has none.
+  if (entry.kind == Kind::allergy && entry.is_named && ending.is_named && !is_worded_alike(ending, entry)) return false;
+  if (!has_identity(ending) || !has_identity(entry)) return true;
+  // Stopping one order leaves another in force, and an infarction that is ruled out today leaves an earlier one true.
+  const bool refutes_fact = ending.status == Status::refuted && !is_doubtful(entry);
+  return !(is_order(ending) && is_order(entry)) && entry.kind != Kind::allergy && !refutes_fact;
+}
 
 // Says whether an entry speaks against others of its code. A finished course or a single dose says nothing about them.
 bool is_ending(const Entry& entry) {
-  if (!entry.not_understood.empty() || is_dispense(entry) || entry.type == "MedicationAdministration") return false;
+  if (!entry.not_understood.empty() || is_supply(entry)) return false;
   if (entry.kind != Kind::medicine) return entry.status == Status::past || entry.status == Status::refuted;
   return entry.status == Status::paused || entry.status == Status::stopped || entry.status == Status::not_done;
 }
@@ -44,6 +59,7 @@ class Merger {
   explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
 
   void merge() {
+    Group uncoded;
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       if (chart_.fates[i] != Fate::shown) continue;
       if (!at(i).not_understood.empty() || at(i).is_nameless) lines(Section::not_understood).push_back({i, {}, {}});
@@ -52,13 +68,17 @@ class Merger {
       } else if (at(i).status == Status::in_error) {
         chart_.fates[i] = Fate::in_error;
         retractions_[newest_[i]].push_back(i);
-      } else {
+      } else if (is_coded(at(i))) {
         add_to_group(i);
+      } else {
+        uncoded.push_back(i);
       }
     }
+    for (const std::size_t i : uncoded) add_to_group(i);
     for (Group& group : groups_) {
-      std::ranges::sort(group, std::greater(),
-                        [&](std::size_t i) { return std::tuple(times_[i], at(i).certainty == Certainty::corrected, i); });
+      std::ranges::sort(group, std::greater(), [&](std::size_t i) {
+        return std::tuple(times_[i], at(i).certainty == Certainty::corrected, !is_doubtful(at(i)), i);
+      });
       add_lines(group);
     }
     for (const Section section : {Section::allergies, Section::medicines, Section::problems, Section::implants})
@@ -74,21 +94,34 @@ class Merger {
   [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return source_of(i).hospital; }
   std::vector<Line>& lines(Section section) { return chart_.sections.at(static_cast<std::size_t>(section)); }
 
+  // A hospital may have several systems, which do not know of each other's entries.
+  [[nodiscard]] bool has_one_source(std::size_t a, std::size_t b) const {
+    const std::string one = server_of(at(a)), other = server_of(at(b));
+    return hospital_of(a) == hospital_of(b) && (one.empty() || other.empty() || one == other);
+  }
+
+  [[nodiscard]] static std::string scope_of(const Entry& entry) {
+    return "\n" + std::to_string(static_cast<int>(entry.kind)) + (entry.is_denial ? " denied\n" : "\n") + entry.specimen;
+  }
   [[nodiscard]] Texts keys_of(const Entry& entry) const {
     if (entry.is_nameless || entry.kind >= Kind::document) return {};
     // What an alert or a directive says is in its words, whatever its code.
-    const bool is_by_words = entry.kind <= Kind::implant && !is_observed(entry);
+    // An allergy under the code of a denial is known by its words, too.
+    const bool is_miscoded = entry.kind == Kind::allergy && !entry.is_denial && std::ranges::any_of(entry.codes, [](const Code& code) {
+                               return meaning_of(code.system, code.code).has_value();
+                             });
+    const bool is_by_words = (entry.kind <= Kind::implant && !is_observed(entry)) || is_miscoded;
     Texts keys = is_by_words ? Texts{"name|" + lower_case(entry.name) + entry.value} : merge_keys(chart_, entry);
-    std::string scope = std::to_string(static_cast<int>(entry.kind)) + "\n" + entry.specimen;
+    std::string scope = scope_of(entry);
     if (entry.kind == Kind::immunization) scope += "\n" + entry.time;
     if (is_observed(entry) && keys.front().starts_with("name|")) scope += "\n" + entry.unit;
-    for (std::string& key : keys) key.append("\n").append(scope);
+    for (std::string& key : keys) key.append(scope);
     return keys;
   }
 
   void add_to_group(std::size_t i) {
     constexpr std::size_t most_tried = 8;
-    const Texts keys = keys_of(at(i));
+    Texts keys = keys_of(at(i));
     std::size_t group = groups_.size();
     for (const std::string& key : keys) {
       for (const std::size_t candidate : by_key_[key]) {
@@ -97,6 +130,9 @@ class Merger {
     }
     if (group == groups_.size()) groups_.emplace_back();
     groups_[group].push_back(i);
+    // An allergy, a medicine or a problem without a code joins a coded one of exactly its wording.
+    const bool is_listed = at(i).kind >= Kind::allergy && at(i).kind <= Kind::problem;
+    if (is_listed && at(i).is_named && is_coded(at(i))) keys.push_back("name|" + lower_case(at(i).name) + scope_of(at(i)));
     for (const std::string& key : keys) {
       Group& known = by_key_[key];
       if (known.size() < most_tried && std::ranges::find(known, group) == known.end()) known.push_back(group);
@@ -116,19 +152,14 @@ class Merger {
   }
   [[nodiscard]] bool ends(std::size_t ending, std::size_t i) const {
     if (is_dispense(at(i))) return latest_end(ending) >= times_[i];
-    if (hospital_of(ending) != hospital_of(i) || !at(i).not_understood.empty()) return false;
-    // Stopping one order leaves another one for the same medicine in force.
-    const auto is_distinct = [](const Entry& order) {
-      return is_order(order) && (!order.lineage.id.empty() || !order.lineage.identifiers.empty());
-    };
-    if (is_distinct(at(ending)) && is_distinct(at(i))) return false;
+    if (!has_one_source(ending, i) || !can_end(at(ending), at(i))) return false;
     const Seconds when =
         std::max({times_[ending], at(ending).end.value_or(times_[ending]), at(ending).lineage.asserted.value_or(times_[ending])});
     const Seconds stated = std::max(times_[i], at(i).lineage.asserted.value_or(times_[i]));
     return when != stated ? when > stated : ending > i && at(ending).source != at(i).source;
   }
   [[nodiscard]] bool contradicts(std::size_t ending, std::size_t i) const {
-    if (hospital_of(ending) == hospital_of(i)) return latest_end(ending) >= times_[i] && !is_successor(i, ending);
+    if (has_one_source(ending, i)) return latest_end(ending) >= times_[i] && !is_successor(i, ending);
     // An illness can come back after it has resolved.
     return at(i).kind == Kind::allergy || at(ending).status != Status::past || latest_end(ending) >= times_[i] ||
            newest_[ending] == newest_[i];
@@ -155,8 +186,9 @@ class Merger {
     const auto newest = std::ranges::find_if(group, has_value);
     Line line{newest == group.end() ? group.front() : *newest, {}, {}};
     for (const std::size_t i : group) {
-      const bool differs = has_value(i) && times_[i] == times_[line.entry] && at(i).value != at(line.entry).value;
-      if (differs) line.conflicts.push_back(i);
+      const bool differs =
+          at(i).value != at(line.entry).value || (at(i).source == at(line.entry).source && at(i).name != at(line.entry).name);
+      if (differs && has_value(i) && times_[i] == times_[line.entry]) line.conflicts.push_back(i);
     }
     return line;
   }
@@ -180,6 +212,18 @@ class Merger {
     for (const auto& [hospital, ending] : endings) {
       if (contradicts(ending, line.entry)) line.conflicts.push_back(ending);
     }
+    // A later course that is over leaves it open whether the older entry still holds.
+    const std::size_t last = *std::ranges::find_if(group, [&](std::size_t i) { return i == line.entry || !is_supply(at(i)); });
+    if (at(last).kind == Kind::medicine && at(last).status == Status::past && times_[last] > times_[line.entry])
+      line.conflicts.push_back(last);
+    add_variants(line, in_force);
+    return line;
+  }
+
+  // Adds the entries in force that have another dose than the line's, or that state as a fact what it only suspects.
+  void add_variants(Line& line, const Group& in_force) const {
+    const auto certain = std::ranges::find_if(in_force, [&](std::size_t i) { return !is_doubtful(at(i)); });
+    if (is_doubtful(at(line.entry)) && certain != in_force.end()) line.conflicts.push_back(*certain);
     std::vector<const std::vector<Facts>*> doses{&at(line.entry).doses};
     for (const std::size_t i : in_force) {
       const bool is_known = std::ranges::any_of(doses, [&](const auto* known) { return *known == at(i).doses; });
@@ -187,7 +231,6 @@ class Merger {
       doses.push_back(&at(i).doses);
       line.conflicts.push_back(i);
     }
-    return line;
   }
 
   // Chooses what heads a line in which nothing is in force: the last ending, unless the thing happened again since.

@@ -39,6 +39,15 @@ char32_t code_point(std::string_view character) {
 }
 
 bool has_accent(char32_t c) { return (c >= accented.front().first && c < end_of_latin_1) || (c >= vietnamese && c < end_of_vietnamese); }
+// Returns a letter in lower case and without its accent.
+char32_t plain_letter(char32_t c) {
+  // Vietnamese, Pinyin and Romanian have these beyond the ranges of the table.
+  constexpr std::u32string_view further = U"ƠơƯưǍǎǏǐǑǒǓǔǕǖǗǘǙǚǛǜȘșȚț", plain = U"oouuaaiioouuuuuuuuuusstt";
+  if (has_accent(c)) return static_cast<char32_t>(std::prev(std::ranges::upper_bound(accented, c, {}, &Accented::first))->plain);
+  if (const std::size_t at = further.find(c); at != std::u32string_view::npos) return plain[at];
+  const bool is_capital = (c >= U'A' && c <= U'Z') || (c >= U'Α' && c <= U'Ω') || (c >= U'А' && c <= U'Я');
+  return is_capital ? c + (U'a' - U'A') : c;
+}
 bool is_left_out(char32_t c) {
   const bool is_accent_alone = c >= 0x300 && c < 0x370;
   return (c >= '0' && c <= '9') || c == '\'' || c == 0x2019 || is_accent_alone;
@@ -55,9 +64,8 @@ std::vector<std::u32string> words_of(std::string_view name) {
     char32_t c = size == 0 ? U'0' : code_point(name.substr(0, size));  // what is no UTF-8 is left out, too
     name.remove_prefix(std::max<std::size_t>(size, 1));
     if (is_left_out(c)) continue;
-    if (c >= 'A' && c <= 'Z') c += 'a' - 'A';
     if (c == 0xdf) words.back() += U's';  // ß is ss
-    if (has_accent(c)) c = static_cast<char32_t>(std::prev(std::ranges::upper_bound(accented, c, {}, &Accented::first))->plain);
+    c = plain_letter(c);
     const bool is_letter_here = is_letter(c) && c != 0xff0c;
     if (!is_letter_here || (!words.back().empty() && is_east_asian(words.back().back()) != is_east_asian(c))) words.emplace_back();
     if (is_letter_here) words.back() += c;
@@ -117,10 +125,7 @@ Numbers compare_numbers(const Person& known, const Person& seen, std::span<const
   return {!agreeing.empty() || (!known.id.empty() && known.id == seen.id), !std::ranges::includes(agreeing, differing)};
 }
 
-}  // namespace
-
-std::string human_name(const Value& name) {
-  if (std::string text = first_of({name.text(), name["text"].text()}); !text.empty()) return text;
+std::string name_from_parts(const Value& name) {
   const std::string family = name["family"].text();
   std::string given, unspaced_given;
   for (const Value& one : name["given"].list()) {
@@ -130,6 +135,10 @@ std::string human_name(const Value& name) {
   return is_east_asian_name(family + unspaced_given) ? family + unspaced_given : one_line(given + family);
 }
 
+}  // namespace
+
+std::string human_name(const Value& name) { return first_of({name.text(), name["text"].text(), name_from_parts(name)}); }
+
 Person person_of(const Value& patient) {
   constexpr std::size_t most_names = 16, most_identifiers = 64, longest_name = 256, longest_date = 10;
   Person person{{}, patient["birthDate"].text().substr(0, longest_date), lower_case(patient["gender"].text()), {}, patient["id"].text()};
@@ -138,7 +147,11 @@ Person person_of(const Value& patient) {
   if (!is_among(person.sex, {"female", "male", "other"})) person.sex.clear();
   for (const std::string_view use : {"official", "usual", "", "nickname", "temp", "anonymous", "maiden", "old"}) {
     for (const Value& one : patient["name"].list()) {
-      if (one["use"].raw() == use && person.names.size() < most_names) person.names.push_back(shown_text(human_name(one), longest_name));
+      if (one["use"].raw() != use || person.names.size() + 2 > most_names) continue;
+      person.names.push_back(shown_text(human_name(one), longest_name));
+      // The text may have a title, which other records leave out. A family name alone would match every relative.
+      const std::string parts = one["given"].is_null() || one["family"].is_null() ? "" : shown_text(name_from_parts(one), longest_name);
+      if (!parts.empty() && parts != person.names.back()) person.names.push_back(parts);
     }
   }
   if (person.names.empty()) person.names.push_back(shown_text(human_name(patient["name"]), longest_name));
@@ -167,12 +180,14 @@ Texts warnings_about(const Formatter& format, const Value& patient) {
 }
 
 Person person_behind(const std::string& reference, const std::string& identifier) {
-  constexpr std::string_view by_id = "Patient/", by_identifier = "Patient?identifier=";
+  constexpr std::string_view by_id = "Patient/", by_search = "Patient?", by_identifier = "&identifier=";
   Person person;
   if (!identifier.empty()) person.identifiers.push_back(identifier_from(identifier));
-  if (const std::size_t at = reference.find(by_identifier); at != std::string::npos) {
-    const std::string_view query = std::string_view(reference).substr(at + by_identifier.size());
-    person.identifiers.push_back(identifier_from(without_percent(query.substr(0, query.find('&')))));
+  if (const std::size_t search = reference.find(by_search); search != std::string::npos) {
+    const std::string query = "&" + reference.substr(search + by_search.size());
+    const std::size_t at = query.find(by_identifier);
+    const std::string token = at == std::string::npos ? "" : query.substr(at + by_identifier.size());
+    if (!token.empty()) person.identifiers.push_back(identifier_from(without_percent(token.substr(0, token.find('&')))));
   } else if (const std::size_t start = reference.find(by_id); start != std::string::npos) {
     const std::string id = reference.substr(start + by_id.size());
     person.id = id.substr(0, id.find('/'));
@@ -183,6 +198,7 @@ Person person_behind(const std::string& reference, const std::string& identifier
 std::vector<Person> subjects_of(const Resources& record) {
   std::vector<Person> all;
   std::set<std::string> seen;
+  std::set<const Value*> contained;
   for (const Resource& one : record.all()) {
     const Value& resource = *one.value;
     const Value& subject = resource["subject"].is_null() ? resource["patient"] : resource["subject"];
@@ -191,7 +207,7 @@ std::vector<Person> subjects_of(const Resources& record) {
     if (resource["resourceType"].raw() == "Patient") {
       if (one.value == one.container) all.push_back(person_of(resource));
     } else if (const Value& found = record.find(subject, one); found["resourceType"].raw() == "Patient") {
-      if (subject["reference"].raw().starts_with('#')) all.push_back(person_of(found));
+      if (subject["reference"].raw().starts_with('#') && contained.insert(&found).second) all.push_back(person_of(found));
     } else if (found.is_null() && seen.insert(subject["reference"].text() + " " + identifier).second) {
       if (Person person = person_behind(subject["reference"].text(), identifier); person != Person{}) all.push_back(std::move(person));
     }

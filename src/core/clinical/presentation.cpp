@@ -1,7 +1,10 @@
 #include "core/clinical/presentation.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
+
+#include "core/base/shown_text.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -59,6 +62,16 @@ std::string dosages_text(const Formatter& format, const Entry& entry) {
   return joined(all, " | ");
 }
 
+// Returns all that an entry says, for searching it.
+std::string words_in(const Entry& entry) {
+  std::string words = entry.type + " " + entry.name + " " + entry.value + " " + entry.reason;
+  for (const Code& code : entry.codes) words.append(" ").append(code.code);
+  for (const std::string& synonym : entry.synonyms) words.append(" ").append(synonym);
+  for (const std::string& note : entry.notes) words.append(" ").append(note);
+  for (const Fact& fact : entry.facts) words.append(" ").append(fact.value);
+  return words;
+}
+
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -71,7 +84,7 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
         {"Not understood, and it may change the meaning: {0}. Open the record.", "以下内容无法解析，可能改变其含义：{0}。请查看原病历。"},
         {format.list(entry.not_understood)}));
   }
-  shown.facts = entry.facts;
+  shown.facts.insert(shown.facts.begin(), entry.facts.begin(), entry.facts.end());
   const std::string detail = first_of({entry.value, format.list(reactions)});
   const std::string site = entry.specimen.empty() ? "" : format.say({", {0}", "，{0}"}, {entry.specimen});
   const std::string reason = entry.reason.empty() ? "" : format.labelled(format.say({"reason", "原因"}), entry.reason);
@@ -79,7 +92,9 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
   shown.headline = format.labelled(format.labelled(entry.type_name, without_tag(shown.name)) + site, detail);
   const std::string labels = shown.labels.empty() ? "" : format.say({" ({0})", "（{0}）"}, {format.clauses(shown.labels)});
   const std::string sentence = format.labelled(format.labelled(entry.type_name, shown.name) + site, detail) + labels;
-  shown.text = joined({sentence, dosages_text(format, entry), joined(shown.warnings, " ")}, " — ");
+  // The note of a denial may be its exception, and that of a nameless entry is all there is.
+  const std::string notes = entry.is_denial || entry.is_nameless ? one_line(format.clauses(entry.notes)) : "";
+  shown.text = joined({sentence, dosages_text(format, entry), notes, joined(shown.warnings, " ")}, " — ");
   shown.tone = tone_of(shown);
   return shown;
 }
@@ -136,8 +151,9 @@ void ChartPresenter::account_for_entries() {
     in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;
     if (chart_.fates[i] > Fate::merged) continue;
     unread += entry.has_unread_text ? 1U : 0U;
-    const bool may_mention = entry.kind != Kind::allergy && entry.status <= Status::forbidden && !is_denial_phrase(entry.name);
-    if (may_mention && mentions_allergy(entry.type + entry.name + entry.value + entry.reason)) is_allergy_mentioned_ = true;
+    const bool may_mention = entry.kind != Kind::allergy && entry.status <= Status::not_done && !is_allergy_mentioned_;
+    if (may_mention && mentions_allergy(words_in(entry)))
+      is_allergy_mentioned_ = !is_denial_phrase(entry.name) && !is_denial_phrase(entry.value);
   }
   note(unread, {"Letters and reports inside records whose text is not in this summary: {0}.", "病历内正文未纳入摘要的文书或报告：{0} 份。"},
        true);
@@ -186,7 +202,7 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   shown.criticality = criticality_of(chart_, line);
   // A code may be more general than we know, so no wording that was merged under it is hidden.
   Texts names, reactions = entry.reactions;
-  std::set<std::string> seen;
+  std::set<std::string> seen, notes;
   const auto add_name = [&](const Entry& one) {
     const bool has_room = names.size() < most_names || entry.kind == Kind::allergy;
     if (one.is_named && has_room && seen.insert(lower_case(without_tag(one.name))).second) names.push_back(one.name);
@@ -194,7 +210,13 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   add_name(entry);
   for (const std::size_t i : line.merged) {
     const Entry& other = chart_.entries[i];
-    if (entry.value.empty() || names.empty()) add_name(other);
+    // What has ended under another name must not read as if it were in force.
+    const bool stands_alike = other.status == entry.status || entry.status != Status::current;
+    if ((entry.value.empty() && stands_alike) || names.empty()) add_name(other);
+    for (const std::string& note : entry.kind <= Kind::allergy ? other.notes : Texts()) {
+      if (std::ranges::count(entry.notes, note) == 0 && notes.insert(note).second)
+        format_.add(shown.facts, {"Earlier note", "较早的备注"}, note);
+    }
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }
   shown.name = first_of({joined(names, " / "), entry.name});

@@ -1,5 +1,6 @@
 // Reads observations, and the reports that group them.
 #include <algorithm>
+#include <utility>
 
 #include "core/clinical/entry_reader.h"
 
@@ -18,7 +19,11 @@ const Value& normal_range(const Value& measurement) {
 Flag stated_flag(const Value& interpretation) {
   if (has_code(interpretation, {"LL"})) return Flag::critical_low;
   if (has_code(interpretation, {"HH"})) return Flag::critical_high;
-  if (has_code(interpretation, {"AA"})) return Flag::critical;
+  const auto says_critical = [](const Value& one) {
+    const std::string words = lower_case(written_name(one));
+    return words.starts_with("critical") || words.starts_with("panic") || words.starts_with("危急");
+  };
+  if (has_code(interpretation, {"AA"}) || std::ranges::any_of(interpretation.list(), says_critical)) return Flag::critical;
   if (has_code(interpretation, {"L", "LU", "LX", "<"})) return Flag::low;
   if (has_code(interpretation, {"H", "HU", "HX", ">"})) return Flag::high;
   return has_code(interpretation, {"A"}) ? Flag::abnormal : Flag::none;
@@ -27,7 +32,8 @@ Flag stated_flag(const Value& interpretation) {
 // Compares a value with its range, if both have the same unit.
 Flag computed_flag(const Value& quantity, const Value& range) {
   const auto amount = number_of(quantity["value"]);
-  if (!amount || !range["appliesTo"].is_null() || !is_among(status_code(range["type"]), {"", "normal"})) return Flag::none;
+  if (!amount || !range["appliesTo"].is_null() || !range["age"].is_null() || !is_among(status_code(range["type"]), {"", "normal"}))
+    return Flag::none;
   const auto limit = [&](const Value& end) {
     return is_among(unit_of(end), {"", unit_of(quantity)}) ? number_of(end["value"]) : std::nullopt;
   };
@@ -84,11 +90,13 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
   entry.value = format_.choice(measurement, "value");
   entry.unit = unit_of(measurement["valueQuantity"]);
   entry.range = first_of({shown_range(range), range["text"].text()});
-  entry.flag = interpretation.is_null() ? computed_flag(measurement["valueQuantity"], range) : stated_flag(interpretation);
-  if (entry.flag != Flag::none) {
-    entry.labels.push_back(format_.say(wording_of(entry.flag)));
-  } else if (!has_code(interpretation, {"N"})) {
-    entry.labels.push_back(format_.names(interpretation));
+  entry.flag = interpretation.list().empty() ? computed_flag(measurement["valueQuantity"], range) : stated_flag(interpretation);
+  entry.labels.push_back(format_.say(wording_of(entry.flag)));
+  for (const Value& one : interpretation.list()) {
+    if (stated_flag(one) == Flag::none && !has_code(one, {"N"})) entry.labels.push_back(format_.name(one));
+  }
+  for (const Value& member : entry.value.empty() ? measurement.members() : std::span<const Value>()) {
+    if (is_among(member.key(), {"value", "valueAttachment", "valueReference"})) entry.not_understood.push_back(member.key());
   }
   if (entry.value.empty() && !measurement["dataAbsentReason"].is_null()) {
     entry.labels.push_back(format_.labelled(format_.say({"no value", "无结果"}), format_.name(measurement["dataAbsentReason"])));
@@ -106,6 +114,7 @@ void EntryReader::read_components() {
     const std::string labels = format_.list(part.labels);
     values.push_back(joined({part.name, part.value}, " ") + (labels.empty() ? "" : format_.say({" ({0})", "（{0}）"}, {labels})));
     entry_.flag = std::max(entry_.flag, part.flag);
+    entry_.not_understood.insert(entry_.not_understood.end(), part.not_understood.begin(), part.not_understood.end());
   }
   const std::string pressure = entry_.value.empty() ? blood_pressure(resource_["component"]) : "";
   entry_.value = pressure.empty() ? format_.list(values) : pressure;
@@ -144,7 +153,8 @@ void EntryReader::read_observation() {
   entry_.specimen = format_.list({referenced_name(resource_["specimen"]), format_.name(resource_["bodySite"]),
                                   focus.empty() ? "" : format_.say({"of {0}", "对象：{0}"}, {focus})});
   fact({"Method", "方法"}, format_.name(resource_["method"]));
-  if (is_pregnancy(code)) expire_pregnancy();
+  if (is_directive(resource_["valueCodeableConcept"])) entry_.kind = Kind::directive;
+  if (focus.empty() && (is_pregnancy(code) || has_code(resource_["valueCodeableConcept"], {"77386006"}))) expire_pregnancy();
   read_members(resource_["hasMember"]);
 }
 

@@ -82,6 +82,7 @@ constexpr auto fhir_terms = std::to_array<Term>({
     {"mild", {"mild", "轻度"}},
     {"moderate", {"moderate", "中度"}},
     {"severe", {"severe", "重度"}},
+    {"unable-to-assess", {"could not be assessed", "无法评估"}},
     {"intolerance", {"intolerance", "不耐受"}},
     {"POS", {"positive", "阳性"}},
     {"NEG", {"negative", "阴性"}},
@@ -193,6 +194,12 @@ constexpr auto pregnancy_terms = std::to_array<Term>({
     {"11778-8", {"Estimated date of delivery", "预产期"}},
     {"11779-6", {"Estimated date of delivery", "预产期"}},
     {"11780-4", {"Estimated date of delivery", "预产期"}},
+    {"53692-0", {"Estimated date of delivery", "预产期"}},
+    {"161714006", {"Estimated date of delivery", "预产期"}},
+    {"11884-4", {"Gestational age", "孕周"}},
+    {"11885-1", {"Gestational age", "孕周"}},
+    {"289908002", {"Pregnant", "妊娠"}},
+    {"237238006", {"Pregnant", "妊娠"}},
     {"77386006", {"Pregnant", "妊娠"}},
     {"72892002", {"Normal pregnancy", "正常妊娠"}},
     {"47200007", {"High-risk pregnancy", "高危妊娠"}},
@@ -230,6 +237,14 @@ std::string plain_phrase(const std::string& text) {
   for (const std::string_view ending : {" (situation)", " (finding)", ".", "。"}) {
     if (phrase.ends_with(ending)) phrase.resize(phrase.size() - ending.size());
   }
+  return phrase;
+}
+
+// Returns a phrase up to its first digit or punctuation mark.
+std::string leading_words(std::string phrase) {
+  phrase.resize(
+      std::min({phrase.size(), phrase.find_first_of("0123456789,;:(/"), phrase.find(" - "), phrase.find("，"), phrase.find("（")}));
+  if (phrase.ends_with(' ')) phrase.pop_back();
   return phrase;
 }
 
@@ -296,12 +311,14 @@ std::optional<Wording> meaning_of(const std::string& system, const std::string& 
 
 bool is_specific(const Code& code) {
   const bool is_absent = code.system.ends_with("NullFlavor") || code.system.ends_with("data-absent-reason");
-  const bool is_general =
-      is_among(lower_case(code.code),
-               {"416098002", "419199007", "414285001", "609328004", "418038007", "419511003", "420134006", "426232007", "59037007",
-                "235719002", "410942007", "105590001", "373873005", "763158003", "261665006", "74964007",  "64572001",  "404684003",
-                "unknown",   "unk",       "other",     "oth",       "n/a",       "na",        "0"});
-  return !is_absent && !is_general && !is_icd(code, {"T78", "T88.7", "Z88", "Z91.0", "R69"});
+  const bool is_general = is_among(
+      lower_case(code.code),
+      {"416098002", "419199007", "414285001", "609328004", "418038007", "419511003", "420134006", "426232007", "59037007",  "235719002",
+       "410942007", "105590001", "373873005", "763158003", "261665006", "74964007",  "64572001",  "404684003", "418471000", "782197009",
+       "473011001", "281647001", "62014003",  "418634005", "416093006", "106190000", "255620007", "unknown",   "unk",       "other",
+       "oth",       "n/a",       "na",        "none",      "null",      "text",      "freetext",  "free-text"});
+  const bool is_placeholder = code.code.find_first_not_of("-_.?*/0 ") == std::string::npos;
+  return !is_absent && !is_general && !is_placeholder && !is_icd(code, {"T78", "T88.6", "T88.7", "Z88", "Z91.0", "R69"});
 }
 
 bool is_denial_phrase(const std::string& text) {
@@ -321,6 +338,12 @@ bool is_denial_phrase(const std::string& text) {
                                                                   "no known environmental allergies",
                                                                   "no known drug allergies (nkda)",
                                                                   "nil known",
+                                                                  "nil known allergies",
+                                                                  "no known drug or food allergies",
+                                                                  "none",
+                                                                  "无",
+                                                                  "未发现过敏史",
+                                                                  "无食物过敏",
                                                                   "none known",
                                                                   "denies allergies",
                                                                   "no known medications",
@@ -362,8 +385,11 @@ bool is_denial(const Value& coded) {
 
 bool mentions_allergy(const std::string& text) {
   const std::string words = lower_case(text);
-  constexpr auto signs =
-      std::to_array<std::string_view>({"allerg", "anaphyla", "intoleran", "hypersensitiv", "adverse reaction", "z88", "过敏", "過敏"});
+  constexpr auto signs = std::to_array<std::string_view>(
+      {"allerg", "anaphyla", "intoleran", "hypersensitiv", "adverse reaction", "adverseevent", "alerg", "过敏", "過敏", "不良反应", "皮试",
+      // These are ICD's and SNOMED CT's commonest codes for allergies and anaphylaxis.
+       "z88", "z91.0", "t78.", "t88.6", "91936005", "91935009", "91939003", "294505008", "293586001", "300916003", "416098002", "414285001",
+       "419199007", "609328004", "39579001", "241938005"});
   return std::ranges::any_of(signs, [&](std::string_view sign) { return words.find(sign) != std::string::npos; });
 }
 
@@ -371,8 +397,12 @@ bool is_pregnancy(const Value& coded) {
   const auto is_one = [](const Code& code) {
     return is_in(pregnancy_terms, code) || is_icd(code, {"Z32.1", "Z33", "Z34", "Z35", "Z3A", "O09"});
   };
-  return std::ranges::any_of(codes_of(coded), is_one) ||
-         is_among(plain_phrase(written_name(coded)), {"pregnant", "pregnancy", "pregnancy status", "妊娠", "怀孕", "妊娠状态"});
+  // "Pregnancy, 28 weeks" is one, and "pregnancy-induced cardiomyopathy" outlasts it.
+  const std::string phrase = plain_phrase(written_name(coded));
+  return std::ranges::any_of(codes_of(coded), is_one) || phrase.ends_with("weeks pregnant") ||
+         is_among(leading_words(phrase),
+                  {"pregnant", "pregnancy", "pregnancy status", "currently pregnant", "intrauterine pregnancy",
+                   "estimated date of delivery", "妊娠", "怀孕", "妊娠状态", "孕", "早孕", "宫内孕", "宫内妊娠", "预产期"});
 }
 
 bool is_directive(const Value& coded) {
@@ -380,8 +410,10 @@ bool is_directive(const Value& coded) {
     return is_in(directive_terms, code) || is_icd(code, {"Z66"}) || is_among(code.code, {"adr", "dnr", "acd", "hcd", "polst"});
   };
   return std::ranges::any_of(codes_of(coded), is_one) ||
-         is_among(plain_phrase(written_name(coded)),
-                  {"dnr", "dnacpr", "do not resuscitate", "advance directive", "不予心肺复苏", "生前预嘱"});
+         is_among(
+             leading_words(plain_phrase(written_name(coded))),
+             {"dnr", "dnar", "dnacpr", "do not resuscitate", "do not attempt resuscitation", "not for resuscitation", "do not intubate",
+              "code status", "resuscitation status", "advance directive", "living will", "不予心肺复苏", "拒绝心肺复苏", "生前预嘱"});
 }
 
 }  // namespace caduceus::clinical

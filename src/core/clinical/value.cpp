@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 #include <ranges>
+#include <utility>
 
 #include "core/base/shown_text.h"
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 #include <unordered_map>
+#include <utility>
 
 namespace caduceus::clinical {
 namespace {
@@ -29,13 +30,60 @@ Texts things_of(const Chart& chart, const Entry& entry) {
   return things;
 }
 
+// Returns the beginning of the first word in a name that says what it is about.
+std::string stem_of(const std::string& name) {
+  constexpr std::size_t stem_size = 6;  // bytes, which are two Chinese characters
+  const std::string words = lower_case(name);
+  for (std::size_t at = 0; at < words.size();) {
+    const std::string word = words.substr(at, words.find_first_of(" ,:;(/", at) - at);
+    at += word.size() + 1;
+    const bool is_filler =
+        is_among(word, {"allergy", "allergic", "intolerance", "drug", "food", "acute", "chronic", "product", "containing"});
+    if (word.size() > 3 && !is_filler) return word.substr(0, stem_size);
+  }
+  return words;
+}
+
+// Says whether two entries have different codes of one system, and share none.
+bool is_coded_apart(const Entry& one, const Entry& other) {
+  bool differs = false;
+  for (const Code& a : one.codes) {
+    for (const Code& b : other.codes) {
+      if (a.system != b.system || !is_specific(a) || !is_specific(b)) continue;
+      if (a.code == b.code) return false;
+      differs = true;
+    }
+  }
+  return differs;
+}
+
+// Says whether two entries with one id are different resources, as on two servers of a hospital.
+bool is_filed_apart(const Entry& one, const Entry& other) {
+  const Texts &ours = one.lineage.identifiers, &theirs = other.lineage.identifiers;
+  if (!ours.empty() && !theirs.empty()) return std::ranges::find_first_of(ours, theirs) == ours.end();
+  const std::string a = server_of(one), b = server_of(other);
+  return !a.empty() && !b.empty() && a != b;
+}
+
+// Says whether a revision that shares only a label with an entry is a version of it. A label alone is not enough: all
+// items of a prescription may have its number.
+bool is_reworded(const Entry& revision, const Entry& earlier) {
+  const Lineage &ours = revision.lineage, &theirs = earlier.lineage;
+  if (is_filed_apart(revision, earlier) || (!ours.id.empty() && !theirs.id.empty() && ours.id != theirs.id)) return false;
+  if (revision.kind == Kind::allergy && revision.status != Status::in_error && !is_stub(revision) && !is_worded_alike(revision, earlier))
+    return false;
+  const bool has_both_labels = !ours.id.empty() && ours.id == theirs.id && !ours.identifiers.empty() && !theirs.identifiers.empty();
+  if (is_stub(revision) || has_both_labels || ours.version.value_or(1) > theirs.version.value_or(1)) return true;
+  return !is_event(revision) && !is_coded_apart(revision, earlier) && is_worded_alike(revision, earlier);
+}
+
 // Returns the names under which senders know a resource. They are reused too often to be trusted alone.
 Texts labels_of(const Chart& chart, const Entry& entry) {
   const Lineage& lineage = entry.lineage;
   const std::string& hospital = chart.sources[entry.source].hospital;
   Texts labels;
   if (!lineage.address.empty()) labels.push_back(entry.type + "\n" + lineage.address);
-  if (!lineage.id.empty()) labels.push_back(entry.type + "\n" + hospital + "\n" + lineage.id);
+  if (!lineage.id.empty()) labels.push_back("#" + entry.type + "\n" + hospital + "\n" + lineage.id);
   for (const std::string& one : lineage.identifiers)
     labels.push_back(entry.type + "\n" + (one.starts_with('|') ? hospital + "\n" : "") + one);
   return labels;
@@ -48,6 +96,7 @@ class Versions {
   std::vector<std::size_t> reconcile() {
     link_by_keys();
     link_revisions();
+    link_rewordings();
     std::map<std::size_t, std::vector<std::size_t>> groups;
     for (std::size_t i = 0; i < parents_.size(); ++i) groups[root_of(i)].push_back(i);
     std::vector<std::size_t> newest(parents_.size());
@@ -63,6 +112,10 @@ class Versions {
 
  private:
   using Holders = std::unordered_map<std::string, std::vector<std::size_t>>;
+  struct LaterVersions {
+    const Entry* last = nullptr;
+    std::set<std::string> things;
+  };
 
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
   [[nodiscard]] const std::string& hospital_of(std::size_t i) const { return chart_.sources[at(i).source].hospital; }
@@ -100,9 +153,13 @@ class Versions {
     }
     for (const auto& [key, all] : holders) {
       const auto are_siblings = [&](std::size_t a, std::size_t b) {
-        return at(a).source == at(b).source && !is_revision(at(a)) && !is_revision(at(b));
+        const bool is_copy = !at(a).lineage.id.empty() && std::tie(at(a).lineage.id, at(a).name, at(a).value, at(a).doses) ==
+                                                              std::tie(at(b).lineage.id, at(b).name, at(b).value, at(b).doses);
+        return at(a).source == at(b).source && !is_revision(at(a)) && !is_revision(at(b)) && !is_copy;
       };
+      const auto are_apart = [&](std::size_t a, std::size_t b) { return is_filed_apart(at(a), at(b)); };
       if (std::ranges::adjacent_find(all, are_siblings) != all.end()) continue;
+      if (key.starts_with('#') && std::ranges::adjacent_find(all, are_apart) != all.end()) continue;
       for (const std::size_t i : all) link(all.front(), i);
     }
   }
@@ -124,11 +181,26 @@ class Versions {
       for (const std::string& key : may_link && !anchored.contains(root_of(i)) ? loose_keys(at(i), false) : Texts()) {
         const auto found = roots.find(key);
         if (found == roots.end() || found->second.size() != 1) continue;
+        if (key.starts_with('#') && is_filed_apart(at(i), at(*found->second.begin()))) continue;
         links.emplace_back(i, *found->second.begin());
         break;
       }
     }
     for (const auto& [one, other] : links) link(one, other);
+  }
+  // An update may change the wording, the code or the strength. It belongs to the one resource that had its label before.
+  void link_rewordings() {
+    constexpr std::size_t several = SIZE_MAX;
+    std::unordered_map<std::string, std::size_t> holders;
+    for (std::size_t i = 0; i < parents_.size(); ++i) {
+      const bool is_update = is_revision(at(i)) || at(i).status != Status::current;
+      for (std::string& label : at(i).kind == Kind::context ? Texts() : labels_of(chart_, at(i))) {
+        std::size_t& holder = holders.emplace(std::move(label), i).first->second;
+        if (holder == several) continue;
+        if (is_update && at(holder).source != at(i).source && is_reworded(at(i), at(holder))) link(holder, i);
+        holder = root_of(holder) == root_of(i) ? i : several;
+      }
+    }
   }
   [[nodiscard]] Texts loose_keys(const Entry& entry, bool is_target) const {
     Texts keys;
@@ -153,7 +225,12 @@ class Versions {
   void put_newest_first(std::vector<std::size_t>& group) const {
     if (group.size() == 1) return;
     const auto all_have = [&](const auto& has) { return std::ranges::all_of(group, [&](std::size_t i) { return has(at(i).lineage); }); };
-    const bool by_version = all_have([&](const Lineage& one) { return one.version && one.id == at(group.front()).lineage.id; });
+    // Each server counts versions by itself.
+    const bool by_version = std::ranges::all_of(group, [&](std::size_t i) {
+      const Lineage &one = at(i).lineage, &first = at(group.front()).lineage;
+      const bool has_one_server = one.address == first.address || hospital_of(i) == hospital_of(group.front());
+      return one.version && one.id == first.id && has_one_server;
+    });
     const bool by_update = all_have([](const Lineage& one) { return one.updated.has_value(); });
     const bool by_assertion = all_have([](const Lineage& one) { return one.asserted.has_value(); });
     std::ranges::sort(group, std::greater(), [&](std::size_t i) {
@@ -165,22 +242,27 @@ class Versions {
   void decide(const std::vector<std::size_t>& group) {
     if (group.size() == 1) return;
     const Entry& newest = at(group.front());
-    std::set<std::string> hospitals{hospital_of(group.front())}, substances;
+    std::map<std::string, LaterVersions> by_hospital;
     for (const std::size_t i : group) {
       const bool is_in_force = at(i).status == Status::current;
-      const bool contradicts = hospitals.insert(hospital_of(i)).second && is_in_force != (newest.status == Status::current);
-      // An edit that names another substance has not ended the allergy to the first.
-      bool is_other_allergy = false;
-      if (newest.kind == Kind::allergy && newest.status == Status::current) {
-        const Texts things = things_of(chart_, at(i));
-        is_other_allergy =
-            std::ranges::none_of(things, [&](const std::string& thing) { return substances.contains(thing); }) && is_in_force;
-        substances.insert(things.begin(), things.end());
-      }
-      if (i != group.front() && !contradicts && !is_other_allergy) chart_.fates[i] = Fate::superseded;
+      const auto [place, is_last] = by_hospital.try_emplace(hospital_of(i), LaterVersions{&at(i), {}});
+      const bool contradicts = is_last && is_in_force != (newest.status == Status::current);
+      const bool is_open_allergy = newest.kind == Kind::allergy && !is_covered(at(i), place->second) && is_in_force;
+      if (i != group.front() && !contradicts && !is_open_allergy) chart_.fates[i] = Fate::superseded;
       if (is_stub(newest) && !is_stub(at(i))) take_name(group.front(), at(i));
     }
     if (newest.kind == Kind::medicine && at(group[1]).status <= Status::paused) chart_.entries[group.front()].ends_earlier_version = true;
+  }
+  // Says whether a hospital's later versions restate or end an allergy, and adds it to them. An edit that names another
+  // substance, or that is not understood, does neither.
+  bool is_covered(const Entry& version, LaterVersions& later) const {
+    const Entry& last = *later.last;
+    const Texts things = things_of(chart_, version);
+    const bool is_named_later = std::ranges::any_of(things, [&](const std::string& thing) { return later.things.contains(thing); });
+    if (version.status == Status::current || version.not_understood.empty()) later.things.insert(things.begin(), things.end());
+    if (is_named_later) return true;
+    if (last.status == Status::current || !last.not_understood.empty() || is_coded_apart(last, version)) return false;
+    return last.status == Status::in_error || is_stub(last) || is_stub(version) || is_worded_alike(last, version);
   }
   void take_name(std::size_t stub, const Entry& from) {
     Entry& entry = chart_.entries[stub];
@@ -190,9 +272,18 @@ class Versions {
 
   // A report that is withdrawn in a later record takes with it the results that came with its earlier versions.
   void void_members(const std::vector<std::size_t>& newest) {
+    std::set<std::size_t> quoted;
     for (std::size_t i = 0; i < newest.size(); ++i) {
       if (chart_.fates[i] != Fate::superseded || at(newest[i]).status != Status::in_error) continue;
-      for (const std::size_t member : at(i).members) chart_.entries[member].status = Status::in_error;
+      for (const std::size_t member : at(i).members) {
+        if (std::exchange(chart_.entries[member].status, Status::in_error) == Status::in_error) continue;
+        chart_.entries[member].labels.push_back(Formatter(chart_.language).code("entered-in-error"));
+        if (at(member).kind < Kind::result && newest[member] == member) quoted.insert(member);
+      }
+    }
+    // A document only quotes an allergy or a medicine, so the last version from elsewhere holds again.
+    for (std::size_t i = newest.size(); i-- > 0;) {
+      if (at(i).status != Status::in_error && quoted.erase(newest[i]) != 0) chart_.fates[i] = Fate::shown;
     }
   }
 
@@ -220,6 +311,17 @@ class Versions {
 }  // namespace
 
 std::vector<std::size_t> reconcile_versions(Chart& chart) { return Versions(chart).reconcile(); }
+
+std::string server_of(const Entry& entry) {
+  const std::string& address = entry.lineage.address;
+  const std::size_t end = address.rfind("/" + entry.type + "/");
+  return end == std::string::npos ? std::string() : address.substr(0, end);
+}
+
+bool is_worded_alike(const Entry& one, const Entry& other) {
+  return lower_case(one.name).find(stem_of(other.name)) != std::string::npos ||
+         lower_case(other.name).find(stem_of(one.name)) != std::string::npos;
+}
 
 Texts merge_keys(const Chart& chart, const Entry& entry) {
   Texts keys;

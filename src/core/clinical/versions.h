@@ -10,6 +10,12 @@ namespace caduceus::clinical {
 // REQUIRES: the entries are in the order in which their records were written.
 [[nodiscard]] std::vector<std::size_t> reconcile_versions(Chart& chart);
 
+// Returns the base URL of the server in an entry's address. Empty: the entry names none.
+[[nodiscard]] std::string server_of(const Entry& entry);
+
+// Says whether the wordings of two entries begin with the same substance or illness, as "Warfarin 5 mg" and "warfarin sodium" do.
+[[nodiscard]] bool is_worded_alike(const Entry& one, const Entry& other);
+
 // Returns what entries are merged by: their specific codes, or else their wording. A code without a system counts
 // within its hospital only.
 [[nodiscard]] Texts merge_keys(const Chart& chart, const Entry& entry);
