@@ -13,7 +13,8 @@ const isText = (path) => /\.(h|cpp|mjs|js|ts|json|md|txt|cmake|sh|py)$/.test(pat
 
 // Other documents' sections have a dot (RFC 6962 §2.1); ours have none.
 const section = /§ ?(\d+)(?!\d|\.\d)/g;
-const rule = /(?<![\w./-])R([1-9]\d?(?:\.\d)?)(?!\w)/g;
+// A string that is nothing else, such as "R69", is a code of ICD-10.
+const rule = /(?<![\w./-])(?!(?<=")R[\d.]+")R([1-9]\d?(?:\.\d)?)(?!\w)/g;
 const heading = /protocol\.md\W{0,2}, "([^"\n]+)"/gi;
 
 // files: path → text. Returns [{path, line, cited}] of what the specification does not have.

@@ -94,7 +94,12 @@ async function emergencyAccess(net, hospital, count) {
   const emergency = (...args) => net.of(doctorOf(hospital), 'doctor', 'emergency', ...args);
   const opened = await emergency('open', '--patient', net.path('pat-a', 'card'), '--scan', net.path('scan.noisy'), '--reason', '1');
   assert.equal(opened.entries.length, count);
-  if (net === after) assert.deepEqual(opened.hospitals.map((one) => one.state === 'answered'), [true, true, false], 'h3 is not upgraded');
+  if (net === after)
+    assert.deepEqual(
+      opened.hospitals.map((one) => one.state === 'answered'),
+      [true, true, false],
+      'h3 is not upgraded',
+    );
   // The demo that made the archive tampered with one record, to see it refused.
   const intact = opened.entries.filter((entry) => entry.hospital !== 'h3' || entry.place !== '1.1');
   const wanted = new Map(intact.map((entry) => [entry.hospital, `${entry.hospital}:${entry.place}`]));

@@ -10,20 +10,23 @@ import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('chart'));
 const input = (name) => join(import.meta.dirname, '../clinical', name);
-const card = ['--patient', net.path('pat-a', 'card')], scan = net.path('scan');
+const card = ['--patient', net.path('pat-a', 'card')],
+  scan = net.path('scan');
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const reader = (...args) => net.of('dr-okafor', 'doctor', ...args);
 const write = async (doctor, name) => (await net.of(doctor, 'doctor', 'write', ...card, input(name))).records[0].place;
-const published = (hospital) => until(`${hospital} has published`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
-const indexed = () => until('the index is complete', async () => {
-  await patient('sync');
-  return (await patient('records', '--verify')).records.every((one) => one.indexed);
-});
+const published = (hospital) =>
+  until(`${hospital} has published`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
+const indexed = () =>
+  until('the index is complete', async () => {
+    await patient('sync');
+    return (await patient('records', '--verify')).records.every((one) => one.indexed);
+  });
 const names = (lines) => lines.map((line) => line.name);
 
 async function emergency() {
   const opened = await reader('emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);
-  return { opened, ...await reader('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('emergency'), ...net.withPin) };
+  return { opened, ...(await reader('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('emergency'), ...net.withPin)) };
 }
 
 async function refusesOtherPeople() {
@@ -41,7 +44,7 @@ async function tellsAnEarlierReader(wrong) {
   assert.equal((await fetch()).records[0].status, 'current');
   assert.deepEqual(names((await chart()).summary.medicines), ['Insulin glargine 60 units']);
 
-  await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', 'another patient\'s');
+  await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', wrong, '--reason', "another patient's");
   const told = await until('the reader has a message', async () => {
     await net.of('dr-garcia', 'doctor', 'sync');
     const now = await chart();
@@ -57,9 +60,18 @@ async function isCompleteWhileTheWalletIsClosed(wrong) {
   const newest = await write('dr-chen', 'a18-written-last.json');
   await published('h2');
   const { opened, summary, records, hospitals } = await emergency();
-  assert.deepEqual(opened.entries.filter((one) => one.is_newer).map((one) => `${one.hospital}:${one.place}`), [`h2:${newest}`]);
+  assert.deepEqual(
+    opened.entries.filter((one) => one.is_newer).map((one) => `${one.hospital}:${one.place}`),
+    [`h2:${newest}`],
+  );
   assert.deepEqual(opened.ended, [{ hospital: 'h1', place: wrong, status: 'withdrawn' }]);
-  assert.deepEqual(hospitals.map((one) => [one.hospital, one.state]), [['h1', 'answered'], ['h2', 'answered']]);
+  assert.deepEqual(
+    hospitals.map((one) => [one.hospital, one.state]),
+    [
+      ['h1', 'answered'],
+      ['h2', 'answered'],
+    ],
+  );
   assert.ok(names(summary.allergies).includes('Vancomycin') && summary.is_complete, JSON.stringify(summary));
   assert.doesNotMatch(JSON.stringify([opened, summary, records]), /insulin/i);
   assert.match(summary.patient.line, /Ida Brennholt.*1948-01-01.*female/);
@@ -69,12 +81,17 @@ async function isCompleteWhileTheWalletIsClosed(wrong) {
   await net.start('h2');
   assert.notEqual(without.hospitals.find((one) => one.hospital === 'h2').state, 'answered');
   assert.equal((await reader('chart', '--case', without.case, '--offline')).summary.is_complete, false);
-  await until('h2 lists the record', async () => (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer));
+  await until('h2 lists the record', async () =>
+    (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer),
+  );
 
   await patient('sync');
   const { accesses, complete } = await patient('accesses');
   assert.ok(complete && accesses.every((one) => !one.concern), JSON.stringify(accesses));
-  assert.ok(accesses.some((one) => one.kind === 'read' && one.hospital === 'h2' && one.in_log && one.on_sup), JSON.stringify(accesses));
+  assert.ok(
+    accesses.some((one) => one.kind === 'read' && one.hospital === 'h2' && one.in_log && one.on_sup),
+    JSON.stringify(accesses),
+  );
 }
 
 // Each case is another doctor's, who has fetched nothing before.
@@ -91,7 +108,9 @@ async function leavesOutWhatIsExcluded(secret) {
   await patient('exclude', '--hospital', 'h2', '--yes');
   assert.equal((await patient('exclusions')).exclusions.length, 2);
   await until('the index has changed', async () => (await patient('sync')).not_in_index === 0);
-  await until('nothing excluded is named', async () => (await entries('dr-garcia')).every((one) => one !== `h1:${secret}` && !one.startsWith('h2')));
+  await until('nothing excluded is named', async () =>
+    (await entries('dr-garcia')).every((one) => one !== `h1:${secret}` && !one.startsWith('h2')),
+  );
 
   await patient('include', '--record', `h1:${secret}`);
   assert.ok((await entries('dr-chen')).includes(`h1:${secret}`));

@@ -8,7 +8,8 @@ import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/dev
 import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('years'));
-const card = ['--patient', net.path('pat-a', 'card')], scan = net.path('scan');
+const card = ['--patient', net.path('pat-a', 'card')],
+  scan = net.path('scan');
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const day = 86_400_000;
 
@@ -23,7 +24,10 @@ async function goToDay(days) {
   await net.down();
   const now = Date.now() + days * day;
   Object.assign(process.env, {
-    LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1', FAKETIME: `+${days}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1' });
+    LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
+    FAKETIME: `+${days}d`,
+    FAKETIME_DONT_FAKE_MONOTONIC: '1',
+  });
   await Promise.all([...hospitals, ...miners].map((name) => net.start(name)));
   await net.waitForSup(now);
 }
@@ -45,7 +49,7 @@ async function main() {
 
   await write('dr-lee', 'second');
   await write('dr-chen', 'third');
-  await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', first, '--reason', 'another patient\'s');
+  await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', first, '--reason', "another patient's");
   await write('dr-lee', 'fourth');
   await goToDay(731);
 
@@ -54,9 +58,19 @@ async function main() {
   assert.deepEqual(entries.map((one) => /second|third|fourth|first/.exec(one.title)[0]).sort(), ['fourth', 'second', 'third']);
 
   const everything = ['h1:1.1', 'h1:2.1', 'h1:3.1', 'h1:4.1', 'h2:1.1'];
-  const held = async (folder) => (await net.of(folder, 'patient', 'records', '--offline')).records.map((one) => `${one.hospital}:${one.place}`).sort();
-  await net.call('patient', 'recover', '--dir', net.path('again'), '--code-file', net.path('code'), '--at', net.network.hospitals.h1.records,
-    ...net.words);
+  const held = async (folder) =>
+    (await net.of(folder, 'patient', 'records', '--offline')).records.map((one) => `${one.hospital}:${one.place}`).sort();
+  await net.call(
+    'patient',
+    'recover',
+    '--dir',
+    net.path('again'),
+    '--code-file',
+    net.path('code'),
+    '--at',
+    net.network.hospitals.h1.records,
+    ...net.words,
+  );
   await net.of('again', 'patient', 'sync');
   assert.deepEqual(await held('again'), everything);
   rmSync(net.path('again'), { recursive: true });

@@ -33,7 +33,7 @@ Result<SignedLicence> take_licence(const StartInvitation& invitation, const std:
 using roles::TableId;
 
 constexpr TableId first_table = 40;  // a doctor's (core/roles/doctor/doctor_*.h)
-constexpr TableId last_table = 95;  // 60 to 89 are a patient's, and no doctor's folder has one
+constexpr TableId last_table = 102;  // those between that are not a doctor's are in no doctor's folder
 // The tables that a backup has. It has none of the secrets of requests and cases: they are erased once they were used
 // (R14), and a backup would keep them for ever.
 constexpr std::tuple kept_tables{roles::doctor_outbox,     roles::doctor_outbox_next, roles::doctor_patients,        roles::doctor_slots,

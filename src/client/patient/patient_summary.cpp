@@ -126,8 +126,8 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
 }
 
 void add_summary(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("summary", "sum up your records: alerts, allergies, medicines, problems, results",
-                            "patient summary --dir pat-a", summary));
+  table.push_back(
+      operation("summary", "sum up your records: alerts, allergies, medicines, problems, results", "patient summary --dir pat-a", summary));
   table.push_back(operation("show", "show one FHIR record in words, with its status", "patient show --dir pat-a --record h1:1.2", show));
 }
 

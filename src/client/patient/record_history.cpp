@@ -75,8 +75,12 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     const auto is_known = wallet.hospitals().has_protocol_3(hospital);
     const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
     has_asked = has_asked || !is_older;
-    const auto accesses = is_known.value_or(false) ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known ? Failure() : is_known.error());
-    if (!accesses && !is_older) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
+    std::optional<std::uint64_t> accesses;
+    if (!is_older) {
+      const auto compared = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
+      if (compared) accesses = *compared;
+      if (!compared) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(compared.error())}));
+    }
     roles::WriteSet step = wallet.step();
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.

@@ -17,8 +17,9 @@ namespace pat = roles::patient;
 using roles::TableId;
 
 constexpr TableId first_table = 60;  // a patient's (core/roles/patient/patient_*.h)
-constexpr TableId last_table = 90;
-// The tables that commands read. An entry of another one does no harm.
+constexpr TableId last_table = pat::held_exclusions.id;
+constexpr TableId last_kept_unread = 89;
+// The tables that commands read. An entry of another one, up to last_kept_unread, does no harm.
 constexpr std::tuple wallet_tables{
     pat::outbox,          pat::outbox_next,      pat::visits,         pat::held_records,      pat::record_bytes,
     pat::records_by_hash, pat::batch_sizes,      pat::correspondents, pat::doctors,           pat::questions,
@@ -50,7 +51,7 @@ bool is_wallet_entry(TableId table, ByteView key, ByteView value) {
     fits = fits || (decode<K>(key).has_value() && decode<V>(value).has_value());
   };
   std::apply([&](const auto&... one) { (look(one), ...); }, wallet_tables);
-  return table >= first_table && table <= last_table && (fits || !is_known);
+  return table >= first_table && (fits || (!is_known && table <= last_kept_unread));
 }
 
 std::vector<PinnedAgreement> pinned_agreements(const roles::WriteSet& step) {

@@ -12,8 +12,8 @@ struct KnownStatus {
   static auto fields(auto& self, auto visit) { return visit(self.status, self.as_of); }
 };
 
-// Table 92, by the hospital that keeps the record, and its htxM: no hospital has a say in another one's records.
-inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{92};
+// Table 99, by the hospital that keeps the record, and its htxM: no hospital has a say in another one's records.
+inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_statuses{99};
 
 // Takes a hospital's word. A record that has ended never becomes current again, whatever arrives late.
 // REQUIRES: the hospital's signature was verified, or the word came under the keys of its answer.

@@ -40,10 +40,10 @@ struct PatientFacts {
 
   static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.sex, self.numbers, self.gave_name); }
 };
-// Tables 93 to 95. The last two hold what the doctor's hospital has said (AskRegister).
-inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{93};  // by patient and htxM
-inline constexpr Table<Byte, IdentifierSystems> named_systems{94};  // one, under 0
-inline constexpr Table<Identity, Text<0, 10>> registered_births{95};
+// Tables 100 to 102. The last two hold what the doctor's hospital has said (AskRegister).
+inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{100};  // by patient and htxM
+inline constexpr Table<Byte, IdentifierSystems> named_systems{101};  // one, under 0
+inline constexpr Table<Identity, Text<0, 10>> registered_births{102};
 
 [[nodiscard]] std::vector<PatientFacts> facts_of(const WriteSet& step, const Identity& patient);
 // Remembers what a record says, and takes its name if the patient has none yet.

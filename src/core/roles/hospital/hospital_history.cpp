@@ -86,7 +86,8 @@ std::optional<Time> PatientFile::excluded_since(const HeldRecord& record) const 
   if (excluded_.empty()) return std::nullopt;
   std::optional<Time> since;
   for (const Bytes32& subject : subjects_of(record.terms, hospital_, revisions_)) {
-    if (const auto found = excluded_.find(subject); found != excluded_.end()) since = std::min(found->second, since.value_or(found->second));
+    if (const auto found = excluded_.find(subject); found != excluded_.end())
+      since = std::min(found->second, since.value_or(found->second));
   }
   return since;
 }
@@ -126,7 +127,8 @@ void notify_readers(WriteSet& step, const Identity& hospital, const TransactionH
   CHECK(record.has_value());
   const Readings readings = readings_of(step, record->patient);
   if (!readings.contains(record->place)) return;
-  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient))) notify(step, {doctor, NewStatus{htxm}});
+  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient)))
+    notify(step, {doctor, NewStatus{htxm}});
 }
 
 Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request, const Bytes32& proof) {

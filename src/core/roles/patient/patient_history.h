@@ -23,8 +23,8 @@ struct HeldExclusion {
   static auto fields(auto& self, auto visit) { return visit(self.exclusion, self.hospital); }
 };
 
-// Table 90 is in backups. Table 111 is not: a restored wallet compares everything anew.
-inline constexpr Table<Bytes32, HeldExclusion> held_exclusions{90};  // by subject
+// Table 103 is in backups. Table 111 is not: a restored wallet compares everything anew.
+inline constexpr Table<Bytes32, HeldExclusion> held_exclusions{103};  // by subject
 inline constexpr Table<Identity, HospitalCursor> hospital_cursors{111};
 
 [[nodiscard]] HospitalCursor cursor_at(const WriteSet& step, const Identity& hospital);
