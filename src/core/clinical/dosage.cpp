@@ -126,6 +126,11 @@ class DosageWriter {
     const std::string reason = format_.name(dosage_["asNeededCodeableConcept"]);
     const std::string needed = dosage_["asNeededBoolean"].is_true() ? format_.say({"as needed", "必要时"}) : "";
     const std::string count = span(repeat_["count"], repeat_["countMax"]);
+    // The IPS guide's own examples write "one a day" as a count beside a unit without a period.
+    const bool is_unclear = repeat_["period"].is_null() && !repeat_["periodUnit"].is_null();
+    const std::string in_all = is_unclear     ? around({"count {0} (period not stated)", "次数 {0}（周期未注明）"}, count)
+                               : count == "1" ? format_.say({"once only", "仅 1 次"})
+                                              : around({"{0} times in all", "共 {0} 次"}, count);
     const Value& coded = dosage_["timing"]["code"];
     const bool reads_as_daily = !repeat_["dayOfWeek"].list().empty() && has_code(coded, {"QD"});
     return format_.list({around({"on {0} only", "仅{0}"}, format_.names(repeat_["dayOfWeek"])), rhythm(),
@@ -134,9 +139,7 @@ class DosageWriter {
                          around({"on {0}", "{0}"}, times_in(dosage_["timing"]["event"])),
                          around({"over {0}", "每次持续 {0}"},
                                 span_of_time(span(repeat_["duration"], repeat_["durationMax"]), repeat_["durationUnit"].text())),
-                         first_of({around({"as needed for {0}", "{0}时按需使用"}, reason), needed}),
-                         count == "1" ? format_.say({"once only", "仅 1 次"}) : around({"{0} times in all", "共 {0} 次"}, count),
-                         bounds()});
+                         first_of({around({"as needed for {0}", "{0}时按需使用"}, reason), needed}), in_all, bounds()});
   }
 
   [[nodiscard]] std::string limit() const {

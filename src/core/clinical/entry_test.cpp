@@ -153,6 +153,7 @@ TEST(entry, of_a_course_ends_when_its_dosages_do) {
   EXPECT_EQ(section(for_a_week + "},{'text':'then 5 mg daily'"), "medicines");
   EXPECT_EQ(section("'timing':{'repeat':{'boundsPeriod':{'end':'2025-02-01'}}}"), "past_medicines");
   EXPECT_EQ(section(once), "past_medicines");
+  EXPECT_EQ(section("'timing':{'repeat':{'count':1,'periodUnit':'d'}}"), "medicines") << "this is meant as one a day";
   EXPECT_EQ(section(once + ",'asNeededBoolean':true"), "medicines") << "an adrenaline pen is kept for years";
   EXPECT_EQ(section("'timing':{'event':['2025-01-02']}"), "past_medicines");
   EXPECT_EQ(section("'timing':{'event':['2025-01-02']},'text':'daily'"), "medicines");

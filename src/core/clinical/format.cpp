@@ -190,7 +190,7 @@ std::string shown_range(const Value& range) {
 }
 
 std::string shown_ratio(const Value& ratio) {
-  const std::string part = shown_quantity(ratio["numerator"]);
+  std::string part = shown_quantity(ratio["numerator"]);
   const std::string whole = first_of({shown_quantity(ratio["denominator"]), unit_of(ratio["denominator"])});
   if (part.empty() || whole.empty()) return part;
   return part + (unit_of(ratio["numerator"]).empty() && unit_of(ratio["denominator"]).empty() ? ":" : " / ") + whole;
@@ -253,7 +253,8 @@ std::string Formatter::names(const Value& coded) const {
 }
 
 std::string Formatter::period(const Value& period) const {
-  const std::string start = shown_time(period["start"].text()), end = shown_time(period["end"].text());
+  std::string start = shown_time(period["start"].text());
+  const std::string end = shown_time(period["end"].text());
   if (start == end) return start;
   if (end.empty()) return say({"from {0}", "{0} 起"}, {start});
   return start.empty() ? say({"until {0}", "至 {0}"}, {end}) : start + " – " + end;

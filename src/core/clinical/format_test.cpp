@@ -77,6 +77,7 @@ TEST(doses, have_labelled_parts) {
            {repeat("'when':['ACM'],'offset':30"), "How often: 30 minutes before breakfast"},
            {repeat("'timeOfDay':['08:00:00'],'duration':30,'durationUnit':'min','count':6"),
             "How often: at 08:00, over 30 minutes, 6 times in all"},
+           {repeat("'count':1,'periodUnit':'d'"), "How often: count 1 (period not stated)"},
            {repeat("'period':8"), "How often: every 8 (unit not stated)"},
            {"'timing':{'code':{'coding':[{'code':'BID'}]}},'asNeededBoolean':true", "How often: twice a day, as needed"},
            {"'asNeededCodeableConcept':{'text':'pain'}", "How often: as needed for pain"},

@@ -12,13 +12,14 @@ constexpr Seconds supply_margin = 30 * one_day;
 // Pharmacies seldom hand out more at once.
 constexpr Seconds usual_supply = 90 * one_day;
 
-// Returns how long a dosage lasts by its duration or its number of doses. A dose that is kept for a need has no end.
+// Returns how long a dosage lasts by its duration, or as a single dose. A dose that is kept for a need has no end.
 std::optional<Seconds> length_of(const Value& dosage) {
   const Value& repeat = dosage["timing"]["repeat"];
   if (const auto length = duration_of(repeat["boundsDuration"])) return length;
-  if (dosage["asNeededBoolean"].is_true() || !dosage["asNeededCodeableConcept"].is_null() || !repeat["boundsPeriod"].is_null()) return {};
-  const bool is_single = repeat["count"].raw() == "1" && repeat["countMax"].is_null() && repeat["period"].is_null();
-  return is_single && dosage["timing"]["event"].is_null() ? std::optional(supply_margin) : std::nullopt;
+  if (dosage["asNeededBoolean"].is_true() || !dosage["asNeededCodeableConcept"].is_null()) return std::nullopt;
+  // Beside anything else, senders use a count of 1 for "one a day".
+  const bool says_nothing_else = repeat.members().size() == 1 && dosage["timing"].members().size() == 1 && dosage["text"].is_null();
+  return says_nothing_else && repeat["count"].raw() == "1" ? std::optional(supply_margin) : std::nullopt;
 }
 
 // Returns when a dosage ends by its dates: its period, or the last of the days on which alone it is given.

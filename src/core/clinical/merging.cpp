@@ -54,6 +54,12 @@ bool has_contrary_codes(const Entry& one, const Entry& other) {
   return !agreeing.empty() && agreeing != shared;
 }
 
+// One list that has two medicines under one code has the wrong code for one of them.
+bool is_listed_apart(const Entry& one, const Entry& other) {
+  const bool is_one_list = one.kind == Kind::medicine && one.source == other.source && one.type == other.type;
+  return is_one_list && one.is_named && other.is_named && !is_worded_alike(one, other);
+}
+
 class Merger {
  public:
   explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
@@ -125,7 +131,8 @@ class Merger {
     std::size_t group = groups_.size();
     for (const std::string& key : keys) {
       for (const std::size_t candidate : by_key_[key]) {
-        if (group == groups_.size() && !has_contrary_codes(at(groups_[candidate].front()), at(i))) group = candidate;
+        const Entry& first = at(groups_[candidate].front());
+        if (group == groups_.size() && !has_contrary_codes(first, at(i)) && !is_listed_apart(first, at(i))) group = candidate;
       }
     }
     if (group == groups_.size()) groups_.emplace_back();

@@ -72,6 +72,19 @@ std::string words_in(const Entry& entry) {
   return words;
 }
 
+// Returns the notes that only the merged entries of a line have.
+Facts earlier_notes(const Formatter& format, const Chart& chart, const Line& line) {
+  const Texts& own = chart.entries[line.entry].notes;
+  std::set<std::string> seen(own.begin(), own.end());
+  Facts all;
+  for (const std::size_t i : line.merged) {
+    for (const std::string& note : chart.entries[i].notes) {
+      if (seen.insert(note).second) format.add(all, {"Earlier note", "较早的备注"}, note);
+    }
+  }
+  return all;
+}
+
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -202,7 +215,7 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   shown.criticality = criticality_of(chart_, line);
   // A code may be more general than we know, so no wording that was merged under it is hidden.
   Texts names, reactions = entry.reactions;
-  std::set<std::string> seen, notes;
+  std::set<std::string> seen;
   const auto add_name = [&](const Entry& one) {
     const bool has_room = names.size() < most_names || entry.kind == Kind::allergy;
     if (one.is_named && has_room && seen.insert(lower_case(without_tag(one.name))).second) names.push_back(one.name);
@@ -213,12 +226,9 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
     // What has ended under another name must not read as if it were in force.
     const bool stands_alike = other.status == entry.status || entry.status != Status::current;
     if ((entry.value.empty() && stands_alike) || names.empty()) add_name(other);
-    for (const std::string& note : entry.kind <= Kind::allergy ? other.notes : Texts()) {
-      if (std::ranges::count(entry.notes, note) == 0 && notes.insert(note).second)
-        format_.add(shown.facts, {"Earlier note", "较早的备注"}, note);
-    }
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }
+  if (entry.kind <= Kind::allergy) shown.facts = earlier_notes(format_, chart_, line);
   shown.name = first_of({joined(names, " / "), entry.name});
   for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
   if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete_)) {

@@ -33,7 +33,7 @@ Texts things_of(const Chart& chart, const Entry& entry) {
 // Returns the beginning of the first word in a name that says what it is about.
 std::string stem_of(const std::string& name) {
   constexpr std::size_t stem_size = 6;  // bytes, which are two Chinese characters
-  const std::string words = lower_case(name);
+  std::string words = lower_case(name);
   for (std::size_t at = 0; at < words.size();) {
     const std::string word = words.substr(at, words.find_first_of(" ,:;(/", at) - at);
     at += word.size() + 1;
@@ -85,8 +85,28 @@ Texts labels_of(const Chart& chart, const Entry& entry) {
   if (!lineage.address.empty()) labels.push_back(entry.type + "\n" + lineage.address);
   if (!lineage.id.empty()) labels.push_back("#" + entry.type + "\n" + hospital + "\n" + lineage.id);
   for (const std::string& one : lineage.identifiers)
-    labels.push_back(entry.type + "\n" + (one.starts_with('|') ? hospital + "\n" : "") + one);
+    labels.push_back((entry.type + "\n").append(one.starts_with('|') ? hospital + "\n" : "").append(one));
   return labels;
+}
+
+// Returns the entries that have a label in common with another, in order. Most have none, and tables of all labels
+// would outgrow the processor's cache. A collision of hashes only adds an entry.
+std::vector<std::size_t> entries_with_shared_labels(const Chart& chart) {
+  std::vector<std::pair<std::size_t, std::size_t>> hashes;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (chart.entries[i].kind == Kind::context) continue;
+    for (const std::string& label : labels_of(chart, chart.entries[i])) hashes.emplace_back(std::hash<std::string>()(label), i);
+  }
+  std::ranges::sort(hashes);
+  std::vector<bool> is_shared(chart.entries.size());
+  for (std::size_t i = 1; i < hashes.size(); ++i) {
+    if (hashes[i].first == hashes[i - 1].first) is_shared[hashes[i].second] = is_shared[hashes[i - 1].second] = true;
+  }
+  std::vector<std::size_t> all;
+  for (std::size_t i = 0; i < is_shared.size(); ++i) {
+    if (is_shared[i]) all.push_back(i);
+  }
+  return all;
 }
 
 class Versions {
@@ -98,8 +118,8 @@ class Versions {
     link_revisions();
     link_rewordings();
     std::map<std::size_t, std::vector<std::size_t>> groups;
-    for (std::size_t i = 0; i < parents_.size(); ++i) groups[root_of(i)].push_back(i);
-    std::vector<std::size_t> newest(parents_.size());
+    for (const std::size_t i : candidates_) groups[root_of(i)].push_back(i);
+    std::vector<std::size_t> newest = parents_;
     for (auto& [root, group] : groups) {
       put_newest_first(group);
       decide(group);
@@ -145,8 +165,8 @@ class Versions {
   // A key that two resources of one record share identifies neither, as the order number of a taper's steps.
   void link_by_keys() {
     Holders holders;
-    for (std::size_t i = 0; i < parents_.size(); ++i) {
-      for (std::string& key : at(i).kind == Kind::context ? Texts() : keys_of(at(i))) {
+    for (const std::size_t i : candidates_) {
+      for (std::string& key : keys_of(at(i))) {
         std::vector<std::size_t>& all = holders[std::move(key)];
         if (all.empty() || all.back() != i) all.push_back(i);
       }
@@ -170,13 +190,13 @@ class Versions {
     const auto is_loose = [&](const Entry& entry) { return is_stub(entry) || is_revision(entry); };
     std::unordered_map<std::string, std::set<std::size_t>> roots;
     std::set<std::size_t> anchored;
-    for (std::size_t i = 0; i < parents_.size(); ++i) {
-      if (is_loose(at(i)) || at(i).kind == Kind::context) continue;
+    for (const std::size_t i : candidates_) {
+      if (is_loose(at(i))) continue;
       anchored.insert(root_of(i));
       for (const std::string& key : loose_keys(at(i), true)) roots[key].insert(root_of(i));
     }
     std::vector<std::pair<std::size_t, std::size_t>> links;
-    for (std::size_t i = 0; i < parents_.size(); ++i) {
+    for (const std::size_t i : candidates_) {
       const bool may_link = is_revision(at(i)) || (is_stub(at(i)) && at(i).status != Status::current);
       for (const std::string& key : may_link && !anchored.contains(root_of(i)) ? loose_keys(at(i), false) : Texts()) {
         const auto found = roots.find(key);
@@ -192,9 +212,9 @@ class Versions {
   void link_rewordings() {
     constexpr std::size_t several = SIZE_MAX;
     std::unordered_map<std::string, std::size_t> holders;
-    for (std::size_t i = 0; i < parents_.size(); ++i) {
+    for (const std::size_t i : candidates_) {
       const bool is_update = is_revision(at(i)) || at(i).status != Status::current;
-      for (std::string& label : at(i).kind == Kind::context ? Texts() : labels_of(chart_, at(i))) {
+      for (std::string& label : labels_of(chart_, at(i))) {
         std::size_t& holder = holders.emplace(std::move(label), i).first->second;
         if (holder == several) continue;
         if (is_update && at(holder).source != at(i).source && is_reworded(at(i), at(holder))) link(holder, i);
@@ -305,6 +325,7 @@ class Versions {
   }
 
   Chart& chart_;
+  std::vector<std::size_t> candidates_ = entries_with_shared_labels(chart_);
   std::vector<std::size_t> parents_;  // a forest whose trees are the resources
 };
 

@@ -154,6 +154,8 @@ TEST(merging, does_not_name_a_stopped_medicine_as_current) {
   };
   EXPECT_THAT(charted({under_one_code("Warfarin 5 mg", "stopped"), under_one_code("Warfarin 3 mg", "active")}),
               ElementsAre("medicines: Warfarin 3 mg"));
+  EXPECT_THAT(charted({bundle({under_one_code("Atorvastatin", "active"), under_one_code("Amlodipine", "on-hold")})}),
+              ElementsAre("medicines: Atorvastatin", "paused_medicines: Amlodipine (paused)"));
 }
 
 TEST(merging, lets_no_pending_or_preliminary_result_hide_a_final_one) {
