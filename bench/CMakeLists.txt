@@ -9,10 +9,10 @@ caduceus_test(selfish SOURCES selfish/selfish_test.cpp USES selfish)
 
 # Links blst, OpenSSL and Crypto++ itself: floors are their primitives, called bare.
 caduceus_library(bench
-  SOURCES biometrics.cpp chain.cpp crypto.cpp floor_blst.cpp floor_symmetric.cpp measure.cpp med.cpp med_sync.cpp net.cpp processes.cpp
-          published_rows.cpp sharing_rows.cpp signature_rows.cpp store.cpp store_many.cpp share/devnet.cpp share/hospitals.cpp
-          share/reading.cpp share/share.cpp share/throughput.cpp sup/abuse.cpp sup/cluster.cpp sup/door.cpp sup/load.cpp sup/order.cpp
-          sup/sup.cpp
+  SOURCES biometrics.cpp chain.cpp chart.cpp crypto.cpp floor_blst.cpp floor_symmetric.cpp measure.cpp med.cpp med_sync.cpp net.cpp
+          processes.cpp published_rows.cpp sharing_rows.cpp signature_rows.cpp store.cpp store_many.cpp share/devnet.cpp
+          share/hospitals.cpp share/reading.cpp share/share.cpp share/throughput.cpp sup/abuse.cpp sup/cluster.cpp sup/door.cpp
+          sup/load.cpp sup/order.cpp sup/sup.cpp
   USES commands consortium published selfish sup_world
   PRIVATE_USES blst Boost::headers OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
 target_sources(bench PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}

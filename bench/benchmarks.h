@@ -19,6 +19,9 @@ std::vector<Row> crypto_rows();
 // Returns the rows of `bench chain`.
 std::vector<Row> chain_rows();
 
+// Returns the row of `bench chart`: a chart of 1,000 records with its JSON, whose floor is one of 100.
+std::vector<Row> chart_rows();
+
 // Returns the rows of `bench net`.
 std::vector<Row> net_rows();
 
