@@ -166,6 +166,8 @@ void add_fhir(const Corpus& corpus) {
     return R"({"resourceType":"Bundle","type":"collection","entry":[)" + entries + "]}";
   };
   const auto add = [&](std::string_view name, const std::string& text) { corpus.add("fhir_bundle", name, as_bytes(text)); };
+  corpus.add("chart", "valid", as_bytes(bundle(patient + "," + encounters + "," + conditions)));
+  corpus.add("chart", "cut", as_bytes(bundle(patient).substr(0, 100)));
   add("valid", bundle(patient + "," + encounters + "," + conditions));
   add("valid_without_encounter", bundle(patient + "," + conditions));
   add("valid_patient", patient.substr(patient.find("{\"resourceType"), patient.size() - patient.find("{\"resourceType") - 1));

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/check.h"
+#include "core/clinical/presentation.h"
 #include "core/door/session.h"
 #include "core/door/x509.h"
 #include "host/fhir/bundle.h"
@@ -186,6 +187,23 @@ namespace {
 
 // Whatever comes: what is accepted is in the records, and those are bundles that give the same records again; what is
 // refused has a valid OperationOutcome. Accepted: no resource is refused, and there is one.
+// Two hospitals have the record, so that its resources are versions of each other.
+FUZZ_TARGET(chart) {
+  constexpr clinical::Seconds now = 1'798'329'600;
+  const clinical::Resources record(as_text(input));
+  fuzz::accepted = record.is_fhir();
+  clinical::ChartInput twice{
+      std::vector<clinical::Source>(2), [&](std::size_t) { return std::string(as_text(input)); }, {}, Language::english, now};
+  twice.sources[1].hospital = "h2";
+  const clinical::Chart chart = chart_of(std::move(twice));
+  const clinical::ChartPresenter presenter(chart);
+  for (const auto& section : chart.sections) {
+    for (const clinical::Line& line : section) CHECK(!presenter.shown(line).name.empty());
+  }
+  for (const clinical::ViewSection& section : view_of(record, presenter.format(), now).sections) CHECK(!section.entries.empty());
+  for (const clinical::Person& person : subjects_of(record)) CHECK(!refuses(compare(person, person, {})));
+}
+
 FUZZ_TARGET(fhir_bundle) {
   const auto imported = import_bundle(input);
   fuzz::accepted = imported && imported->refused.empty() && imported->refusal.empty() && imported->resources > 0;
