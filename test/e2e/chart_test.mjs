@@ -107,10 +107,17 @@ async function leavesOutWhatIsExcluded(secret) {
   await patient('exclude', '--record', `h1:${secret}`, '--yes');
   await patient('exclude', '--hospital', 'h2', '--yes');
   assert.equal((await patient('exclusions')).exclusions.length, 2);
-  await until('the index has changed', async () => (await patient('sync')).not_in_index === 0);
-  await until('nothing excluded is named', async () =>
-    (await entries('dr-garcia')).every((one) => one !== `h1:${secret}` && !one.startsWith('h2')),
+  const account = (await patient('init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/)[0];
+  await until(
+    'the index has one record, and h1',
+    async () => {
+      await patient('sync');
+      assert.equal((await net.of('pat-a', 'light', 'index', '--account', account)).entries, 2);
+      return true;
+    },
+    60_000,
   );
+  assert.deepEqual(await entries('dr-garcia'), ['h1:1.1']);
 
   await patient('include', '--record', `h1:${secret}`);
   assert.ok((await entries('dr-chen')).includes(`h1:${secret}`));

@@ -65,6 +65,7 @@ void add_bench_suites(CLI::App& parent, int& status) {
   };
   add_suite(parent, "crypto", "signatures, pairings, sealing", "ibas.verify", status, of_rows(bench::crypto_rows));
   add_suite(parent, "chain", "hash trees and tries", "trie.get", status, of_rows(bench::chain_rows));
+  add_suite(parent, "chart", "a chart of 1,000 records against one of 100", "chart.1000", status, of_rows(bench::chart_rows));
   add_suite(parent, "med", "the public chain", "hash", status,
             [](const bench::Options& options) { return bench_status(run_med(options, std::cout), options); });
   add_suite(parent, "net", "frames between two nodes over TLS", "net.64", status, of_rows(bench::net_rows));
