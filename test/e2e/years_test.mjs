@@ -78,7 +78,7 @@ async function main() {
   await patient('sync');
   assert.deepEqual(await held('pat-a'), everything);
   const { accesses, complete } = await patient('accesses');
-  assert.ok(complete && accesses.some((one) => one.kind === 'open'), JSON.stringify(accesses));
+  assert.ok(complete && accesses.some((one) => one.kind === 'opened'), JSON.stringify(accesses));
   await net.down();
 }
 
