@@ -149,6 +149,7 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"your records: date, hospital, title, and whether they are on the chain", "您的病历：日期、医院、标题，以及是否已上链"},
     {"your records, as files", "把您的病历保存为文件"},
     {"a file by which anybody can check that a record is unchanged", "生成凭证，任何人都可凭它核验病历未被改动"},
+    {"leave out what you have excluded from emergency access", "不包含您已对急诊访问隐藏的内容"},
     {"sum up your records: alerts, allergies, medicines, problems, results", "汇总您的病历：警示、过敏、用药、病症和检验结果"},
     {"what doctors ask for, and wait for your word", "等待您答复的医生请求"},
     {"say no to a request", "拒绝一个请求"},

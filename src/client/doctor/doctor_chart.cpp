@@ -94,7 +94,8 @@ Result<Report> show_record(DoctorSession& session, const ShowRecordInput& input)
   if (!bytes) return session.refused(found.front().file.string(), bytes.error());
   const clinical::Resources record(as_text(bytes->expose()));
   if (!record.is_fhir()) return session.fail(Phrase::chart_no_fhir, {found.front().name()});
-  Report report = record_report(record, source_of(found.front()), session.language(), session.now());
+  const DoctorChart whole = chart_of(readable_records(session, patient), session.language(), session.now());
+  Report report = record_report(record, source_of(found.front()), whole.chart);
   report.troubles = troubles;
   return report;
 }

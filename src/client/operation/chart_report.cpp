@@ -119,6 +119,10 @@ void say_line(const ChartPresenter& presenter, const clinical::Line& line, std::
   };
   const Entry& entry = chart.entries[line.entry];
   add_row(entry, presenter.shown(line).text);
+  // The strength of an insulin, or that an implant forbids an MRI.
+  const bool needs_facts = entry.kind == clinical::Kind::implant || entry.kind == clinical::Kind::medicine;
+  for (const clinical::Fact& fact : needs_facts ? entry.facts : clinical::Facts())
+    rows.push_back({"", "", "", "  " + one_line(presenter.format().labelled(fact.label, fact.value))});
   for (const std::string& note : entry.kind < clinical::Kind::result ? entry.notes : clinical::Texts())
     rows.push_back({"", "", "", "  " + one_line(note)});
   for (std::size_t i = 0; entry.kind == clinical::Kind::result && i < std::min(most_earlier, line.merged.size()); ++i) {
@@ -127,11 +131,23 @@ void say_line(const ChartPresenter& presenter, const clinical::Line& line, std::
   }
 }
 
-json view_json(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source) {
-  json all = entry_json(shown_entry(format, entry), source, entry.time);
+using Remarks = std::map<std::size_t, clinical::Remark>;
+
+ShownEntry remarked(const clinical::Formatter& format, const Entry& entry, const Remarks& remarks) {
+  ShownEntry shown = shown_entry(format, entry);
+  const auto found = remarks.find(entry.position);
+  if (found == remarks.end() || found->second.type != entry.type || !entry.is_whole_resource) return shown;
+  shown.warnings.push_back(found->second.text);
+  shown.text += " — " + found->second.text;
+  shown.tone = clinical::Tone::ended;
+  return shown;
+}
+
+json view_json(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
+  json all = entry_json(remarked(format, entry, remarks), source, entry.time);
   all["parts"] = json::array();
   all["attachments"] = json::array();
-  for (const Entry& part : entry.parts) all["parts"].push_back(view_json(format, part, source));
+  for (const Entry& part : entry.parts) all["parts"].push_back(view_json(format, part, source, remarks));
   for (const clinical::Attachment& file : entry.attachments) {
     all["attachments"].push_back(
         {{"title", file.title}, {"type", file.media_type}, {"data", file.data == nullptr ? "" : file.data->raw()}});
@@ -139,23 +155,21 @@ json view_json(const clinical::Formatter& format, const Entry& entry, const clin
   return all;
 }
 
-void say_entry(const clinical::Formatter& format, const Entry& entry, const std::string& indent, Report& report) {
-  report.say(indent + one_line(clinical::joined({clinical::shown_time(entry.time), shown_entry(format, entry).text}, " ")));
+void say_entry(const clinical::Formatter& format, const Entry& entry, const Remarks& remarks, const std::string& indent, Report& report) {
+  report.say(indent + one_line(clinical::joined({clinical::shown_time(entry.time), remarked(format, entry, remarks).text}, " ")));
   for (const clinical::Fact& fact : entry.facts) report.say(indent + "  " + one_line(format.labelled(fact.label, fact.value)));
   for (const std::string& note : entry.notes) report.say(indent + "  " + one_line(note));
   for (const clinical::Attachment& file : entry.attachments) report.say(indent + "  " + one_line(file.title + " " + file.media_type));
-  for (const Entry& part : entry.parts) say_entry(format, part, indent + "  ", report);
+  for (const Entry& part : entry.parts) say_entry(format, part, remarks, indent + "  ", report);
 }
 
 }  // namespace
 
 json to_json(const ChartPresenter& presenter) {
   const clinical::Chart& chart = presenter.chart();
-  json all{{"patient", patient_json(presenter)},
-           {"completeness", presenter.completeness()},
-           {"is_complete", presenter.is_complete()},
-           {"set_aside", set_aside_json(chart)},
-           {"sections", json::array()},
+  json all{{"patient", patient_json(presenter)}, {"completeness", presenter.completeness()},
+           {"gaps", presenter.gaps()},           {"is_complete", presenter.is_complete()},
+           {"set_aside", set_aside_json(chart)}, {"sections", json::array()},
            {"left_out", json::array()}};
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
     const auto section = static_cast<Section>(i);
@@ -200,9 +214,10 @@ void say_chart(const ChartPresenter& presenter, Report& report) {
 
 std::string_view name_of(clinical::RecordStatus status) { return name_among(status, {"current", "corrected", "withdrawn", "unknown"}); }
 
-Report record_report(const clinical::Resources& record, const clinical::Source& source, Language language, Time now) {
-  const clinical::Formatter format(language);
-  const clinical::RecordView view = view_of(record, format, seconds_at(now));
+Report record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart) {
+  const clinical::Formatter format(chart.language);
+  const Remarks remarks = ChartPresenter(chart).remarks_on(source.name);
+  const clinical::RecordView view = view_of(record, format, chart.now);
   const std::string status = status_text(format, source.status);
   Report report{{"record", "", source.name}, {"status", "", name_of(source.status)}, {"status_text", "", status}};
   if (!status.empty()) report.say("! " + status);
@@ -212,8 +227,8 @@ Report record_report(const clinical::Resources& record, const clinical::Source& 
     json entries = json::array();
     report.say(section.title);
     for (const Entry& entry : section.entries) {
-      entries.push_back(view_json(format, entry, source));
-      say_entry(format, entry, "  ", report);
+      entries.push_back(view_json(format, entry, source, remarks));
+      say_entry(format, entry, remarks, "  ", report);
     }
     sections.push_back({{"key", section.key}, {"title", section.title}, {"is_folded", section.is_folded}, {"entries", std::move(entries)}});
   }

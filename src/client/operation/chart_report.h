@@ -12,8 +12,8 @@ void say_chart(const clinical::ChartPresenter& presenter, Report& report);
 
 // Returns "current", "corrected", "withdrawn" or "unknown".
 [[nodiscard]] std::string_view name_of(clinical::RecordStatus status);
-// Reports a FHIR record as it was written, under its status.
-[[nodiscard]] Report record_report(const clinical::Resources& record, const clinical::Source& source, Language language, Time now);
+// Reports a FHIR record as it was written, under its status, and marks the entries that no longer hold in the patient's chart.
+[[nodiscard]] Report record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart);
 
 [[nodiscard]] constexpr clinical::Seconds seconds_at(Time time) { return static_cast<clinical::Seconds>(time.value() / 1000); }
 

@@ -17,10 +17,12 @@ namespace pat = roles::patient;
 
 struct SummaryInput : ListInput {
   std::filesystem::path ips;
+  bool is_for_emergency = false;
 
   void declare(const Command& command) {
     ListInput::declare(command);
     command.add_option("--ips", ips, "also write it to a new file for other hospitals, in any country: IPS, as FHIR R4").makes_file();
+    command.add_flag("--emergency", is_for_emergency, "leave out what you have excluded from emergency access");
   }
 };
 struct ShowInput : ListInput {
@@ -64,7 +66,8 @@ Result<Report> summary(Wallet& wallet, const SummaryInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
-  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock());
+  const auto hidden = input.is_for_emergency ? pat::excluded_records(step) : std::set<TransactionHash>();
+  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock(), hidden);
   const clinical::ChartPresenter presenter(found.chart);
   Report report;
   nlohmann::json members = caduceus::to_json(presenter);
@@ -82,8 +85,10 @@ Result<Report> show(Wallet& wallet, const ShowInput& input) {
   if (!is_fhir(record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
   if (input.is_offline && is_long(record)) return wallet.refused(Phrase::no_bytes, Reject::too_long);
   TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
+  LongRecords own;
+  if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
   Report report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
-                                wallet.language(), wall_clock());
+                                summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock()).chart);
   report.troubles = freshness.troubles;
   return report;
 }
@@ -109,9 +114,10 @@ std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t sou
   return bytes ? std::string(as_text(bytes->value)) : std::string();
 }
 
-PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now) {
+PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
+                          const std::set<TransactionHash>& hidden) {
   PatientSummary summary{pat::records_of(step), std::move(long_records), {}};
-  std::erase_if(summary.records, [](const pat::HeldRecord& one) { return one.erased.has_value(); });
+  std::erase_if(summary.records, [&](const pat::HeldRecord& one) { return one.erased || hidden.contains(one.htxm()); });
   put_newest_first(summary.records);
   const roles::Revisions revisions = pat::revisions_of(step);
   clinical::ChartInput input{

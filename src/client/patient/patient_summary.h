@@ -1,6 +1,7 @@
 // Makes the chart of a patient's own records (core/clinical/chart.h), and the document that the patient hands over.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,7 +25,8 @@ struct PatientSummary {
   [[nodiscard]] std::string json_of(const roles::WriteSet& step, std::size_t source) const;
 };
 // What was erased, corrected or withdrawn does not feed the chart.
-[[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now);
+[[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
+                                        const std::set<TransactionHash>& hidden = {});
 
 // Writes HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network, and says what in it no
 // program reads. REQUIRES: the summary was made of the same step.

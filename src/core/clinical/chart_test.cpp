@@ -82,7 +82,7 @@ TEST(chart, keeps_what_gives_a_result_its_meaning) {
               ElementsAre("results: Sodium: 112 mmol/L (critically low)", "results: Glucose: negative", "results: Glucose: 31 mmol/L",
                           "results: C-reactive protein: <5 mg/L", "results: Antinuclear antibody titre: 1:640",
                           "results: Blood group: ABO O, RhD negative", "results: Blood culture: No growth (preliminary)",
-                          "vital_signs: Blood pressure: 24.0/14.7 kPa", "other: Lithium: 3.1 mmol/L (cancelled)"));
+                          "vital_signs: Blood pressure: 24.0/14.7 kPa", "other_entries: Lithium: 3.1 mmol/L (cancelled)"));
   EXPECT_THAT(viewed_texts(input("a11"), "results"), Contains("Lithium: 3.1 mmol/L (cancelled)"));
   EXPECT_THAT(all_texts(chart_of_inputs({"decimal"})), ElementsAre("results: TSH: 0.00005"));
 }
@@ -192,7 +192,7 @@ TEST(denial, never_stands_alone_beside_what_is_unread_or_missing) {
   EXPECT_THAT(texts(chart_of(std::move(silent)), Section::allergies), warned);
   for (const std::string& other :
        {resource("DocumentReference", "'content':[{'attachment':{'data':'AA=='}}]"), resource("Flag", "'code':{'text':'Latex allergy'}"),
-        condition(coded("code", "91936005") + "'id':'c'"), condition("'code':{'text':'Sepsis'},'note':[{'text':'头孢过敏'}]"),
+        condition(coded("code", "39579001") + "'id':'c'"), condition("'code':{'text':'Sepsis'},'note':[{'text':'头孢过敏'}]"),
         resource("AdverseEvent", "'event':{'text':'Shock after contrast'}"),
         resource("Composition", "'section':[{" + coded("code", "48765-2") + "'entry':[{'reference':'AllergyIntolerance/far'}]}]")}) {
     EXPECT_THAT(texts(chart_from({no_known_allergy(), other}), Section::allergies), warned) << other;

@@ -243,10 +243,13 @@ Texts keywords_of(const std::vector<Entry>& entries) {
     std::set<std::string> words;
     for (const Entry& entry : entries) {
       const bool is_of_kind = entry.kind == kind || (kind == Kind::medicine && entry.type == "Medication" && entry.kind == Kind::other);
-      if (!is_of_kind || entry.status >= Status::forbidden) continue;
+      if (!is_of_kind || entry.status >= Status::forbidden || entry.is_denial) continue;
+      // A keyword is read by itself, and must not pass for something in force.
+      const std::string state = entry.status == Status::current || entry.labels.empty() ? "" : "(" + entry.labels.front() + ") ";
       // "Pregnancy status" says nothing without its value.
-      if (!entry.value.empty()) words.insert(shown_text(entry.name + ": " + entry.value, longest_keyword));
-      for (const std::string& word : entry.value.empty() ? entry.synonyms : Texts()) words.insert(shown_text(word, longest_keyword));
+      if (!entry.value.empty()) words.insert(shown_text(state + entry.name + ": " + entry.value, longest_keyword));
+      for (const std::string& word : entry.value.empty() ? entry.synonyms : Texts())
+        words.insert(shown_text(state + word, longest_keyword));
     }
     for (const std::string& word : words) {
       if (all.size() < most_keywords && std::ranges::find(all, word) == all.end()) all.push_back(word);

@@ -72,20 +72,20 @@ TEST(modifiers, of_medicines_are_obeyed) {
 TEST(modifiers, of_other_resources_are_obeyed) {
   const std::string x = "'code':{'text':'X'},";
   expect_lines({
-      {resource("Flag", x + "'status':'inactive'"), "other: X (inactive)"},
-      {resource("Flag", x + "'status':'active','period':{'end':'2020-01-01'}"), "other: X (ended 2020-01-01)"},
-      {resource("Consent", coded("scope", "adr", "X") + "'status':'draft'"), "other: X (draft)"},
-      {resource("Procedure", x + "'status':'not-done','statusReason':{'text':'fever'}"), "other: X (not done; reason: fever)"},
-      {resource("Immunization", "'vaccineCode':{'text':'X'},'status':'not-done'"), "other: X (not done)"},
+      {resource("Flag", x + "'status':'inactive'"), "other_entries: X (inactive)"},
+      {resource("Flag", x + "'status':'active','period':{'end':'2020-01-01'}"), "other_entries: X (ended 2020-01-01)"},
+      {resource("Consent", coded("scope", "adr", "X") + "'status':'draft'"), "other_entries: X (draft)"},
+      {resource("Procedure", x + "'status':'not-done','statusReason':{'text':'fever'}"), "other_entries: X (not done; reason: fever)"},
+      {resource("Immunization", "'vaccineCode':{'text':'X'},'status':'not-done'"), "other_entries: X (not done)"},
       {resource("Immunization", "'vaccineCode':{'text':'X'},'isSubpotent':true"), "immunizations: X (not fully effective)"},
       {resource("ServiceRequest", x + "'status':'active','doNotPerform':true"), "alerts: Order: X (must not be done)"},
-      {resource("ServiceRequest", x + "'status':'revoked','doNotPerform':true"), "other: Order: X (must not be done; revoked)"},
-      {resource("ServiceRequest", x + "'status':'active','intent':'plan'"), "other: Order: X (planned)"},
+      {resource("ServiceRequest", x + "'status':'revoked','doNotPerform':true"), "other_entries: Order: X (must not be done; revoked)"},
+      {resource("ServiceRequest", x + "'status':'active','intent':'plan'"), "other_entries: Order: X (planned)"},
       {resource("CarePlan", "'activity':[{'detail':{" + x + "'doNotPerform':true}}]"), "alerts: Care plan: must not be done: X"},
       {resource("Goal", "'description':{'text':'X'},'lifecycleStatus':'entered-in-error'"), ""},
-      {resource("AdverseEvent", "'event':{'text':'X'},'actuality':'potential'"), "other: Adverse event: X (did not happen)"},
+      {resource("AdverseEvent", "'event':{'text':'X'},'actuality':'potential'"), "other_entries: Adverse event: X (did not happen)"},
       {resource("FamilyMemberHistory", "'relationship':{'text':'mother'},'condition':[{" + x + "'id':'c'}]"),
-       "other: Family history: mother: X"},
+       "other_entries: Family history: mother: X"},
       {observation(x + "'status':'registered'"), "results: X (no result yet)"},
       {observation(x + "'valueInteger':3,'focus':[{'display':'fetus'}]"), "results: X, of fetus: 3"},
   });
@@ -171,7 +171,7 @@ TEST(entry, of_a_directive_or_a_pregnancy_is_found_in_each_form) {
        "directives: Advance directive"},
       {resource("Consent", coded("scope", "treatment", "Care") + "'provision':{'type':'deny'," + blood + "}"),
        "directives: Care: refuses transfusion"},
-      {resource("Consent", coded("scope", "treatment", "Care") + "'provision':{'type':'permit'," + blood + "}"), "other: Consent"},
+      {resource("Consent", coded("scope", "treatment", "Care") + "'provision':{'type':'permit'," + blood + "}"), "other_entries: Consent"},
       {condition("'code':{'text':'Pregnancy, 28 weeks'}"), "pregnancy: Pregnancy, 28 weeks"},
       {condition("'code':{'text':'孕28周'}"), "pregnancy: 孕28周"},
       {condition("'code':{'text':'Pregnancy-induced cardiomyopathy'},'recordedDate':'2019'"), "problems: Pregnancy-induced cardiomyopathy"},
@@ -186,10 +186,10 @@ TEST(entry, of_a_device_without_a_patient_depends_on_what_refers_to_it) {
   const auto operation = [&](const std::string& action) {
     return resource("Procedure", "'code':{'text':'P'},'focalDevice':[{'action':{'text':'" + action + "'},'manipulated':" + to_it + "}]");
   };
-  EXPECT_THAT(charted({device}), ElementsAre("other: X"));
+  EXPECT_THAT(charted({device}), ElementsAre("other_entries: X"));
   EXPECT_THAT(charted({bundle({device, resource("DeviceUseStatement", "'device':" + to_it)})}), ElementsAre("implants: X"));
   EXPECT_THAT(charted({bundle({device, operation("implanted")})}), ElementsAre("implants: X", "procedures: P"));
-  EXPECT_THAT(charted({bundle({device, operation("explanted")})}), ElementsAre("procedures: P", "other: X"));
+  EXPECT_THAT(charted({bundle({device, operation("explanted")})}), ElementsAre("procedures: P", "other_entries: X"));
   EXPECT_THAT(charted({bundle({device, observation("'code':{'text':'O'},'device':" + to_it)})}), ElementsAre("results: O"));
 }
 

@@ -33,6 +33,34 @@ void add_substance(std::string& name, const std::string& substance) {
   name = says_more ? substance : name + " / " + substance;
 }
 
+bool has_words(const std::string& name, std::initializer_list<std::string_view> words) {
+  return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
+}
+bool has_icd(const Entry& entry, std::string_view prefix) {
+  return std::ranges::any_of(entry.codes,
+                             [&](const Code& one) { return has_words(lower_case(one.system), {"icd"}) && one.code.starts_with(prefix); });
+}
+
+// Many hospitals keep allergies in the problem list. "Allergic rhinitis" stays a problem.
+bool states_allergy(const Entry& entry) {
+  const std::string name = lower_case(entry.name);
+  if (entry.is_denial || has_words(" " + name, {" no ", "family", "denies", "无", "否认", "家族"})) return false;
+  const auto is_its_code = [](const Code& one) {
+    return is_among(one.code, {"91936005", "91939003", "294505008", "293586001", "300916003"});
+  };
+  return name.starts_with("allergy to ") || name.starts_with("allergic to ") || name.ends_with(" allergy") || name.ends_with("过敏") ||
+         has_icd(entry, "Z88") || std::ranges::any_of(entry.codes, is_its_code);
+}
+
+// Often only an operation or a diagnosis says that a device is in the body.
+bool states_implant(const Entry& entry) {
+  const std::string name = lower_case(entry.name);
+  const bool is_device =
+      has_words(name, {"pacemaker", "defibrillator", "stimulator", "cochlear", "prosthetic heart valve", "起搏器", "除颤器", "耳蜗"});
+  const bool is_put_in = has_words(name, {"implantation", "insertion", "presence of", "in situ", "植入", "置入"});
+  return has_icd(entry, "Z95") || (is_device && is_put_in && !has_words(name, {"temporary", "临时"}));
+}
+
 }  // namespace
 
 void EntryReader::read_certainty() {
@@ -150,6 +178,8 @@ void EntryReader::read_condition() {
   fact({"Until", "结束"}, abatement);
   fact({"Severity", "严重程度"}, format_.name(resource_["severity"]));
   for (const Value& stage : resource_["stage"].list()) fact({"Stage", "分期"}, format_.name(stage["summary"]));
+  if (states_allergy(entry_)) entry_.kind = Kind::allergy;
+  if (states_implant(entry_) && entry_.status == Status::current) entry_.kind = Kind::implant;
   if (is_pregnancy(code)) expire_pregnancy();
 }
 
@@ -250,6 +280,7 @@ void EntryReader::read_procedure() {
   fact({"Outcome", "结果"}, format_.name(resource_["outcome"]));
   fact({"Complication", "并发症"},
        format_.list({format_.names(resource_["complication"]), referenced_names(resource_["complicationDetail"])}));
+  if (states_implant(entry_) && entry_.status == Status::current) entry_.kind = Kind::implant;
 }
 
 void EntryReader::read_immunization() {

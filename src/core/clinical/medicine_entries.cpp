@@ -33,6 +33,14 @@ std::optional<Seconds> last_day_of(const Value& dosage) {
   return last;
 }
 
+// Returns the earliest start of a medicine's dosages; empty if one of them has none.
+std::string start_of_dosages(const Value& resource) {
+  Texts all;
+  for (const Value& dosage : (resource["dosage"].is_null() ? resource["dosageInstruction"] : resource["dosage"]).list())
+    all.push_back(dosage["timing"]["repeat"]["boundsPeriod"]["start"].text());
+  return all.empty() ? std::string() : std::ranges::min(all);
+}
+
 }  // namespace
 
 void EntryReader::read_product() {
@@ -189,6 +197,8 @@ void EntryReader::read_medicine() {
     entry_.end = end;
     become(Status::past, format_.say({"the course has ended", "疗程已结束"}));
   }
+  if (const std::string start = start_of_dosages(resource_); seconds_of(start).value_or(now_) > now_ && entry_.status == Status::current)
+    entry_.labels.push_back(format_.say({"not started: from {0}", "尚未开始：自 {0} 起"}, {shown_time(start)}));
   if (resource_["doNotPerform"].is_true()) return forbid();
   fact({"For", "用于"}, reasons());
 }

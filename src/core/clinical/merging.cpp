@@ -60,6 +60,33 @@ bool is_listed_apart(const Entry& one, const Entry& other) {
   return is_one_list && one.is_named && other.is_named && !is_worded_alike(one, other);
 }
 
+// A blood group does not change, so two results that differ contradict each other whenever they were taken.
+bool is_blood_group(const Entry& entry) {
+  const auto is_its_code = [](const Code& one) {
+    return is_among(one.code, {"882-1", "883-9", "10331-7", "1305-2", "34530-6", "77397-8"});
+  };
+  const std::string name = " " + lower_case(entry.name);
+  const std::initializer_list<std::string_view> words{"blood group", "blood type", " abo ", " abo/", "血型"};
+  return std::ranges::any_of(entry.codes, is_its_code) ||
+         std::ranges::any_of(words, [&](auto word) { return name.find(word) != std::string::npos; });
+}
+
+// Returns the word with which a medicine's name begins: "warfarin" for "Warfarin Sodium 5 MG", 华法林 for 华法林钠片. It only
+// leads to a warning, and never merges entries. Empty if the name has no such word.
+std::string drug_word(const std::string& name) {
+  constexpr std::size_t shortest = 4, three_characters = 9;
+  std::string rest = lower_case(name);
+  for (const std::string_view salt : {"盐酸", "硫酸", "注射用"}) {
+    if (rest.starts_with(salt)) rest.erase(0, salt.size());
+  }
+  if (!rest.empty() && static_cast<unsigned char>(rest.front()) >= 0xe0) return rest.substr(0, three_characters);
+  constexpr std::string_view ends = " 0123456789,;:/()[]";
+  std::size_t end = std::min(rest.size(), rest.find_first_of(ends));
+  if (is_among(rest.substr(0, end), {"insulin", "vitamin", "sodium", "potassium", "calcium", "magnesium"}))
+    end = std::min(rest.size(), rest.find_first_of(ends, end + 1));
+  return end < shortest ? std::string() : rest.substr(0, end);
+}
+
 class Merger {
  public:
   explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
@@ -87,6 +114,7 @@ class Merger {
       });
       add_lines(group);
     }
+    warn_of_namesakes();
     for (const Section section : {Section::allergies, Section::medicines, Section::problems, Section::implants})
       outweigh_denials(lines(section));
     for (std::vector<Line>& section : chart_.sections) {
@@ -192,10 +220,11 @@ class Merger {
     const auto has_value = [&](std::size_t i) { return at(i).status <= Status::past && !at(i).value.empty(); };
     const auto newest = std::ranges::find_if(group, has_value);
     Line line{newest == group.end() ? group.front() : *newest, {}, {}};
+    const bool is_constant = is_blood_group(at(line.entry));
     for (const std::size_t i : group) {
       const bool differs =
           at(i).value != at(line.entry).value || (at(i).source == at(line.entry).source && at(i).name != at(line.entry).name);
-      if (differs && has_value(i) && times_[i] == times_[line.entry]) line.conflicts.push_back(i);
+      if (differs && has_value(i) && (is_constant || times_[i] == times_[line.entry])) line.conflicts.push_back(i);
     }
     return line;
   }
@@ -262,6 +291,10 @@ class Merger {
     const bool is_recent = status != Status::cancelled && latest_end(i) + recently >= chart_.now;
     return has_reason || is_recent ? Section::stopped_medicines : Section::past_medicines;
   }
+  [[nodiscard]] static Section routine_section(const Entry& entry) {
+    const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
+    return is_alarming(entry) || std::ranges::any_of(entry.parts, is_alarming) ? Section::results : Section::vital_signs;
+  }
   [[nodiscard]] Section section_of(std::size_t i) const {
     const bool is_in_force = at(i).status == Status::current;
     switch (at(i).kind) {
@@ -273,7 +306,7 @@ class Merger {
       case Kind::medicine: return medicine_section(i);
       case Kind::problem: return is_in_force ? Section::problems : Section::past_problems;
       case Kind::result: return at(i).status == Status::cancelled ? Section::other : Section::results;
-      case Kind::vital_sign: return at(i).status == Status::cancelled ? Section::other : Section::vital_signs;
+      case Kind::vital_sign: return at(i).status == Status::cancelled ? Section::other : routine_section(at(i));
       case Kind::procedure: return is_in_force ? Section::procedures : Section::other;
       case Kind::immunization: return is_in_force ? Section::immunizations : Section::other;
       case Kind::document: return Section::documents;
@@ -288,6 +321,27 @@ class Merger {
       chart_.fates[i] = Fate::merged;
     }
     lines(section).push_back(std::move(line));
+  }
+
+  // One hospital prescribes a product, and another stops its ingredient: the codes differ, and the names begin alike.
+  void warn_of_namesakes() {
+    std::map<std::string, Group> endings;
+    for (const Section section : {Section::alerts, Section::paused_medicines, Section::stopped_medicines}) {
+      for (const Line& line : lines(section)) {
+        const Entry& entry = at(line.entry);
+        if (entry.kind != Kind::medicine || !entry.is_named || !(is_ending(entry) || entry.status == Status::forbidden)) continue;
+        Group& known = endings[drug_word(entry.name)];
+        if (known.size() < most_conflicts) known.push_back(line.entry);
+      }
+    }
+    endings.erase("");
+    for (Line& line : lines(Section::medicines)) {
+      const auto found = endings.find(drug_word(at(line.entry).name));
+      for (const std::size_t i : found == endings.end() ? Group() : found->second) {
+        const bool is_later = latest_end(i) >= times_[line.entry] && !(has_one_source(i, line.entry) && is_successor(line.entry, i));
+        if ((is_later || at(i).status == Status::forbidden) && std::ranges::count(line.conflicts, i) == 0) line.conflicts.push_back(i);
+      }
+    }
   }
 
   // A denial goes when anything that it denies is there, unless it has a note, which may say anything.

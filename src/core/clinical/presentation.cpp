@@ -29,7 +29,7 @@ constexpr auto headings = std::to_array<SectionHeading>({
     {"immunizations", {"Vaccinations", "疫苗接种"}},
     {"procedures", {"Procedures", "手术与操作"}},
     {"documents", {"Letters and reports", "文书与报告"}},
-    {"other", {"Other entries", "其他条目"}},
+    {"other_entries", {"Other entries", "其他条目"}},
 });
 static_assert(headings.size() == section_count);
 
@@ -127,7 +127,7 @@ SectionHeading heading_of(Section section) { return headings.at(static_cast<std:
 ChartPresenter::ChartPresenter(const Chart& chart) : chart_(chart), format_(chart.language) {
   for (const Coverage& one : chart.coverage) {
     completeness_.push_back(one.text);
-    is_complete_ = is_complete_ && !one.is_gap;
+    if (one.is_gap) gaps_.push_back(one.text);
   }
   account_for_sources();
   account_for_entries();
@@ -136,7 +136,7 @@ ChartPresenter::ChartPresenter(const Chart& chart) : chart_(chart), format_(char
 void ChartPresenter::note(std::size_t count, Wording wording, bool is_gap) {
   if (count == 0) return;
   completeness_.push_back(format_.say(wording, {std::to_string(count)}));
-  is_complete_ = is_complete_ && !is_gap;
+  if (is_gap) gaps_.push_back(completeness_.back());
 }
 
 void ChartPresenter::account_for_sources() {
@@ -231,13 +231,45 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   if (entry.kind <= Kind::allergy) shown.facts = earlier_notes(format_, chart_, line);
   shown.name = first_of({joined(names, " / "), entry.name});
   for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
-  if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete_)) {
+  if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
     shown.warnings.push_back(
         entry.kind == Kind::allergy && is_allergy_mentioned_
             ? format_.say({"Do not rely on this: other entries mention an allergy.", "请勿据此判断：其他条目提到了过敏。"})
             : format_.say({"Do not rely on this: some records are unread or missing.", "请勿据此判断：部分病历未读取或缺失。"}));
   }
   return finished(format_, std::move(shown), reactions);
+}
+
+std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& record) const {
+  std::map<std::size_t, Remark> all;
+  const auto is_here = [&](std::size_t i) {
+    return chart_.entries[i].is_whole_resource && chart_.sources[chart_.entries[i].source].name == record;
+  };
+  const auto add = [&](std::size_t i, std::string text) {
+    all.emplace(chart_.entries[i].position, Remark{chart_.entries[i].type, std::move(text)});
+  };
+  const auto add_later = [&](std::size_t i, std::size_t later) {
+    const Entry& entry = chart_.entries[later];
+    const std::string now = shown_entry(format_, entry).text;
+    if (now == shown_entry(format_, chart_.entries[i]).text) return;
+    add(i, format_.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {chart_.sources[entry.source].name, now}));
+  };
+  for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+    if (!is_here(i) || chart_.entries[i].kind > Kind::other) continue;
+    if (chart_.fates[i] == Fate::superseded) add_later(i, chart_.newest[i]);
+    if (chart_.fates[i] == Fate::outweighed)
+      add(i, format_.say(
+                 {"Do not rely on this: other entries say otherwise. See the summary.", "请勿据此判断：其他条目与此不符，请查看摘要。"}));
+  }
+  for (const std::vector<Line>& section : chart_.sections) {
+    for (const Line& line : section) {
+      const bool has_ended = chart_.entries[line.entry].status != Status::current;
+      for (const std::size_t i : line.merged) {
+        if (has_ended && is_here(i) && chart_.entries[i].status == Status::current) add_later(i, line.entry);
+      }
+    }
+  }
+  return all;
 }
 
 std::string ChartPresenter::empty_text(Section section) const {

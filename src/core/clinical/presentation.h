@@ -1,6 +1,8 @@
 // Puts a chart, or one record, into words. Commands, web apps and the IPS show these texts and add none of their own.
 #pragma once
 
+#include <map>
+
 #include "core/clinical/chart.h"
 
 namespace caduceus::clinical {
@@ -29,6 +31,12 @@ struct SectionHeading {
 };
 [[nodiscard]] SectionHeading heading_of(Section section);
 
+// A warning on an entry that no longer holds as it was written.
+struct Remark {
+  std::string type;  // of the resource
+  std::string text;
+};
+
 class ChartPresenter {
  public:
   // REQUIRES: the chart outlives the presenter.
@@ -49,10 +57,15 @@ class ChartPresenter {
 
   // Returns sentences on what the chart covers, and on everything that it does not.
   [[nodiscard]] const Texts& completeness() const { return completeness_; }
+  // Returns those of the sentences that say that something is missing.
+  [[nodiscard]] const Texts& gaps() const { return gaps_; }
   // Says whether every record was read and understood, and every hospital has answered.
-  [[nodiscard]] bool is_complete() const { return is_complete_; }
+  [[nodiscard]] bool is_complete() const { return gaps_.empty(); }
   // Says whether a denial, such as "No known allergy", may stand without a warning.
-  [[nodiscard]] bool is_denial_safe() const { return is_complete_ && !is_allergy_mentioned_; }
+  [[nodiscard]] bool is_denial_safe() const { return is_complete() && !is_allergy_mentioned_; }
+
+  // Returns what other records have since made of one record's resources, by their positions in it.
+  [[nodiscard]] std::map<std::size_t, Remark> remarks_on(const std::string& record) const;
 
  private:
   void account_for_sources();
@@ -63,7 +76,7 @@ class ChartPresenter {
   const Chart& chart_;
   Formatter format_;
   Texts completeness_;
-  bool is_complete_ = true;
+  Texts gaps_;
   bool is_allergy_mentioned_ = false;  // by an entry that is no allergy
 };
 

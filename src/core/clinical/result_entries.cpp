@@ -154,7 +154,11 @@ void EntryReader::read_observation() {
                                   focus.empty() ? "" : format_.say({"of {0}", "对象：{0}"}, {focus})});
   fact({"Method", "方法"}, format_.name(resource_["method"]));
   if (is_directive(resource_["valueCodeableConcept"])) entry_.kind = Kind::directive;
-  if (focus.empty() && (is_pregnancy(code) || has_code(resource_["valueCodeableConcept"], {"77386006"}))) expire_pregnancy();
+  const bool is_positive =
+      has_code(resource_["valueCodeableConcept"], {"10828004"}) || is_among(lower_case(entry_.value), {"positive", "阳性"});
+  const bool is_positive_test = is_positive && has_code(code, {"2106-3", "2110-5", "2118-8", "80384-1"});
+  if (focus.empty() && (is_pregnancy(code) || is_positive_test || has_code(resource_["valueCodeableConcept"], {"77386006"})))
+    expire_pregnancy();
   read_members(resource_["hasMember"]);
 }
 

@@ -395,7 +395,8 @@ bool mentions_allergy(const std::string& text) {
 
 bool is_pregnancy(const Value& coded) {
   const auto is_one = [](const Code& code) {
-    return is_in(pregnancy_terms, code) || is_icd(code, {"Z32.1", "Z33", "Z34", "Z35", "Z3A", "O09"});
+    return is_in(pregnancy_terms, code) ||
+           is_icd(code, {"Z32.1", "Z33", "Z34", "Z35", "Z3A", "O09", "O13", "O14", "O15", "O21", "O24.4", "O44"});
   };
   // "Pregnancy, 28 weeks" is one, and "pregnancy-induced cardiomyopathy" outlasts it.
   const std::string phrase = plain_phrase(written_name(coded));

@@ -169,7 +169,20 @@ class Document {
   // A program that finds "No known allergy" as a resource, or a medicine that must not be given, does not read the words beside it.
   [[nodiscard]] bool is_safe_as_resource(const clinical::Entry& entry) const {
     const bool is_certain = entry.kind == clinical::Kind::allergy ? presenter_.is_denial_safe() : presenter_.is_complete();
-    return entry.is_whole_resource && entry.status != clinical::Status::forbidden && (!entry.is_denial || is_certain);
+    // These sections take no diagnosis or operation that stands for an allergy or a device.
+    const bool is_foreign = (entry.kind == clinical::Kind::allergy || entry.kind == clinical::Kind::implant) &&
+                            (entry.type == "Condition" || entry.type == "Procedure");
+    return entry.is_whole_resource && !is_foreign && entry.status != clinical::Status::forbidden &&
+           entry.status != clinical::Status::in_error && (!entry.is_denial || is_certain);
+  }
+
+  // Adds an entry's resource to a section, once. Returns whether it could be copied.
+  bool refer_to(const clinical::Entry& entry, Json& references) {
+    const auto url = copies_.take(entry.source, entry.position);
+    if (!url) return false;
+    const Json reference{{"reference", *url}};
+    if (std::find(references.begin(), references.end(), reference) == references.end()) references.push_back(reference);
+    return true;
   }
 
   // A list that has to be there says why it is empty. That nothing was found is not that there is nothing.
@@ -185,10 +198,10 @@ class Document {
       const std::string when = clinical::first_of({clinical::shown_time(presenter_.date_of(entry)), from.written.substr(0, 10)});
       said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, from.name}, ", ") + ")");
       if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
-      if (const auto url = copies_.take(entry.source, entry.position)) {
-        references.push_back({{"reference", *url}});
-      } else {
-        in_words_.push_back(&entry);
+      if (!refer_to(entry, references)) in_words_.push_back(&entry);
+      // A second dose, a stop or another blood group is a resource of its own.
+      for (const std::size_t other : line.conflicts) {
+        if (is_safe_as_resource(input_.chart.entries[other])) refer_to(input_.chart.entries[other], references);
       }
     }
     Json code = kind.code.empty() ? Json{{"text", title}} : coded("http://loinc.org", std::string(kind.code), std::string(kind.display));

@@ -1,0 +1,78 @@
+// Tests that what endangers a patient is seen where a doctor looks first, however a hospital has recorded it.
+#include "test/clinical/charts.h"
+
+namespace caduceus::clinical {
+namespace {
+
+std::string drug(const std::string& type, const std::string& code, const std::string& name, const std::string& members) {
+  return resource("Medication" + type,
+                  coded("medicationCodeableConcept", code, name, "http://www.nlm.nih.gov/research/umls/rxnorm") + members);
+}
+std::string measured(const std::string& code, const std::string& name, const std::string& day, const std::string& value,
+                     const std::string& more = "") {
+  return observation(coded("code", code, name, "http://loinc.org") + more + "'status':'final','effectiveDateTime':'" + day +
+                     "','valueString':'" + value + "'");
+}
+
+TEST(Bedside, AStopOfAnIngredientWarnsOnTheProduct) {
+  const auto current = [](const std::string& product, const std::string& ordered, const std::string& ingredient) {
+    const std::string order = drug("Request", "855332", product, "'status':'active','intent':'order','authoredOn':'" + ordered + "'");
+    const std::string stop =
+        drug("Statement", "11289", ingredient, "'status':'stopped','dateAsserted':'2026-03-01','statusReason':[{'text':'GI bleed'}]");
+    return texts(chart_from({order, {stop, "h2"}}), Section::medicines).at(0);
+  };
+  EXPECT_THAT(current("Warfarin Sodium 5 MG Oral Tablet", "2025-02-01", "Warfarin"), HasSubstr("GI bleed"));
+  EXPECT_THAT(current("华法林钠片", "2025-02-01", "华法林"), HasSubstr("GI bleed"));
+  EXPECT_EQ(current("Warfarin Sodium 5 MG", "2026-09-01", "Warfarin"), "Warfarin Sodium 5 MG") << "it was prescribed again";
+  EXPECT_EQ(current("Insulin glargine", "2025-02-01", "Insulin lispro"), "Insulin glargine");
+}
+
+TEST(Bedside, TwoBloodGroupsConflictWheneverTheyWereTaken) {
+  const Chart chart =
+      chart_from({measured("882-1", "Group", "2020-01-01", "O negative"), {measured("882-1", "Group", "2026-12-10", "A positive"), "h2"}});
+  EXPECT_THAT(texts(chart, Section::results),
+              ElementsAre(testing::AllOf(HasSubstr("A positive"), HasSubstr("Conflict"), HasSubstr("O negative"))));
+}
+
+TEST(Bedside, DiagnosesOperationsAndTestsReachTheFirstSections) {
+  const Chart chart =
+      chart_from({bundle({condition(coded("code", "91936005", "Allergy to penicillin") + "'id':'a'"),
+                          condition(coded("code", "61582004", "Allergic rhinitis") + "'id':'b'"),
+                          resource("Procedure", coded("code", "307280005", "Implantation of cardiac pacemaker") + "'status':'completed'"),
+                          measured("2106-3", "hCG", "2026-12-20", "Positive"),
+                          measured("8480-6", "Systolic pressure", "2026-12-26", "192",
+                                   "'category':[{'coding':[{'code':'vital-signs'}]}],'interpretation':[{'coding':[{'code':'HH'}]}],")})});
+  EXPECT_THAT(texts(chart, Section::allergies), ElementsAre(HasSubstr("penicillin")));
+  EXPECT_THAT(texts(chart, Section::problems), ElementsAre("Allergic rhinitis"));
+  EXPECT_THAT(texts(chart, Section::implants), ElementsAre(HasSubstr("pacemaker")));
+  EXPECT_THAT(texts(chart, Section::pregnancy), ElementsAre(HasSubstr("hCG")));
+  EXPECT_THAT(texts(chart, Section::results), ElementsAre(HasSubstr("192")));
+}
+
+TEST(Bedside, AMedicineThatStartsLaterSaysSo) {
+  const std::string order =
+      medicine("Request", "Enoxaparin",
+               "'status':'active','intent':'order','dosageInstruction':[{'timing':{'repeat':{'boundsPeriod':{'start':'2027-02-01'}}}}]");
+  EXPECT_THAT(texts(chart_from({order}), Section::medicines), ElementsAre(HasSubstr("not started: from 2027-02-01")));
+}
+
+TEST(Bedside, ARecordsViewSaysWhatOtherRecordsHaveMadeOfIt) {
+  const Chart chart = chart_of_inputs({"update-result.1", "update-result.2", "b1", "b2"});
+  const ChartPresenter presenter(chart);
+  const auto remarks = [&](const std::string& record) {
+    Texts all;
+    for (const auto& [position, remark] : presenter.remarks_on(record)) all.push_back(remark.text);
+    return all;
+  };
+  EXPECT_THAT(remarks("h1:1"), ElementsAre(testing::AllOf(HasSubstr("Changed since (h1:2)"), HasSubstr("4.1"))));
+  EXPECT_THAT(remarks("h1:2"), IsEmpty());
+  EXPECT_THAT(remarks("h1:3"), ElementsAre(HasSubstr("Do not rely on this")));
+}
+
+TEST(Bedside, KeywordsDoNotPassForWhatIsInForce) {
+  const Resources record(bundle({allergy("'code':{'text':'No known allergy'}"), medicine("Statement", "Warfarin", "'status':'stopped'")}));
+  EXPECT_THAT(keywords_of(entries_of(record, Formatter(Language::english), today)), ElementsAre("(stopped) Warfarin"));
+}
+
+}  // namespace
+}  // namespace caduceus::clinical
