@@ -6,6 +6,7 @@ export const line = (headline, more) => ({
   value: "",
   range: "",
   flag: "",
+  criticality: "",
   labels: [],
   tone: "",
   warnings: [],
@@ -59,9 +60,12 @@ export const chart = {
     section("medicines", "Medicines", "main"),
     section("results", "Results", "main"),
     section("of_a_later_release", "Family history", "more"),
+    section("past_allergies", "Past allergies", "more"),
+    section("other_entries", "Other entries", "more"),
     section("procedures", "Procedures", "more", "None found."),
   ],
   completeness: ["h1 answered at 08:10 UTC.", "h3 did not answer."],
+  gaps: ["h3 did not answer."],
   is_complete: false,
   left_out: [
     { text: "2026-03-05 Discharge letter", date: "2026-03-05", record: "h1:1.2", reason: "document" },
@@ -71,17 +75,26 @@ export const chart = {
   implants: [],
   pregnancy: [],
   allergies: [
-    line("Penicillin: anaphylaxis", { labels: ["can be life-threatening"], tone: "danger" }),
+    line("Penicillin: anaphylaxis", { name: "Penicillin", labels: ["can be life-threatening"], tone: "danger" }),
     line("<img src=x onerror=alert(1)>"),
   ],
   medicines: [line("Methotrexate", { ...methotrexate, earlier: [{ text: "Methotrexate 10 mg", when: "2024", record: "h1:1.9" }] })],
   results: [line("Sodium: 112 mmol/L", { ...sodium, earlier: [1, 2, 3, 4, 5].map(earlier) })],
   of_a_later_release: [line("Mother: diabetes")],
+  past_allergies: [line("Latex", { criticality: "high", labels: ["inactive"], tone: "ended" })],
+  other_entries: [line("Diet", { tone: "warning" })],
+  other: 1, // a doctor's count of unread files, and not a section
   procedures: [],
 };
 
 const note = { title: "Note", type: "text/plain", data: Buffer.from("青霉素过敏").toString("base64") };
-const pressure = entry("Blood pressure", { value: "24/14.7 kPa", notes: ["Sitting"], parts: [entry("Systolic", { value: "24 kPa" })] });
+const systolic = entry("Systolic", { value: "24 kPa", tone: "ended", warnings: ["A later record changes this."] });
+const pressure = entry("Blood pressure", { value: "24/14.7 kPa", notes: ["Sitting"], parts: [systolic] });
+const refusal = entry("Advance directive: refuses transfusion", {
+  name: "Advance directive",
+  value: "refuses transfusion",
+  tone: "danger",
+});
 
 export const shown = {
   status: "withdrawn",
@@ -92,6 +105,7 @@ export const shown = {
       ["Born", "1948-03-02"],
     ],
     sections: [
+      { key: "alerts", title: "Alerts", is_folded: false, entries: [refusal] },
       { key: "medicines", title: "Medicines", is_folded: false, entries: [entry("Methotrexate", methotrexate)] },
       {
         key: "results",

@@ -1,7 +1,7 @@
 // What a chart and a record's view draw of the program's reports, and how attachments are decoded.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chart, entry, shown } from "./chart_fixture.mjs";
+import { chart, entry, line, shown } from "./chart_fixture.mjs";
 import { load } from "./load.mjs";
 
 const { decodeBase64, textOf } = await load("records/documents.ts");
@@ -20,14 +20,45 @@ test("a chart shows the patient, its completeness, and then the urgent sections"
   const { text } = drawChart(chart);
   assertInOrder(text, [
     chart.patient.line,
-    "may be incomplete",
+    "This summary may be incomplete",
     "h3 did not answer.",
+    "What this chart covers",
     "Difficult airway",
     "Implants",
     "None found.",
     "Penicillin",
   ]);
   assert.doesNotMatch(drawChart({ ...chart, is_complete: true }).text, /may be incomplete/);
+});
+
+const glanceOf = (changes) => /At a glance(.*)This summary may/.exec(drawChart({ ...chart, ...changes }).text)[1];
+
+test("the strip names allergies, urgent lines and every other dangerous line once", () => {
+  assertInOrder(glanceOf({}), ["Allergies", "Penicillin", "Difficult airway", "Sodium: 112 mmol/L", "critically low", "2026-11-05"]);
+  assert.doesNotMatch(glanceOf({}), /Methotrexate|Implants|Latex/);
+  assert.match(glanceOf({ procedures: [line("Intubation", { tone: "danger" })] }), /Procedures Intubation/);
+  assert.equal(glanceOf({ other_entries: chart.results }), glanceOf({}));
+});
+
+test("the strip says that no allergy was found, and gives a denial with its warning", () => {
+  assert.match(glanceOf({ allergies: [] }), /Allergies None found/);
+  const denial = line("No known allergy", { text: "No known allergy — Some records are unread.", tone: "warning", warnings: ["Some"] });
+  assert.match(glanceOf({ allergies: [denial] }), /No known allergy — Some records are unread/);
+});
+
+test("only gaps are unfolded", () => {
+  assert.doesNotMatch(drawChart(chart).text, /h1 answered/);
+});
+
+test("a folded section says that it holds a risk or a warning", () => {
+  assertInOrder(drawChart(chart).text, ["Past allergies (1) high risk: Latex", "Other entries (1)", "1 needs attention"]);
+});
+
+test("a section that is not a list neither breaks the chart nor reads as empty", () => {
+  for (const { key } of chart.sections) {
+    for (const value of [undefined, null, 3, "text", {}]) assert.match(drawChart({ ...chart, [key]: value }).text, /could not be shown/);
+  }
+  assert.match(glanceOf({ allergies: undefined }), /Allergies This section could not be shown/);
 });
 
 test("labels, warnings and the parts of a dose are never folded", () => {
@@ -43,9 +74,9 @@ test("labels, warnings and the parts of a dose are never folded", () => {
 
 test("a result shows its last three values with links, and other earlier entries are folded", () => {
   const { text, links } = drawChart(chart);
-  assertInOrder(text, ["Earlier entries (1)", "112 mmol/L", "121 mmol/L", "122 mmol/L", "123 mmol/L", "Earlier entries (2)"]);
+  assertInOrder(text, ["Also recorded (1)", "112 mmol/L", "121 mmol/L", "122 mmol/L", "123 mmol/L", "Also recorded (2)"]);
   assert.doesNotMatch(text, /124 mmol|Methotrexate 10 mg/);
-  assert.deepEqual(links, [...Array(5).fill("h1:1.1"), "h2:1.1", "h2:1.2", "h2:1.3"]);
+  assert.deepEqual(links, [...Array(9).fill("h1:1.1"), "h2:1.1", "h2:1.2", "h2:1.3"]);
 });
 
 test("the program decides which sections there are", () => {
@@ -70,8 +101,13 @@ test("a result in a table keeps its time, labels, notes and parts", () => {
     "135 to 145",
     "Sitting",
     "Systolic",
+    "A later record changes this.",
     "青霉素过敏",
   ]);
+});
+
+test("an entry that is not a result is not in a table", () => {
+  assert.match(drawRecord(shown).text, /AlertsAdvance directive: refuses transfusion/);
 });
 
 test("tables and lists keep the order of their entries", () => {

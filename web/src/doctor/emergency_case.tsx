@@ -31,6 +31,7 @@ export function found(entries: readonly IndexEntry[], text: string): IndexEntry[
 }
 
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
+const askedAgain = new Map<string, number>(); // when a case's hospitals were last asked from this page
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
 async function fetchRecords(id: string, records: readonly string[]): Promise<Received> {
@@ -57,6 +58,7 @@ function askHospitalsAgain(id: string, have: readonly string[]): Promise<void> {
   return read(id, async () => {
     const { report, troubles } = await call("emergency-refresh", { case: id });
     openingTroubles.set(id, troubles);
+    askedAgain.set(id, Date.now());
     return fetchRecords(id, unreadForSummary(report.entries, have));
   });
 }
@@ -83,30 +85,41 @@ function Opened({ of }: { of: Case }) {
   const isIdle = !isBusy && !isLoading;
   // What the index says of a record that a hospital does not give may save her, too.
   const keywords = new Map(of.entries.map((entry) => [nameOf(entry), keywordsOf(entry).join("; ")]));
-  return (
-    <Page
-      title={patientName(chart?.summary.patient.name || of.patient_name, of.patient)}
-      up={["emergency"]}
-      lead={say("case_open", { time: formatTime(of.until) })}
-    >
-      <NeedsPin id={of.case} />
+  const [needsPin] = useState(!pins.has(of.case)); // the page was reloaded
+  const askedAt = askedAgain.get(of.case);
+  // Nothing precedes a chart, so that the first screen is clinical.
+  const controls = (
+    <>
+      <p class="quiet">
+        {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
+      </p>
+      {needsPin && <PinField id={of.case} />}
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
       {error && <Notice tone="bad">{error}</Notice>}
       <Troubles of={{ error: chartError }} />
-      <div class="actions">
-        {isIdle && unread.length > 0 && (
-          <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
-            {chart ? say("complete_summary", { n: unread.length }) : say("show_summary")}
-          </Button>
-        )}
-        {isIdle && of.hospitals.some((one) => one.state === "no_answer" || one.state === "not_asked") && (
+      {isIdle && (
+        <div class="actions">
+          {unread.length > 0 && (
+            <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
+              {chart ? say("complete_summary", { n: unread.length }) : say("show_summary")}
+            </Button>
+          )}
           <Button onPress={() => askHospitalsAgain(of.case, have)}>{say("ask_hospitals_again")}</Button>
-        )}
-      </div>
+        </div>
+      )}
+    </>
+  );
+  return (
+    <Page title={patientName(chart?.summary.patient.name || of.patient_name, of.patient)} up={["emergency"]}>
       {chart ? (
-        <ChartView of={chart.summary} sourceAddress={(record) => addressOf("emergency", of.case, record)} />
+        <ChartView of={chart.summary} sourceAddress={(record) => addressOf("emergency", of.case, record)}>
+          {controls}
+        </ChartView>
       ) : (
-        <HospitalAnswers of={of.hospitals} />
+        <>
+          {controls}
+          <HospitalAnswers of={of.hospitals} />
+        </>
       )}
       {!chart && !of.entries.some((entry) => entry.for_summary) && <Notice>{say("no_summary")}</Notice>}
       {reading && (
@@ -120,11 +133,10 @@ function Opened({ of }: { of: Case }) {
 }
 
 // After the page was loaded anew the PIN is gone, and each reading needs it.
-function NeedsPin({ id }: { id: string }) {
+function PinField({ id }: { id: string }) {
   const { report: status } = useReport("status", { offline: true });
   const [pin, setPin] = useState(pins.get(id) ?? "");
-  const [isAsked] = useState(!pins.has(id));
-  if (!status?.has_pin || !isAsked) return null;
+  if (!status?.has_pin) return null;
   const take = (typed: string) => {
     setPin(typed);
     pins.set(id, typed);

@@ -31,12 +31,10 @@ export function EmergencyPage() {
 }
 
 function Preview() {
-  const { report: chart, error } = useReport("summary", { offline: true });
-  const exclusions = useReport("exclusions", { offline: true }).report?.exclusions ?? [];
+  const { report: chart, error } = useReport("summary", { offline: true, emergency: true });
   return (
     <>
       <Troubles of={{ error }} />
-      {exclusions.length > 0 && <Notice>{say("preview_has_excluded")}</Notice>}
       {chart ? <ChartView of={chart} sourceAddress={recordAddress} /> : !error && <Loading />}
     </>
   );

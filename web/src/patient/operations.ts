@@ -152,7 +152,7 @@ type PatientOperations = {
   revoke: { input: { grant: string }; report: { revoked: boolean } };
   accesses: { input: Look; report: { accesses: Access[]; disputes: Dispute[]; complete: boolean } };
   dispute: { input: { htxu: string; words: string }; report: { told: boolean } };
-  summary: { input: Look; report: Chart };
+  summary: { input: Look & { emergency?: boolean }; report: Chart };
   show: { input: { record: string; offline?: boolean }; report: Shown };
   exclusions: { input: Look; report: Exclusions };
   exclude: { input: ExclusionTarget & { yes: true }; report: Exclusions };

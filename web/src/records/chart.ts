@@ -1,4 +1,6 @@
 // What the program makes of FHIR records: a chart of many, or a view of one. Every string is in the page's language.
+import { say } from "../words/records.ts";
+
 export type Fact = [label: string, value: string];
 
 export type RecordStatus = "current" | "corrected" | "withdrawn" | "unknown";
@@ -16,6 +18,7 @@ export interface Line {
   value: string; // with its unit; empty if there is none
   range: string;
   flag: "" | "low" | "high" | "abnormal" | "critical" | "critical-low" | "critical-high";
+  criticality: "" | "low" | "high";
   labels: string[]; // "stopped", "critically low"
   tone: "" | "warning" | "danger" | "ended";
   warnings: string[]; // conflicts, and what was not understood
@@ -26,7 +29,7 @@ export interface Line {
   date: string;
   record: string; // the source: "h1:1.2"
   hospital: string;
-  earlier: EarlierEntry[]; // merged entries and earlier values, newest first
+  earlier: EarlierEntry[]; // merged entries and other values; despite the key, some may be later
 }
 
 export interface ChartSection {
@@ -47,6 +50,7 @@ export interface Chart {
   patient: { name: string; birth_date: string; age: string; sex: string; line: string; warnings: string[] };
   sections: ChartSection[]; // in display order
   completeness: string[];
+  gaps: string[]; // those sentences of `completeness` that say that something is missing
   is_complete: boolean;
   left_out: LeftOutRecord[];
   [key: string]: unknown; // the lines of each section, under its key
@@ -70,5 +74,11 @@ export interface Shown {
 }
 
 export function linesOf(chart: Chart, section: ChartSection): Line[] {
-  return chart[section.key] as Line[];
+  const lines = chart[section.key];
+  return Array.isArray(lines) ? lines : [];
+}
+
+// Returns what to say of a section without lines. One whose list is missing must not read as "none found".
+export function emptyTextOf(chart: Chart, section: ChartSection): string {
+  return Array.isArray(chart[section.key]) ? section.empty : say("section_fault");
 }

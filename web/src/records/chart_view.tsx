@@ -1,33 +1,65 @@
-// Draws a chart, the same for a patient and a doctor: who it is, how complete it is, and then what is urgent first.
+// Draws a chart, the same for a patient and a doctor: who it is, what matters at a glance, what is missing, and the sections.
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
 import { Details, Guard, Icon, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
-import { type Chart, type ChartSection, type EarlierEntry, type Line, linesOf } from "./chart.ts";
-import { Labels, LineDetails, Warnings } from "./line.tsx";
+import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
+import { Glance } from "./glance.tsx";
+import { FoldedTitle, Labels, LineDetails, Warnings } from "./line.tsx";
 
 // Returns the address of the page of a record, such as "h1:1.2".
 type SourceAddress = (record: string) => string;
 
-export function ChartView({ of: chart, sourceAddress }: { of: Chart; sourceAddress: SourceAddress }) {
+interface Input {
+  of: Chart;
+  sourceAddress: SourceAddress;
+  children?: ComponentChildren; // drawn below what is missing: the means to get it
+}
+
+export function ChartView({ of: chart, sourceAddress, children }: Input) {
+  const id = useId();
+  const [target, setTarget] = useState({ section: "", index: 0, presses: 0 });
+  useEffect(() => {
+    if (!target.section) return;
+    const line = document.getElementById(`${id}-${target.section}-${target.index}`);
+    line?.scrollIntoView();
+    line?.querySelector("a")?.focus({ preventScroll: true });
+  }, [target]);
+  const reveal = (section: string, index: number) => setTarget({ section, index, presses: target.presses + 1 });
   const ranked = (rank: ChartSection["rank"]) => chart.sections.filter((one) => one.rank === rank);
-  const section = (one: ChartSection) => <Section key={one.key} of={one} lines={linesOf(chart, one)} sourceAddress={sourceAddress} />;
+  const lines = (one: ChartSection) => <Lines id={`${id}-${one.key}`} of={linesOf(chart, one)} sourceAddress={sourceAddress} />;
+  const section = (one: ChartSection) => (
+    <Section key={one.key} of={one} chart={chart}>
+      {lines(one)}
+    </Section>
+  );
+  const folded = (one: ChartSection) => {
+    if (!Array.isArray(chart[one.key])) return section(one);
+    if (linesOf(chart, one).length === 0) return null;
+    const isTarget = target.section === one.key;
+    const summary = <FoldedTitle title={one.title} lines={linesOf(chart, one)} />;
+    return (
+      <Folded key={`${one.key} ${isTarget && target.presses}`} summary={summary} isOpen={isTarget}>
+        {lines(one)}
+      </Folded>
+    );
+  };
   return (
     <div class="chart">
       <PatientBanner of={chart.patient} />
+      <Glance of={chart} sourceAddress={sourceAddress} reveal={reveal} />
       <Completeness of={chart} />
+      {children}
       {ranked("urgent").map(section)}
       {ranked("main").map(section)}
       <div>
-        {ranked("more").map((one) => (
-          <Folded key={one.key} title={one.title} count={linesOf(chart, one).length}>
-            <Lines of={linesOf(chart, one)} sourceAddress={sourceAddress} />
+        {ranked("more").map(folded)}
+        {chart.left_out.length > 0 && (
+          <Folded summary={say("counted", { title: say("not_in_chart"), n: chart.left_out.length })}>
+            <LeftOut of={chart} sourceAddress={sourceAddress} />
           </Folded>
-        ))}
-        <Folded title={say("not_in_chart")} count={chart.left_out.length}>
-          <LeftOut of={chart} sourceAddress={sourceAddress} />
-        </Folded>
+        )}
       </div>
     </div>
   );
@@ -43,22 +75,30 @@ export function PatientBanner({ of: patient }: { of: Chart["patient"] }) {
 }
 
 function Completeness({ of: chart }: { of: Chart }) {
-  const sentences = chart.completeness.map((sentence) => <p dir="auto">{sentence}</p>);
-  if (chart.is_complete) return <div class="hint">{sentences}</div>;
+  const gaps = chart.gaps ?? [];
+  const rest = chart.completeness.filter((sentence) => !gaps.includes(sentence));
+  const paragraphs = (sentences: string[]) => sentences.map((sentence) => <p dir="auto">{sentence}</p>);
   return (
-    <Notice tone="warning" title={say("incomplete")}>
-      {sentences}
-    </Notice>
+    <div class="completeness">
+      {!chart.is_complete && (
+        <Notice tone="warning" title={say("incomplete")}>
+          {paragraphs(gaps)}
+        </Notice>
+      )}
+      {rest.length > 0 && <Folded summary={say("coverage")}>{paragraphs(rest)}</Folded>}
+    </div>
   );
 }
 
-function Section({ of: section, lines, sourceAddress }: { of: ChartSection; lines: Line[]; sourceAddress: SourceAddress }) {
-  if (lines.length === 0 && !section.empty) return null;
+function Section({ of: section, chart, children }: { of: ChartSection; chart: Chart; children: ComponentChildren }) {
+  const isEmpty = linesOf(chart, section).length === 0;
+  const emptyText = emptyTextOf(chart, section);
+  if (isEmpty && !emptyText) return null;
   const isProminent = section.rank === "urgent" || section.key === "allergies";
   return (
-    <section data-section={section.key} class={lines.length === 0 ? "without-lines" : isProminent ? "prominent" : ""}>
+    <section data-section={section.key} class={isEmpty ? "without-lines" : isProminent ? "prominent" : ""}>
       <h2>{section.title}</h2>
-      {lines.length === 0 ? <p class="quiet">{section.empty}</p> : <Lines of={lines} sourceAddress={sourceAddress} />}
+      {isEmpty ? <p class="quiet">{emptyText}</p> : children}
     </section>
   );
 }
@@ -75,21 +115,20 @@ function useIsPrinting(): boolean {
 }
 
 // Nobody can unfold paper, so this opens for printing.
-function Folded({ title, count, children }: { title: string; count: number; children: ComponentChildren }) {
+function Folded({ summary, isOpen = false, children }: { summary: ComponentChildren; isOpen?: boolean; children: ComponentChildren }) {
   const isPrinting = useIsPrinting();
-  if (count === 0) return null;
   return (
-    <Details key={isPrinting} summary={say("counted", { title, n: count })} isOpen={isPrinting}>
+    <Details key={isPrinting} summary={summary} isOpen={isOpen || isPrinting}>
       {children}
     </Details>
   );
 }
 
-function Lines({ of: lines, sourceAddress }: { of: readonly Line[]; sourceAddress: SourceAddress }) {
+function Lines({ id, of: lines, sourceAddress }: { id: string; of: readonly Line[]; sourceAddress: SourceAddress }) {
   return (
     <ul class="entries">
-      {lines.map((line) => (
-        <li class={line.tone}>
+      {lines.map((line, index) => (
+        <li id={`${id}-${index}`} class={line.tone}>
           <Guard>
             <ChartLine of={line} sourceAddress={sourceAddress} />
           </Guard>
@@ -120,7 +159,7 @@ function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: Sourc
       <LineDetails of={line} />
       {visible.length > 0 && <Earlier of={visible} sourceAddress={sourceAddress} />}
       {folded.length > 0 && (
-        <Details summary={say("earlier_entries", { n: folded.length })}>
+        <Details summary={say("other_entries", { n: folded.length })}>
           <Earlier of={folded} sourceAddress={sourceAddress} />
         </Details>
       )}
@@ -135,7 +174,7 @@ function Earlier({ of: entries, sourceAddress }: { of: readonly EarlierEntry[]; 
         <li>
           <a class="line" href={sourceAddress(entry.record)}>
             <span>
-              {tell("earlier", { text: entry.text })}
+              {tell("also_recorded", { text: entry.text })}
               <span class="hint">{entry.when}</span>
             </span>
             <Icon name="forward" />

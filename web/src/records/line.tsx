@@ -1,6 +1,6 @@
 // The parts of a line that a chart and a record's view have in common.
 import { Facts, Icon } from "../parts/index.ts";
-import { say } from "../words/records.ts";
+import { say, tell } from "../words/records.ts";
 import type { Line } from "./chart.ts";
 
 const marks = { "": "", low: "↓", high: "↑", abnormal: "!", critical: "!!", "critical-low": "↓↓", "critical-high": "↑↑" };
@@ -29,6 +29,23 @@ export function Warnings({ of: warnings }: { of: readonly string[] }) {
           <bdi>{warning}</bdi>
         </p>
       ))}
+    </>
+  );
+}
+
+const mostNames = 3;
+
+// The summary of a folded section. It says if the section holds something that must not be overlooked.
+export function FoldedTitle({ title, lines }: { title: string; lines: readonly Line[] }) {
+  const isRisky = (line: Line) => line.tone === "danger" || line.criticality === "high";
+  const risky = [...new Set(lines.filter(isRisky).map((line) => line.name))];
+  const names = risky.slice(0, mostNames).join(" · ") + (risky.length > mostNames ? " …" : "");
+  const warned = lines.filter((line) => !isRisky(line) && (line.tone === "warning" || line.warnings.length > 0)).length;
+  return (
+    <>
+      {say("counted", { title, n: lines.length })}{" "}
+      {risky.length > 0 && <span class="label danger">{tell("holds_high_risk", { names })}</span>}{" "}
+      {warned > 0 && <span class="label warning">{say("holds_warnings", { n: warned })}</span>}
     </>
   );
 }

@@ -1,10 +1,13 @@
-// Draws what the program shows of one FHIR record. Entries with a value appear in tables.
+// Draws what the program shows of one FHIR record. Results with a value appear in tables.
 import { Details, Facts, Guard } from "../parts/index.ts";
-import { say } from "../words/records.ts";
+import { say, tell } from "../words/records.ts";
 import { AttachmentView } from "./attachment_view.tsx";
 import type { Shown, ViewEntry } from "./chart.ts";
-import { hasDetails, Labels, LineDetails } from "./line.tsx";
+import { FoldedTitle, hasDetails, Labels, LineDetails } from "./line.tsx";
 import { StatusNotice } from "./status.tsx";
+
+// Other entries can have a value too, such as what a directive refuses, but they are not tests.
+const resultSections = ["results", "vital_signs"];
 
 export function RecordView({ of: shown, correctionAddress }: { of: Shown; correctionAddress?: string }) {
   const { facts, sections } = shown.view;
@@ -16,13 +19,13 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
       {sections.map(({ key, title, is_folded, entries }) => (
         <section key={key} data-section={key} class={key === "allergies" ? "prominent" : ""}>
           {is_folded ? (
-            <Details summary={say("counted", { title, n: entries.length })}>
-              <Entries of={entries} />
+            <Details summary={<FoldedTitle title={title} lines={entries} />}>
+              <Entries of={entries} areResults={resultSections.includes(key)} />
             </Details>
           ) : (
             <>
               <h2>{title}</h2>
-              <Entries of={entries} />
+              <Entries of={entries} areResults={resultSections.includes(key)} />
             </>
           )}
         </section>
@@ -42,11 +45,17 @@ export function runsOf(entries: readonly ViewEntry[]): ViewEntry[][] {
   return runs;
 }
 
-function Entries({ of: entries }: { of: readonly ViewEntry[] }) {
-  return <>{runsOf(entries).map((run) => (run[0]?.value ? <Results of={run} /> : <EntryList of={run} />))}</>;
+interface EntriesInput {
+  of: readonly ViewEntry[];
+  areResults: boolean;
 }
 
-function EntryList({ of: entries }: { of: readonly ViewEntry[] }) {
+function Entries({ of: entries, areResults }: EntriesInput) {
+  if (!areResults) return entries.length > 0 ? <EntryList of={entries} areResults={false} /> : null;
+  return <>{runsOf(entries).map((run) => (run[0]?.value ? <Results of={run} /> : <EntryList of={run} areResults />))}</>;
+}
+
+function EntryList({ of: entries, areResults }: EntriesInput) {
   return (
     <ul class="entries">
       {entries.map((entry) => (
@@ -54,20 +63,23 @@ function EntryList({ of: entries }: { of: readonly ViewEntry[] }) {
           <p>
             <bdi class="headline">{entry.headline}</bdi>
             <Labels of={entry} />
-            <span class="hint">{entry.when || entry.date}</span>
+            <span class="hint">
+              {entry.range && <>{tell("range_is", { range: entry.range })} · </>}
+              {entry.when || entry.date}
+            </span>
           </p>
-          <EntryDetails of={entry} />
+          <EntryDetails of={entry} isResult={areResults} />
         </li>
       ))}
     </ul>
   );
 }
 
-function EntryDetails({ of: entry }: { of: ViewEntry }) {
+function EntryDetails({ of: entry, isResult }: { of: ViewEntry; isResult: boolean }) {
   return (
     <Guard>
       <LineDetails of={entry} />
-      <Entries of={entry.parts} />
+      <Entries of={entry.parts} areResults={isResult} />
       {entry.attachments.map((file) => (
         <AttachmentView of={file} />
       ))}
@@ -106,7 +118,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
           {(hasDetails(result) || result.parts.length + result.attachments.length > 0) && (
             <tr>
               <td class="details" colSpan={hasRange ? 3 : 2}>
-                <EntryDetails of={result} />
+                <EntryDetails of={result} isResult />
               </td>
             </tr>
           )}

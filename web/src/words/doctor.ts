@@ -219,6 +219,7 @@ export const { say, tell, table } = wordsOf({
   ],
   complete_summary: ["Add {n} unread {n|record|records} to the summary", "将 {n} 份未读病历纳入摘要"],
   ask_hospitals_again: ["Ask the hospitals again", "重新询问各医院"],
+  asked_again: ["The hospitals were last asked on {time}.", "上次询问各医院的时间：{time}。"],
   newer_than_index: ["recently added", "近期新增"],
   index_records: ["{n} {n|record|records}", "{n} 份病历"],
   other_records: ["{n} other {n|record|records}", "其他 {n} 份病历"],

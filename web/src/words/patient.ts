@@ -332,10 +332,6 @@ export const { say, tell, table } = wordsOf({
     "{hospital} has not confirmed this yet. Until it does, a doctor may still see it in an emergency.",
     "{hospital} 尚未确认。确认之前，医生在急诊时仍可能看到。",
   ],
-  preview_has_excluded: [
-    "This preview includes the records that you have hidden. A doctor's summary leaves them out.",
-    "此预览包含您隐藏的病历，医生看到的摘要不包含这些内容。",
-  ],
 
   // Safety.
   safety_title: ["So that nothing is lost", "以防丢失"],

@@ -1,0 +1,106 @@
+// The strip at the top of a chart: allergies, urgent sections and every other dangerous line, each in a few words.
+import { Guard } from "../parts/index.ts";
+import { say } from "../words/records.ts";
+import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
+import { Labels } from "./line.tsx";
+
+interface Group {
+  section: ChartSection;
+  items: { line: Line; index: number }[]; // `index` is the line's position in its section
+}
+
+const isAllergies = (section: ChartSection) => section.key === "allergies";
+
+// Returns the allergies first, even if there are none. A line that the chart repeats in a later section appears once.
+function groupsOf(chart: Chart): Group[] {
+  const seen = new Set<string>();
+  const identity = (line: Line) => `${line.record} ${line.text}`;
+  return [...chart.sections.filter(isAllergies), ...chart.sections.filter((one) => !isAllergies(one))]
+    .map((section) => {
+      const takesAll = isAllergies(section) || section.rank === "urgent";
+      const items = linesOf(chart, section)
+        .map((line, index) => ({ line, index }))
+        .filter(({ line }) => takesAll || (line.tone === "danger" && !seen.has(identity(line))));
+      for (const { line } of items) seen.add(identity(line));
+      return { section, items };
+    })
+    .filter(({ section, items }) => items.length > 0 || isAllergies(section));
+}
+
+interface Input {
+  of: Chart;
+  sourceAddress: (record: string) => string;
+  reveal: (section: string, index: number) => void; // scrolls to a line of the chart
+}
+
+export function Glance({ of: chart, sourceAddress, reveal }: Input) {
+  const groups = groupsOf(chart);
+  const isDangerous = groups.some(({ items }) => items.some(({ line }) => line.tone === "danger"));
+  return (
+    <div class={isDangerous ? "glance danger" : "glance"}>
+      <div>
+        <h2>{say("at_a_glance")}</h2>
+        {!chart.is_complete && <span class="label warning">{say("may_be_incomplete")}</span>}
+      </div>
+      {groups.map(({ section, items }) => (
+        <p key={section.key}>
+          <strong>{section.title}</strong> {items.length === 0 && emptyTextOf(chart, section)}
+          {items.map(({ line, index }, position) => (
+            <Guard key={index}>
+              {position > 0 && " · "}
+              <a
+                class={line.tone}
+                href={sourceAddress(line.record)}
+                onClick={(event) => {
+                  event.preventDefault(); // the address's fragment belongs to the router, so it cannot name a line
+                  reveal(section.key, index);
+                }}
+              >
+                {isAllergies(section) ? <Allergy of={line} /> : <Headline of={line} isDated={section.rank !== "urgent"} />}
+              </a>
+            </Guard>
+          ))}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+// A name is enough for most allergies. What may be a denial, or has its meaning in a note, is given as the whole sentence.
+function Allergy({ of: line }: { of: Line }) {
+  const mayBeDenial = line.tone === "" || (line.tone !== "danger" && line.warnings.length > 0);
+  if (mayBeDenial || line.notes.some((note) => line.text.includes(note))) return <bdi>{line.text}</bdi>;
+  return (
+    <>
+      <bdi>{line.name}</bdi>
+      <WarningMark of={line} />
+    </>
+  );
+}
+
+// A critical result can be years old, so it has its day.
+function Headline({ of: line, isDated }: { of: Line; isDated: boolean }) {
+  return (
+    <>
+      <bdi>{line.headline}</bdi>
+      <Labels of={line} />
+      {isDated && line.date && (
+        <>
+          {" "}
+          <small>{line.date.slice(0, 10)}</small>
+        </>
+      )}
+      <WarningMark of={line} />
+    </>
+  );
+}
+
+function WarningMark({ of: line }: { of: Line }) {
+  if (line.warnings.length === 0) return null;
+  return (
+    <>
+      {" "}
+      <span class="label warning">{say("see_warning")}</span>
+    </>
+  );
+}
