@@ -93,7 +93,7 @@ async function main() {
   await net.of('dr-chen', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), '--emr', net.path('note.emr'));
   const before = await enrol('pat-a', [first]);
   expect(before.version === 2, shown(before));
-  await isOnMed('pat-a', before, 1);
+  await isOnMed('pat-a', before, 2);  // the record, and its hospital
   const cases = [await opens('dr-chen', 'pat-a', [first], 0)];
   expect(!(await net.of('pat-a', 'patient', 'status')).enrol_again, 'she is asked before the hand-over');
 
@@ -104,7 +104,7 @@ async function main() {
 
   const [again, fingers] = await Promise.all([enrol('pat-a', [eye]), enrol('pat-b', [thumb, finger])]);
   expect(again.version === 3 && shown(again.holders) === shown(hospitals), shown(again));
-  await Promise.all([isOnMed('pat-a', again, 1), isOnMed('pat-b', fingers, 0)]);
+  await Promise.all([isOnMed('pat-a', again, 2), isOnMed('pat-b', fingers, 0)]);
   const after = await net.of('pat-a', 'patient', 'status');
   expect(after.guarded_together && !after.enrol_again && shown(after.hospitals) === '["h2"]', shown(after));
 

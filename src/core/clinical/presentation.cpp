@@ -79,7 +79,7 @@ Facts earlier_notes(const Formatter& format, const Chart& chart, const Line& lin
   Facts all;
   for (const std::size_t i : line.merged) {
     for (const std::string& note : chart.entries[i].notes) {
-      if (seen.insert(note).second) format.add(all, {"Earlier note", "较早的备注"}, note);
+      if (seen.insert(note).second) format.add(all, {"Note of another entry", "其他条目的备注"}, note);
     }
   }
   return all;

@@ -113,7 +113,7 @@ TEST(merging, keeps_the_worst_that_is_known_of_an_allergy) {
       chart_from({allergy("'code':{'text':'X'},'criticality':'high','reaction':[{'description':'Shock'}],'note':[{'text':'ICU'}]"),
                   allergy("'code':{'text':'X'},'criticality':'low'")});
   ASSERT_THAT(all_texts(chart), ElementsAre("allergies: X: Shock (dangerous, high risk)"));
-  EXPECT_THAT(ChartPresenter(chart).shown(chart.lines(Section::allergies)[0]).facts, ElementsAre(Fact{"Earlier note", "ICU"}));
+  EXPECT_THAT(ChartPresenter(chart).shown(chart.lines(Section::allergies)[0]).facts, ElementsAre(Fact{"Note of another entry", "ICU"}));
 }
 
 TEST(merging, shows_a_disagreement_as_a_conflict) {
