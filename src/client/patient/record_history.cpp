@@ -49,6 +49,14 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
   }
 }
 
+// Does the same, and reports a failure as a trouble. `is_known` is the hospital's answer to the probe.
+std::optional<std::uint64_t> try_comparing(Wallet& wallet, const Identity& hospital, const Result<bool>& is_known, Synced& synced) {
+  const auto accesses = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
+  if (accesses) return *accesses;
+  synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(accesses.error())}));
+  return std::nullopt;
+}
+
 void fetch_dispute_replies(Wallet& wallet, Synced& synced) {
   for (const pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
     if (!dispute.is_told || dispute.reply) continue;
@@ -75,12 +83,7 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     const auto is_known = wallet.hospitals().has_protocol_3(hospital);
     const bool is_older = is_known && !*is_known;  // its mail is all there is, and the chart says so
     has_asked = has_asked || !is_older;
-    std::optional<std::uint64_t> accesses;
-    if (!is_older) {
-      const auto compared = is_known ? compare_with(wallet, hospital, synced) : tl::unexpected(is_known.error());
-      if (compared) accesses = *compared;
-      if (!compared) synced.troubles.push_back(wallet.say(Phrase::history_not_asked, {short_name(hospital), wallet.say(compared.error())}));
-    }
+    const auto accesses = is_older ? std::nullopt : try_comparing(wallet, hospital, is_known, synced);
     roles::WriteSet step = wallet.step();
     pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     // Hospitals that only hold the keyslot write letters, too.
