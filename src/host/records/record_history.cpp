@@ -35,7 +35,7 @@ void RecordHistory::on(RecordCall call, roles::AccessRequest request, const Byte
   if (const auto committed = check_committed(context_.self(), *opening, *view); !committed) return context_.refuse(call, committed.error());
   const Identity patient = opening->scope.patient;
   const auto listing =
-      std::make_shared<Listing>(Listing{*std::move(opening), proof, *std::move(view), context_.visit_of(patient).value_or(nullptr)});
+      std::make_shared<Listing>(Listing{std::move(*opening), proof, *std::move(view), context_.visit_of(patient).value_or(nullptr)});
   const auto go_on = [this, call, listing](std::vector<Bytes32> slots) {
     listing->slots = std::move(slots);
     context_.work([this, listing](RecordContext::Worker& own) { return check(*listing, own.random); },

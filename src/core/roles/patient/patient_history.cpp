@@ -21,10 +21,11 @@ bool is_missed(const WriteSet& step, const Identity& hospital, const History::Re
 }
 
 // Says whether a subject is known to be another hospital, or a record that another one keeps.
-bool is_of_another(const WriteSet& step, const Identity& hospital, const Bytes32& subject) {
-  if (const auto name = step.get(records_by_hash, subject)) return !keeps_records_of(step, hospital, name->hospital);
-  return std::ranges::any_of(
-      visited(step), [&](const Identity& other) { return subject_of(other) == subject && !keeps_records_of(step, hospital, other); });
+bool is_of_another(const WriteSet& step, const Identity& keeper, const Bytes32& subject) {
+  if (const auto name = step.get(records_by_hash, subject)) return !keeps_records_of(step, keeper, name->hospital);
+  return std::ranges::any_of(visited(step), [&](const Identity& hospital) {
+    return subject_of(hospital) == subject && !keeps_records_of(step, keeper, hospital);
+  });
 }
 
 }  // namespace
