@@ -36,7 +36,7 @@ class RecordHistoryTest : public AccessWorld {
     return {sealed(asking.request()).request, roles::list_proof(token, asking.request())};
   }
   roles::EmergencyList list_of(const EmergencyRequester& asking, const Bytes32& slot) {
-    const Answer answer = get<Answer>(guest().identity(), list_request(asking, token_under(slot)));
+    const auto answer = get<Answer>(guest().identity(), list_request(asking, token_under(slot)));
     return decode<roles::EmergencyList>(asking.open_keyslot(guest().keys, answer).value().expose()).value();
   }
   static std::vector<TransactionHash> current_in(const roles::EmergencyList& list) {
