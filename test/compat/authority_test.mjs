@@ -111,7 +111,7 @@ async function enrolBiometrics(holders) {
   const [account] = (await net.of(patient, 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/);
   await until(`MED has the index of ${enrolled.slot}`, async () => {
     const index = await net.of(patient, 'light', 'index', '--account', account);
-    return index.slot === enrolled.slot && index.entries === 3; // two records, and the hospital
+    return index.slot === enrolled.slot && index.entries === 5; // two records, and the hospitals h1 to h3
   });
 }
 

@@ -199,11 +199,9 @@ async function main() {
   expect(waiting.votes_again >= restored.json.votes_again && waiting.publishes_again === restored.json.publishes_again, JSON.stringify(waiting));
   expect(waiting.patients === before.patients && waiting.records === before.records, JSON.stringify([before, waiting]));
 
-  // What h1 had told her there is forgotten, until she comes again.
+  // The letter that h1 had left there is lost. The wallet asks h1 itself, and misses nothing.
   const left = await placesOf('pat-b');
-  expect(left.includes(heard.place) && !left.includes(unheard.place), `the letter was not lost: ${left}`);
-  await net.of('pat-b', 'patient', 'visit', '--hospital', 'h1');
-  await learns('pat-b', unheard);
+  expect(left.includes(heard.place) && left.includes(unheard.place), `a record is missed: ${left}`);
 
   // While it waits it serves what it has, and takes what comes; numbers that it may have given are not given again.
   verified(await fetch(net, grant), 1);

@@ -235,6 +235,18 @@ std::vector<Entry> entries_of(const Resources& record, const Formatter& format, 
   return entries;
 }
 
+namespace {
+
+// A keyword is read by itself: it must not pass for something in force, and "Pregnancy status" says nothing without its value.
+Texts own_keywords(const Entry& entry) {
+  Texts all = entry.value.empty() ? entry.synonyms : Texts{entry.name + ": " + entry.value};
+  if (entry.status == Status::current || entry.labels.empty()) return all;
+  for (std::string& word : all) word.insert(0, "(" + entry.labels.front() + ") ");
+  return all;
+}
+
+}  // namespace
+
 Texts keywords_of(const std::vector<Entry>& entries) {
   constexpr std::size_t most_keywords = 64, longest_keyword = 64;
   Texts all;
@@ -244,12 +256,7 @@ Texts keywords_of(const std::vector<Entry>& entries) {
     for (const Entry& entry : entries) {
       const bool is_of_kind = entry.kind == kind || (kind == Kind::medicine && entry.type == "Medication" && entry.kind == Kind::other);
       if (!is_of_kind || entry.status >= Status::forbidden || entry.is_denial) continue;
-      // A keyword is read by itself, and must not pass for something in force.
-      const std::string state = entry.status == Status::current || entry.labels.empty() ? "" : "(" + entry.labels.front() + ") ";
-      // "Pregnancy status" says nothing without its value.
-      if (!entry.value.empty()) words.insert(shown_text(state + entry.name + ": " + entry.value, longest_keyword));
-      for (const std::string& word : entry.value.empty() ? entry.synonyms : Texts())
-        words.insert(shown_text(state + word, longest_keyword));
+      for (const std::string& word : own_keywords(entry)) words.insert(shown_text(word, longest_keyword));
     }
     for (const std::string& word : words) {
       if (all.size() < most_keywords && std::ranges::find(all, word) == all.end()) all.push_back(word);

@@ -329,7 +329,8 @@ class Merger {
     for (const Section section : {Section::alerts, Section::paused_medicines, Section::stopped_medicines}) {
       for (const Line& line : lines(section)) {
         const Entry& entry = at(line.entry);
-        if (entry.kind != Kind::medicine || !entry.is_named || !(is_ending(entry) || entry.status == Status::forbidden)) continue;
+        const bool speaks_against = is_ending(entry) || entry.status == Status::forbidden;
+        if (entry.kind != Kind::medicine || !entry.is_named || !speaks_against) continue;
         Group& known = endings[drug_word(entry.name)];
         if (known.size() < most_conflicts) known.push_back(line.entry);
       }
