@@ -1,5 +1,6 @@
 #include "client/consortium/member.h"
 
+#include "core/base/signed_part.h"
 #include "core/door/x509.h"
 
 namespace caduceus {
@@ -7,19 +8,12 @@ namespace {
 
 constexpr std::string_view purpose = "member";
 
-// Returns all of a member's public file but the signature.
-Bytes statement(const Member& member) {
-  Bytes bytes = encode(member);
-  bytes.resize(bytes.size() - encode(member.signature).size());
-  return bytes;
-}
-
 }  // namespace
 
 Trust trust_in(const sup::Authority& authority) { return {authority.certificate.value, encode(authority.parameters.signing)}; }
 
 void Member::sign(const SigningKey& key, Rng& rng) {
-  signature = caduceus::sign(authority.parameters.signing, key, purpose, statement(*this), rng);
+  signature = caduceus::sign(authority.parameters.signing, key, purpose, signed_part(*this), rng);
 }
 
 Checked<void> Member::check() const {
@@ -34,7 +28,7 @@ Checked<void> Member::check() const {
     TRY(const VerificationKey maker, door::maker_of(*read, encode(authority.parameters.signing)));
     if (maker.public_point != public_point) return reject(Reject::member_keys);
   }
-  TRY_VOID(verify(authority.parameters.signing, {identity, public_point}, purpose, statement(*this), signature));
+  TRY_VOID(verify(authority.parameters.signing, {identity, public_point}, purpose, signed_part(*this), signature));
   if (sealing) {
     if (sealing->identity != identity) return reject(Reject::member_keys);
     TRY_VOID(verify(*sealing));

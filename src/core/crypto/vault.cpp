@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/signed_part.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
 
@@ -25,13 +26,6 @@ SecretKey slot_key(const Keyslot& slot, std::span<const ByteView> extracted) {
   parts.emplace_back();  // Y
   parts.emplace_back(id);
   return derive_key(KeyHash::h6, "vault-key", std::span<const ByteView>(parts));
-}
-
-// Encodes what the patient signs: everything before the signature.
-Bytes signed_part(const Keyslot& slot) {
-  Bytes bytes = encode(slot);
-  bytes.resize(bytes.size() - encode(slot.signature).size());
-  return bytes;
 }
 
 SecretKey entry_key(const VaultKey& vault, const ByteArray<16>& id) {

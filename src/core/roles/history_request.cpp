@@ -4,18 +4,13 @@
 #include <chrono>
 
 #include "core/base/shown_text.h"
+#include "core/base/signed_part.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus::roles {
 namespace {
 
 constexpr std::string_view exclusion_purpose = "exclusion";
-
-Bytes chosen_part(const SetExclusion& request) {
-  Bytes bytes = encode(request);
-  bytes.resize(bytes.size() - encode(request.signature).size());
-  return bytes;
-}
 
 constexpr std::size_t most_keywords = 64;
 constexpr std::size_t longest_keyword = 64;
@@ -100,13 +95,13 @@ std::array<Bytes32, 3> subjects_of(const RecordTerms& record, const Identity& ke
 
 SetExclusion sign_exclusion(const G1& ppub, const SigningKey& patient, const Identity& hospital, const Exclusion& exclusion, Rng& rng) {
   SetExclusion request{patient.identity, hospital, exclusion, {}};
-  request.signature = sign(ppub, patient, exclusion_purpose, chosen_part(request), rng);
+  request.signature = sign(ppub, patient, exclusion_purpose, signed_part(request), rng);
   return request;
 }
 
 Checked<void> verify(const G1& ppub, const VerificationKey& patient, const SetExclusion& request) {
   if (request.patient != patient.identity) return reject(Reject::letter_parties);
-  return verify(ppub, patient, exclusion_purpose, chosen_part(request), request.signature);
+  return verify(ppub, patient, exclusion_purpose, signed_part(request), request.signature);
 }
 
 }  // namespace caduceus::roles

@@ -2,6 +2,7 @@
 #include "core/roles/letter.h"
 
 #include "core/base/check.h"
+#include "core/base/signed_part.h"
 #include "core/crypto/aead.h"
 
 namespace caduceus::roles {
@@ -17,14 +18,6 @@ Bytes statement(const Card& card) {
 
 constexpr std::string_view letter_use = "letter";
 constexpr std::string_view erasure_purpose = "erasure";
-
-// All but the signature, which stands last.
-template <class T>
-Bytes letter_statement(const T& signed_one) {
-  Bytes bytes = encode(signed_one);
-  bytes.resize(bytes.size() - encode(signed_one.signature).size());
-  return bytes;
-}
 
 Bytes grant_parties(const Identity& patient, const Identity& doctor) { return encode(std::pair(patient, doctor)); }
 
@@ -59,18 +52,18 @@ Checked<GrantContent> open_grant(const Identity& patient, const Identity& doctor
 ErasureReceipt sign_erasure(const G1& ppub, const SigningKey& hospital, const TransactionHash& htxm, Time now, std::string_view reason,
                             Rng& rng) {
   ErasureReceipt receipt{hospital.identity, htxm, now, {std::string(reason)}, {}};
-  receipt.signature = sign(ppub, hospital, erasure_purpose, letter_statement(receipt), rng);
+  receipt.signature = sign(ppub, hospital, erasure_purpose, signed_part(receipt), rng);
   return receipt;
 }
 
 Checked<void> verify(const G1& ppub, const VerificationKey& hospital, const ErasureReceipt& receipt) {
   if (receipt.hospital != hospital.identity) return reject(Reject::letter_parties);
-  return verify(ppub, hospital, erasure_purpose, letter_statement(receipt), receipt.signature);
+  return verify(ppub, hospital, erasure_purpose, signed_part(receipt), receipt.signature);
 }
 
 Envelope write_letter(const G1& ppub, const SigningKey& from, const Party& to, LetterContent content, Time now, Rng& rng) {
   Letter letter{from.identity, to.key.identity, now, std::move(content), {}};
-  letter.signature = sign(ppub, from, letter_use, letter_statement(letter), rng);
+  letter.signature = sign(ppub, from, letter_use, signed_part(letter), rng);
   return {letter.to, seal_to(letter.to, to.sealing, letter_use, encode(letter), rng)};
 }
 
@@ -83,7 +76,7 @@ Checked<Letter> open_letter(const SealingKey& self, const Envelope& envelope) {
 
 Checked<void> verify(const G1& ppub, const VerificationKey& from, const Letter& letter) {
   if (letter.from != from.identity) return reject(Reject::letter_parties);
-  return verify(ppub, from, letter_use, letter_statement(letter), letter.signature);
+  return verify(ppub, from, letter_use, signed_part(letter), letter.signature);
 }
 
 }  // namespace caduceus::roles

@@ -1,5 +1,6 @@
 #include "core/roles/record_request.h"
 
+#include "core/base/signed_part.h"
 #include "core/crypto/hash.h"
 
 namespace caduceus::roles {
@@ -7,14 +8,6 @@ namespace {
 
 constexpr std::string_view revocation_purpose = "revoke-grant";
 constexpr std::string_view retirement_purpose = "retire-tokens";
-
-// What stands before the signature.
-template <class T>
-Bytes without_signature(const T& signed_one) {
-  Bytes bytes = encode(signed_one);
-  bytes.resize(bytes.size() - encode(signed_one.signature).size());
-  return bytes;
-}
 
 }  // namespace
 
@@ -25,24 +18,24 @@ SecretKey own_record_key(const AgreedKeys& keys, const AskOwn& asked) {
 RevokeGrant sign_revocation(const G1& ppub, const SigningKey& patient, const Identity& hospital, const Bytes32& policy, Time now,
                             Rng& rng) {
   RevokeGrant revocation{patient.identity, hospital, policy, now, {}};
-  revocation.signature = sign(ppub, patient, revocation_purpose, without_signature(revocation), rng);
+  revocation.signature = sign(ppub, patient, revocation_purpose, signed_part(revocation), rng);
   return revocation;
 }
 
 Checked<void> verify(const G1& ppub, const VerificationKey& patient, const RevokeGrant& revocation) {
   if (revocation.patient != patient.identity) return reject(Reject::letter_parties);
-  return verify(ppub, patient, revocation_purpose, without_signature(revocation), revocation.signature);
+  return verify(ppub, patient, revocation_purpose, signed_part(revocation), revocation.signature);
 }
 
 RetireTokens sign_retirement(const G1& ppub, const SigningKey& patient, const Identity& hospital, const Bytes32& slot, Time now, Rng& rng) {
   RetireTokens retirement{patient.identity, hospital, slot, now, {}};
-  retirement.signature = sign(ppub, patient, retirement_purpose, without_signature(retirement), rng);
+  retirement.signature = sign(ppub, patient, retirement_purpose, signed_part(retirement), rng);
   return retirement;
 }
 
 Checked<void> verify(const G1& ppub, const VerificationKey& patient, const RetireTokens& retirement) {
   if (retirement.patient != patient.identity) return reject(Reject::letter_parties);
-  return verify(ppub, patient, retirement_purpose, without_signature(retirement), retirement.signature);
+  return verify(ppub, patient, retirement_purpose, signed_part(retirement), retirement.signature);
 }
 
 std::optional<RecordRequest> for_protocol_1(RecordRequest request) {

@@ -1,28 +1,24 @@
 #include "core/roles/record_status.h"
 
+#include "core/base/signed_part.h"
+
 namespace caduceus::roles {
 namespace {
 
 constexpr std::string_view status_purpose = "status";
-
-Bytes stated_part(const SignedStatuses& statuses) {
-  Bytes bytes = encode(statuses);
-  bytes.resize(bytes.size() - encode(statuses.signature).size());
-  return bytes;
-}
 
 }  // namespace
 
 SignedStatuses sign_statuses(const G1& ppub, const SigningKey& hospital, const Identity& patient, std::vector<StatedStatus> records,
                              Time now, Rng& rng) {
   SignedStatuses statuses{hospital.identity, patient, now, {std::move(records)}, {}};
-  statuses.signature = sign(ppub, hospital, status_purpose, stated_part(statuses), rng);
+  statuses.signature = sign(ppub, hospital, status_purpose, signed_part(statuses), rng);
   return statuses;
 }
 
 Checked<void> verify(const G1& ppub, const VerificationKey& hospital, const SignedStatuses& statuses) {
   if (statuses.hospital != hospital.identity) return reject(Reject::letter_parties);
-  return verify(ppub, hospital, status_purpose, stated_part(statuses), statuses.signature);
+  return verify(ppub, hospital, status_purpose, signed_part(statuses), statuses.signature);
 }
 
 void Revisions::add(const TransactionHash& later, const TransactionHash& earlier, bool withdraws) {
