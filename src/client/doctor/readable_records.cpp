@@ -57,11 +57,12 @@ class Shelf {
 
   void add_emergencies() {
     const Time first(terms_.now.value() - std::min(terms_.now.value(), roles::case_life));
+    std::map<Key, std::string> titles = titles_in_cases();
     for (const auto& [when, access] : roles::accesses_since(view_, first)) {
       if (access.kind != roles::AccessKind::emergency || !terms_.token.is_for(access.patient)) continue;
       for (const roles::FetchedFile& file : access.files.items) {
         ReadableRecord& record = at({access.patient, access.hospital, file.place}, when);
-        if (record.title.empty()) record.title = title_in_case(access.patient, access.hospital, file.place);
+        if (record.title.empty()) record.title = titles[{access.patient, access.hospital, file.place}];
         // The newest copy is the one that a web app has just fetched, and can show.
         if (std::error_code ignored; record.fetched && std::filesystem::exists(file.file.value, ignored)) record.file.clear();
         take_file(record, file);
@@ -160,15 +161,14 @@ class Shelf {
     record.htxm = file.htxm;
   }
 
-  [[nodiscard]] std::string title_in_case(const Identity& patient, const Identity& hospital, const RecordPlace& place) const {
-    std::string title;
+  [[nodiscard]] std::map<Key, std::string> titles_in_cases() const {
+    std::map<Key, std::string> all;
     view_.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, const roles::EmergencyCase& one) {
-      for (const IndexEntry& entry : one.entries.items) {
-        if (one.patient == patient && entry.hospital == hospital && entry.place == place) title = roles::title_of(entry);
-      }
-      return title.empty();
+      if (!terms_.token.is_for(one.patient)) return true;
+      for (const IndexEntry& entry : one.entries.items) all.emplace(Key{one.patient, entry.hospital, entry.place}, roles::title_of(entry));
+      return true;
     });
-    return title;
+    return all;
   }
 
   const roles::WriteSet& view_;
