@@ -24,7 +24,7 @@ function(stories_of slice)
     caduceus_check(e2e.${story} SLICE ${slice} ALONE COMMAND ${NODE} ${here}/${story}_test.mjs ${CMAKE_BINARY_DIR})
   endforeach()
 endfunction()
-stories_of(commands bad_input chart confirmation devnet index large_record reading recovery start try writing)
+stories_of(commands bad_input chart confirmation devnet identity index large_record reading recovery start try writing)
 stories_of(web door house wallet)
 stories_of(custody enrolment hand_over members vault)
 
