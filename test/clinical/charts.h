@@ -28,13 +28,7 @@ inline std::string file_text(const std::filesystem::path& path) {
 }
 
 // Returns the input whose file name begins so: "a01", "retry.2".
-inline std::string input(std::string_view name) {
-  for (const auto& file : std::filesystem::directory_iterator(CADUCEUS_CLINICAL)) {
-    if (file.path().filename().string().starts_with(name)) return file_text(file.path());
-  }
-  ADD_FAILURE() << "no input is named " << name;
-  return {};
-}
+std::string input(std::string_view name);
 
 // Returns JSON for a text that has ' in place of ".
 inline std::string quoted_json(std::string text) {

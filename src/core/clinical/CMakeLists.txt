@@ -11,5 +11,6 @@ caduceus_library(clinical
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
+          ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp
   USES clinical
   DEFINES CADUCEUS_CLINICAL="${CMAKE_SOURCE_DIR}/test/clinical")
