@@ -15,6 +15,7 @@
 
 #include "host/store/batch_number.h"
 #include "host/store/durable_file.h"
+#include "host/store/manifest_check.h"
 
 namespace caduceus::store {
 namespace {
@@ -269,6 +270,7 @@ std::vector<rocksdb::ColumnFamilyDescriptor> descriptors(std::span<const std::st
 // Opens the database of a store that was there before. Checks every byte of its tables, and changes no file.
 Result<Database> open_to_look(const std::filesystem::path& folder, std::span<const std::string_view> columns) {
   const std::string path = folder / "rocksdb";
+  TRY_VOID(check_manifest(path));
   std::vector<std::string> found;
   auto status = rocksdb::DB::ListColumnFamilies(database_options(), path, &found);
   if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));

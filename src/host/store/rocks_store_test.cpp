@@ -205,6 +205,20 @@ TEST_F(rocks_store, a_changed_byte_in_any_file_is_refused_or_does_not_matter) {
   EXPECT_GT(refused[".sst"], 0U);
 }
 
+TEST_F(rocks_store, a_longer_length_of_any_record_of_the_manifest_is_refused) {
+  const auto files = in_tables(folder, rng);
+  const auto& [name, bytes] = *std::ranges::find_if(files, [](const auto& one) { return one.first.starts_with("rocksdb/MANIFEST-"); });
+  std::size_t records = 0;
+  for (std::size_t at = 0; at < bytes.size(); ++records) {
+    Files damaged = files;
+    damaged[name][at + 5] ^= 32;
+    write_files(folder, damaged);
+    EXPECT_TRUE(refusal().ends_with("has a wrong length")) << "at " << at << ": " << refusal();
+    at += 7U + static_cast<unsigned char>(bytes[at + 4]) + 256U * static_cast<unsigned char>(bytes[at + 5]);
+  }
+  EXPECT_GT(records, 3U);
+}
+
 TEST_F(rocks_store, a_damaged_table_is_refused_on_opening) {
   const auto files = in_tables(folder, rng);
   for (const auto& [name, bytes] : files) {
