@@ -64,10 +64,12 @@ class SupWorld {
   [[nodiscard]] Dispute dispute(const Patient& patient, const TransactionHash& htxu, Time ts);
   [[nodiscard]] DisputeAnswer answer(const Member& hospital, const TransactionHash& dispute, Time ts);
 
+  // Issues keys, also for an identity that has some: whoever holds the master secrets can.
+  Member enrol(const Identity& identity, const Identity& hospital);
+
   SeededRng rng;
 
  private:
-  Member enrol(const Identity& identity, const Identity& hospital);
   [[nodiscard]] const Member& hospital_of(const Member& doctor) const;
 
   MasterSecrets secrets_;

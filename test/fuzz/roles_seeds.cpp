@@ -130,8 +130,8 @@ void add_record_responses(const Corpus& corpus, Seeds& seeds) {
   opening.previous = {1};
   opening.request = seeds.s.opening.requester.request();
   corpus.add_value("log_entry", opening, "valid_opening");
-  corpus.add_value("access_request", roles::AccessRequest(entry.request), "valid_consented");
-  corpus.add_value("access_request", roles::AccessRequest(opening.request), "valid_emergency");
+  corpus.add_value("access_request", roles::request_of(entry.request).value(), "valid_consented");
+  corpus.add_value("access_request", roles::request_of(opening.request).value(), "valid_emergency");
 }
 
 void add_letters(const Corpus& corpus, Seeds& seeds) {

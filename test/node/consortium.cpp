@@ -2,6 +2,9 @@
 
 #include <chrono>
 
+#include "core/crypto/hash.h"
+#include "core/door/x509.h"
+
 namespace caduceus {
 namespace {
 
@@ -33,7 +36,7 @@ Consortium::Consortium(std::uint64_t seed, std::size_t hospitals, std::size_t do
 }
 
 TlsCredentials Consortium::credentials(const Identity& identity) const {
-  SecretBytes key = make_tls_key();
+  SecretBytes key = door::private_key(SecretKey(sha256(encode(identity))));
   const auto request = certificate_request(key);
   CHECK(request.has_value());
   auto certificate = issue_certificate(authority, *request, identity, validity);

@@ -10,7 +10,7 @@ namespace caduceus {
 struct Consortium {
   Consortium(std::uint64_t seed, std::size_t hospitals, std::size_t doctors_each = 1, sup::Timing timing = sup::devnet_timing);
 
-  // From an hour ago for a day.
+  // From an hour ago for a day. An identity always gets the same key.
   [[nodiscard]] TlsCredentials credentials(const Identity& identity) const;
 
   [[nodiscard]] BlsKey key(std::size_t place) const { return {keys[place].secret.copy(), keys[place].public_key}; }

@@ -130,6 +130,12 @@ class RecordsWorld : public testing::Test {
     }
     return client->second;
   }
+  // From now on this name calls with these credentials.
+  void call_as(const Identity& who, TlsCredentials credentials) {
+    clients_.erase(who);
+    const ClientOptions options{records_port(), std::move(credentials), Subject(hospital().identity()), roles::most_record_response};
+    clients_.emplace(who, Client::connect(options, patience).value());
+  }
   [[nodiscard]] roles::RecordResponse ask(const Identity& who, roles::RecordRequest request) {
     const auto frame = frame_of(Channel::request, roles::NumberedRequest{7, std::move(request)});
     const auto answer = client_of(who).call(*frame, patience);

@@ -236,7 +236,7 @@ void RolesChecker::audit_log(const HospitalNode& hospital, const WriteSet& table
   tables.for_each_under(log_entries, {}, [&](std::uint64_t /*number*/, const LogEntry& entry) {
     if (!follows(head, entry)) fail("the log of " + to_string(hospital.identity()) + " is no chain");
     head = {entry.number, entry_hash(entry)};
-    if (!logged.insert(hash_of_request(entry.request)).second) fail("a request stands twice in the log");
+    if (!logged.insert(hash_of_request(request_of(entry.request).value())).second) fail("a request stands twice in the log");
     if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
       ++uses[{entry.patient, policy_hash(consented->policy)}];
     } else {
@@ -306,7 +306,7 @@ void RolesChecker::look_at(const PatientNode& patient, const HospitalNode& hospi
   const WriteSet tables = patient.disk().step();
   std::set<Bytes32> told;
   tables.for_each_under(patient::log_letters, {}, [&](const auto& place, const SignedLogEntry& entry) {
-    if (place.first == hospital.identity()) told.insert(hash_of_request(entry.entry.request));
+    if (place.first == hospital.identity()) told.insert(hash_of_request(request_of(entry.entry.request).value()));
     return true;
   });
   for (const auto& [id, one] : acknowledged_[hospital.identity()].answered) {

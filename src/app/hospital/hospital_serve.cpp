@@ -204,6 +204,9 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const auto admits = [&server = *records](const Caller& caller) { return server.admits(caller); };
   listeners.push_back(
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
+  for (ServedPort& port : listeners) {
+    port.options.accepts_key = [&](const Identity& who, const CallerKey& key) { return may_be_genuine(chains.sup(), self, who, key); };
+  }
   std::vector<Shown> shown = shown_of_node(options, self, ports, *node);
   shown.push_back({"mining", options.say(Phrase::mining), config.mines});
   shown.push_back({"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())});

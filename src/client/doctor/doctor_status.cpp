@@ -116,6 +116,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 
 Result<Report> sync_round(DoctorSession& session) {
   TRY(const std::size_t letters, session.collect());
+  session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
   const std::vector<std::string> troubles = refresh_old_statuses(session);
   const roles::WriteSet view = session.step();

@@ -23,11 +23,13 @@ class Chains {
   explicit Chains(Language language) : language_(language) {}
 
   [[nodiscard]] Result<void> look(const roles::LogEntry& entry) {
-    const bool follows = roles::follows(head_, entry) && roles::follows_of_patient(patients_[entry.patient], entry);
+    const auto asked = roles::request_of(entry.request);
+    const bool follows = roles::follows(head_, entry) && (!asked || roles::follows_of_patient(patients_[entry.patient], entry));
     if (!follows) return failure(say(language_, Phrase::entry_is_missing));
     head_ = {entry.number, roles::entry_hash(entry)};
+    if (!asked) return {};
     patients_[entry.patient] = {entry.of_patient, head_.hash};
-    const Bytes32 request = std::visit([](const auto& one) { return request_hash(one); }, entry.request);
+    const Bytes32 request = std::visit([](const auto& one) { return request_hash(one); }, *asked);
     const auto [first, is_new] = requests_.emplace(request, entry.number);
     if (!is_new) return failure(say(language_, Phrase::entry_is_repeated, {std::to_string(first->second)}));
     return {};
@@ -102,6 +104,11 @@ class Audit {
     return look_at_licence(request.licence, entry.time);
   }
 
+  [[nodiscard]] Result<void> look(const roles::LogEntry& /*entry*/, const roles::HandedOver& /*record*/) {
+    ++audited_.handed_over;
+    return {};
+  }
+
   const sup::Genesis& genesis_;
   const Identity& hospital_;
   SupReader& sup_;
@@ -122,6 +129,7 @@ struct LogInput {
 };
 
 std::vector<std::string> places_of(const roles::LogEntry& entry) {
+  if (const auto* const handed = std::get_if<roles::HandedOver>(&entry.request)) return {place_name(handed->place)};
   const auto* const consented = std::get_if<GrantRequest>(&entry.request);
   const auto& places = consented != nullptr ? consented->records.items : std::get<EmergencyRequest>(entry.request).scope.records.items;
   std::vector<std::string> records;
@@ -131,9 +139,12 @@ std::vector<std::string> places_of(const roles::LogEntry& entry) {
 }
 
 std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
-  const std::string doctor = plain_name(roles::doctor_of(entry.request)), patient = plain_name(entry.patient);
+  const std::string patient = plain_name(entry.patient);
   std::string records;
   for (const std::string& place : places_of(entry)) records += (records.empty() ? "" : ", ") + place;
+  const auto asked = roles::request_of(entry.request);
+  if (!asked) return desk.say(Phrase::desk_handed_over, {patient, records});
+  const std::string doctor = plain_name(roles::doctor_of(*asked));
   if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
     return desk.say(Phrase::desk_with_consent, {doctor, patient, records, one_line(consented->policy.purpose.value)});
   }
@@ -142,16 +153,20 @@ std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
 }
 
 nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence) {
+  const auto asked = roles::request_of(entry.request);
   nlohmann::json json{{"number", entry.number},
                       {"time", entry.time.value()},
                       {"patient", to_string(entry.patient)},
-                      {"doctor", to_string(roles::doctor_of(entry.request))},
+                      {"doctor", asked ? to_string(roles::doctor_of(*asked)) : ""},
                       {"records", places_of(entry)},
                       {"sentence", sentence}};
   if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
     json["kind"] = "consented";
     json["purpose"] = consented->policy.purpose.value;
     json["grant"] = to_hex(consented->policy.id);
+  } else if (const auto* handed = std::get_if<roles::HandedOver>(&entry.request)) {
+    json["kind"] = "handed_over";
+    json["htxm"] = to_hex(handed->htxm);
   } else {
     const auto& emergency = std::get<EmergencyRequest>(entry.request);
     json["kind"] = emergency.kind == EmergencyKind::open ? "opened" : "read";
@@ -167,7 +182,8 @@ Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
                 {"", "", desk.say(Phrase::log_is_well)},
                 {"entries", desk.say(Phrase::entries_of_log), entries.size()},
                 {"consented", desk.say(Phrase::given_with_consent), audited.consented},
-                {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies}};
+                {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies},
+                {"handed_over", audited.handed_over == 0 ? "" : desk.say(Phrase::given_to_successor), audited.handed_over}};
 }
 
 Result<Report> log(Desk& desk, const LogInput& input) {

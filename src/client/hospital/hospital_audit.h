@@ -12,6 +12,7 @@ namespace caduceus {
 struct Audited {
   std::uint64_t consented = 0;
   std::uint64_t emergencies = 0;
+  std::uint64_t handed_over = 0;
 };
 
 // What shows without SUP, of all entries from the first on: none was left out, and no request stands among them twice,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/door/x509.h"
 
 namespace caduceus {
 namespace {
@@ -30,6 +31,17 @@ Result<void> NodeClient::connect_to_first() {
   TlsCredentials self = self_.copy();
   TRY(client_, Client::connect({node.address, std::move(self), Subject(node.identity), answer_limit_}, connecting));
   return {};
+}
+
+void NodeClient::move_on() {
+  if (nodes_.size() > 1) prefer(Identity(nodes_[1].identity));
+}
+
+void NodeClient::prefer(const Identity& node) {
+  const auto found = std::ranges::find(nodes_.begin() + 1, nodes_.end(), node, &PeerAddress::identity);
+  if (found == nodes_.end()) return;
+  client_.reset();
+  std::ranges::rotate(nodes_, found);
 }
 
 Result<unsigned> NodeClient::protocol() {
@@ -64,9 +76,8 @@ Result<void> NodeClient::exchange(const Frame& request, std::chrono::millisecond
     const auto done = exchange_with_first(request, patience, take);
     if (done) return done;
     troubles = troubles ? Failure("{0}\n  {1}", {*troubles, done.error()}) : done.error();
-    // The next one comes first from now on.
     client_.reset();
-    std::ranges::rotate(nodes_, nodes_.begin() + 1);
+    move_on();
   }
   return failure("no node answered:\n  {0}", {*troubles});
 }
@@ -88,6 +99,12 @@ Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
   TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
   if (std::holds_alternative<roles::ProtocolNumber>(response)) upgraded_.insert(hospital);
   return upgraded_.contains(hospital);
+}
+
+void RecordsClient::bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng) {
+  if (bound_.contains(hospital) || !has_protocol_3(hospital).value_or(false)) return;
+  // Its validity is over, so that the proof is no further certificate.
+  if (ask<roles::Done>(hospital, roles::BindKey{{own_certificate(self_.key, ppub, member, {}, rng)}})) bound_.insert(hospital);
 }
 
 Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {

@@ -66,6 +66,11 @@ class NodeClient {
   [[nodiscard]] Result<unsigned> protocol();
   // The address of the first one: of whoever answered last.
   [[nodiscard]] const std::string& asked() const { return nodes_.front().address; }
+  [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+  // Makes the next node the first one.
+  void move_on();
+  // Makes this node the first one, if it is among them.
+  void prefer(const Identity& node);
 
  private:
   using Take = std::function<bool(ByteView answer)>;
@@ -106,6 +111,10 @@ class RecordsClient {
   // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
   [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
 
+  // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
+  // is down, or of an earlier release, is told the next time.
+  void bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng);
+
   // Makes a failure of a response that is not the wanted one: the hospital refused, or answered something else.
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
 
@@ -116,6 +125,7 @@ class RecordsClient {
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
   std::set<Identity> upgraded_;  // hospitals that are known to have protocol 3
+  std::set<Identity> bound_;  // that know the member's key
 };
 
 }  // namespace caduceus

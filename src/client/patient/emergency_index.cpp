@@ -113,8 +113,11 @@ Result<void> pass_over_entries(Wallet& wallet) {
 }
 
 // Finds out which hospitals of these records may run release 0.1.0, which takes tokens of no keyslot (R20). One that
-// does not answer may: every hospital takes the older tokens until it has said otherwise.
+// does not answer may: every hospital takes the older tokens until it has said otherwise. None can after the hand-over.
 std::set<Identity> older_hospitals(Wallet& wallet, std::span<const pat::HeldRecord> missing, std::span<const pat::HeldRecord> written) {
+  if (missing.empty() && written.empty()) return {};
+  look_for_custody(wallet);
+  if (pat::has_matching_slot(wallet.step()) || pat::should_enrol_again(wallet.step())) return {};
   std::set<Identity> all;
   for (const pat::HeldRecord& record : missing) all.insert(record.name().hospital);
   for (const pat::HeldRecord& record : written) all.insert(record.name().hospital);

@@ -63,6 +63,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
     if (after > 0) TRY_VOID(wallet.hospitals().ask<Done>(card.relay, Discard{after}));
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
     if (mail.is_all || mail.envelopes.items.empty()) {
+      wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
       WriteSet read = wallet.step();
       read.put(pat::mail_read_at, Byte{0}, wall_clock());
       return wallet.commit(read);

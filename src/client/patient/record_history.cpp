@@ -29,6 +29,7 @@ Result<bool> fetch_missed(Wallet& wallet, const Identity& hospital, const roles:
 
 // Returns how many entries the hospital's access log has of the patient.
 Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Synced& synced) {
+  wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
   bool has_all = true;
   for (roles::AskHistory ask{pat::cursor_at(wallet.step(), hospital).after};;) {
     TRY(const roles::History page, wallet.hospitals().ask<roles::History>(hospital, ask));

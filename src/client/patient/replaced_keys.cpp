@@ -6,8 +6,11 @@ namespace {
 
 // Both names give the order, the new one first. Returns false if the old one has nothing at this hospital.
 Result<bool> give_order(Wallet& old, Wallet& wallet, const Identity& hospital) {
-  const roles::Readmit order{wallet.self().identity(), old.self().identity(), {std::string(roles::own_order)}};
+  roles::Readmit order{wallet.self().identity(), old.self().identity(), {std::string(roles::own_order)}};
   TRY_VOID(wallet.hospitals().ask<roles::Done>(hospital, order));
+  TRY(const bool knows_signature, old.hospitals().has_protocol_3(hospital));
+  if (knows_signature)
+    order.signature = {roles::sign_replacement(old.self().ppub, old.self().keys.signing, hospital, order.patient, old.rng())};
   TRY(const auto answer, old.hospitals().try_ask<roles::Done>(hospital, order));
   const auto* const refusal = std::get_if<Refusal>(&answer);
   if (refusal == nullptr) return true;

@@ -126,6 +126,8 @@
   X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}", "{0} 经患者 {1} 同意查看了病历 {2}，用途：{3}")                                                                           \
   X(desk_opened, "{0} opened the emergency index of {1}", "{0} 在急诊中打开了患者 {1} 的急诊目录")                                                                                              \
   X(desk_read, "{0} read {2} of {1} in an emergency", "{0} 在急诊中查看了患者 {1} 的病历 {2}")                                                                                                  \
+  X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital", "患者 {0} 的病历 {1} 因移交其他医院而被读取")                                                                  \
+  X(given_to_successor, "read for a hand-over", "因移交而读取")                                                                                                                                 \
   X(desk_read_some, "{0} read records of {1} in an emergency", "{0} 在急诊中查看了患者 {1} 的病历")                                                                                             \
   X(audited_so_far, "{0} of {1} entries hold", "已核对 {0} 条，共 {1} 条")                                                                                                                      \
   X(entry_does_not_hold, "entry {0} of the access log does not hold: {1}", "访问日志第 {0} 条无效：{1}")                                                                                        \

@@ -82,6 +82,7 @@ Checked<std::optional<std::string>> Session::open_proof(const Sealed& frame, con
   if (!proof) return std::nullopt;
   TRY(const Certificate client, prover(of_client, transcript_, *proof));
   TRY_VOID(check_trusted(client, trust, now));
+  client_certificate_ = proof->certificate.value;
   return client.name;
 }
 

@@ -74,8 +74,11 @@ class Session {
   // Opens the client's first frame. Returns the name in its certificate, or nothing if it shows none. The session is of
   // no use after an error. Errors: as open() and check_trusted(); Reject::session_signature.
   [[nodiscard]] Checked<std::optional<std::string>> open_proof(const Sealed& frame, const Trust& trust, Time now);
+  // Returns the certificate that open_proof() accepted, or no bytes.
+  [[nodiscard]] const Bytes& client_certificate() const { return client_certificate_; }
 
  private:
+  Bytes client_certificate_;
   Bytes32 transcript_;
   bool is_server_;
   SecretKey sending_, receiving_;

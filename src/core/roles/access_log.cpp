@@ -28,6 +28,12 @@ const Identity& doctor_of(const AccessRequest& request) {
   return std::visit([](const auto& one) -> const Identity& { return one.licence.licence.doctor; }, request);
 }
 
+std::optional<AccessRequest> request_of(const LoggedRight& right) {
+  if (const auto* const consented = std::get_if<GrantRequest>(&right)) return *consented;
+  if (const auto* const emergency = std::get_if<EmergencyRequest>(&right)) return *emergency;
+  return std::nullopt;
+}
+
 SignedLogEntry sign_entry(const G1& ppub, const SigningKey& hospital, LogEntry entry, Rng& rng) {
   SignedLogEntry made{hospital.identity, std::move(entry), {}};
   made.signature = sign(ppub, hospital, purpose, statement(made.hospital, made.entry), rng);
@@ -47,13 +53,23 @@ Checked<void> follows_of_patient(const LogHead& head, const LogEntry& entry) {
 LogEntry AccessLog::add(const Identity& patient, AccessRequest request, Time now) {
   const LogHead all = head();
   const LogHead own = head_of(patient);
-  LogEntry entry{all.number + 1, own.number + 1, all.hash, own.hash, now, patient, std::move(request)};
+  LoggedRight right = std::visit([](auto& one) { return LoggedRight(std::move(one)); }, request);
+  LogEntry entry{all.number + 1, own.number + 1, all.hash, own.hash, now, patient, std::move(right)};
+  step_.put(log_heads_of_patients, patient, {entry.of_patient, append(entry)});
+  step_.put(log_of_patients, {patient, entry.of_patient}, entry.number);
+  return entry;
+}
+
+void AccessLog::add(const Identity& patient, const HandedOver& record, Time now) {
+  const LogHead all = head();
+  append({all.number + 1, 0, all.hash, {}, now, patient, record});
+}
+
+Bytes32 AccessLog::append(const LogEntry& entry) {
   const Bytes32 hash = entry_hash(entry);
   step_.put(log_entries, entry.number, entry);
-  step_.put(log_of_patients, {patient, entry.of_patient}, entry.number);
   step_.put(log_head, only, {entry.number, hash});
-  step_.put(log_heads_of_patients, patient, {entry.of_patient, hash});
-  return entry;
+  return hash;
 }
 
 LogHead AccessLog::head() const { return step_.get(log_head, only).value_or(LogHead{}); }

@@ -12,6 +12,17 @@ namespace caduceus::roles {
 // The right by which: the doctor's own signed request, as it came, which the patient and an auditor verify again.
 using AccessRequest = std::variant<GrantRequest, EmergencyRequest>;
 
+// A record that was read for the hospital's successor. Such an entry is only in the hospital's chain, since wallets of
+// earlier releases could not read a chain that has it. Its `of_patient` is 0.
+struct HandedOver {
+  Bytes32 htxm{};
+  RecordPlace place;
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.place); }
+};
+using LoggedRight = std::variant<GrantRequest, EmergencyRequest, HandedOver>;
+// Returns the doctor's request, or nothing of a hand-over.
+[[nodiscard]] std::optional<AccessRequest> request_of(const LoggedRight& right);
+
 struct LogEntry {
   std::uint64_t number = 0;  // counts the hospital's entries, from 1
   std::uint64_t of_patient = 0;  // counts the patient's, from 1
@@ -19,7 +30,7 @@ struct LogEntry {
   Bytes32 previous_of_patient{};
   Time time;
   Identity patient;
-  AccessRequest request;
+  LoggedRight request;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.number, self.of_patient, self.previous, self.previous_of_patient, self.time, self.patient, self.request);
@@ -65,6 +76,7 @@ class AccessLog {
 
   // The entry of a request that is about to be answered, at the end of both chains.
   LogEntry add(const Identity& patient, AccessRequest request, Time now);
+  void add(const Identity& patient, const HandedOver& record, Time now);
 
   [[nodiscard]] LogHead head() const;
   [[nodiscard]] LogHead head_of(const Identity& patient) const;
@@ -73,6 +85,9 @@ class AccessLog {
   [[nodiscard]] std::vector<LogEntry> entries_of(const Identity& patient, std::uint64_t after, std::size_t most) const;
 
  private:
+  // Returns the entry's hash.
+  Bytes32 append(const LogEntry& entry);
+
   WriteSet& step_;
 };
 

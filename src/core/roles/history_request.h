@@ -14,7 +14,9 @@ constexpr std::uint32_t records_protocol = 3;
 // Answers protocol_probe() of record_request.h.
 struct ProtocolNumber {
   std::uint32_t number = records_protocol;
-  static auto fields(auto& self, auto visit) { return visit(self.number); }
+  Height sup{};  // of the newest committed Sblock that the hospital has
+  Time sup_time{};
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.sup, self.sup_time); }
 };
 
 // A doctor's of any hospital. Answered by SignedStatuses, of those among the records that the hospital has given to this doctor.

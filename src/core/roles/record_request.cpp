@@ -8,6 +8,11 @@ namespace {
 
 constexpr std::string_view revocation_purpose = "revoke-grant";
 constexpr std::string_view retirement_purpose = "retire-tokens";
+constexpr std::string_view replacement_purpose = "replace-keys";
+
+Bytes replacement_of(const Identity& hospital, const Identity& patient, const Identity& before) {
+  return encode(std::pair(hospital, std::pair(patient, before)));
+}
 
 }  // namespace
 
@@ -38,11 +43,25 @@ Checked<void> verify(const G1& ppub, const VerificationKey& patient, const Retir
   return verify(ppub, patient, retirement_purpose, signed_part(retirement), retirement.signature);
 }
 
+Signature sign_replacement(const G1& ppub, const SigningKey& before, const Identity& hospital, const Identity& patient, Rng& rng) {
+  return sign(ppub, before, replacement_purpose, replacement_of(hospital, patient, before.identity), rng);
+}
+
+Checked<void> verify_replacement(const G1& ppub, const VerificationKey& before, const Identity& hospital, const Readmit& order) {
+  if (!order.signature.value) return reject(Reject::caller_other);
+  return verify(ppub, before, replacement_purpose, replacement_of(hospital, order.patient, order.before), *order.signature.value);
+}
+
 std::optional<RecordRequest> for_protocol_1(RecordRequest request) {
   if (request.index() >= RecordRequest(SetPinKey{}).index()) return std::nullopt;
   if (auto* const delivery = std::get_if<Deliver>(&request)) delivery->notes.value.reset();
   if (auto* const backing = std::get_if<BeginBacking>(&request)) backing->confirmation.value.reset();
   return request;
+}
+
+bool is_protocol_probe(const RecordRequest& request) {
+  const auto* const part = std::get_if<AskPart>(&request);
+  return part != nullptr && encode(*part) == encode(protocol_probe());
 }
 
 bool needs_protocol_3(const RecordRequest& request) { return request.index() >= RecordRequest(AskStatuses{}).index(); }

@@ -1,5 +1,5 @@
-// What a hospital's node does about records for whoever is enrolled, over mutual TLS; the caller is the identity in its certificate. Each request says
-// who may ask it; anybody else is refused as caller_other. docs/formats.md, "Records".
+// What a hospital's node does about records for whoever is enrolled, over mutual TLS; the caller is the identity in its certificate.
+// record_senders.h says who may send each request; anybody else is refused as caller_other. docs/formats.md, "Records".
 #pragma once
 
 #include "core/base/codec.h"
@@ -213,8 +213,14 @@ struct Readmit {
   Identity patient;
   Identity before;
   Text<1, 256> reason;
-  static auto fields(auto& self, auto visit) { return visit(self.patient, self.before, self.reason); }
+  Tail<Signature> signature{};  // of a patient's own order: by the keys of `before`, "replace-keys", over (hospital, patient, before)
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.before, self.reason, self.signature); }
 };
+[[nodiscard]] Signature sign_replacement(const G1& ppub, const SigningKey& before, const Identity& hospital, const Identity& patient,
+                                         Rng& rng);
+// Checks the signature of a patient's own order. Errors: Reject::caller_other if it has none, signature_….
+[[nodiscard]] Checked<void> verify_replacement(const G1& ppub, const VerificationKey& before, const Identity& hospital,
+                                               const Readmit& order);
 // Is the reason of an order that a patient gives herself.
 constexpr std::string_view own_order = "She asked for it herself, by her keys. / 患者本人凭密钥申请。";
 // The doctor chooses a PIN anew.
@@ -243,12 +249,18 @@ struct HolderAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// Binds the caller's name to one TLS key (docs/protocol.md R28). Answered by Done once that is on disk.
+struct BindKey {
+  Blob<1, 4096> certificate;  // a member's own (core/door/x509.h), for the key of this connection
+  static auto fields(auto& self, auto visit) { return visit(self.certificate); }
+};
+
 using RecordRequest =
     std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
                  CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
-                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister>;
+                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -256,6 +268,7 @@ using RecordRequest =
 // Returns a request that every release decodes: earlier ones refuse it, and later ones answer by ProtocolNumber. It works
 // through a public gateway, too, where no TLS handshake tells the release.
 [[nodiscard]] constexpr AskPart protocol_probe() { return {{}, UINT32_MAX, UINT32_MAX}; }
+[[nodiscard]] bool is_protocol_probe(const RecordRequest& request);
 
 struct Done {  // what was asked for is on disk
   static auto fields(auto& /*self*/, auto visit) { return visit(); }

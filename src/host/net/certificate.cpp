@@ -10,6 +10,7 @@
 #include <iterator>
 
 #include "core/base/check.h"
+#include "core/door/x509.h"
 #include "host/net/openssl.h"
 
 namespace caduceus {
@@ -184,6 +185,13 @@ Bytes32 fingerprint(ByteView certificate) {
   Bytes32 hash;
   CHECK(SHA256(certificate.data(), certificate.size(), hash.data()) != nullptr);
   return hash;
+}
+
+CallerKey caller_key(ByteView certificate, ByteView local) {
+  const auto shown = door::read_certificate(certificate), own = door::read_certificate(local);
+  if (!shown) return {};
+  const auto word = shown->is_own ? decode<Signature>(shown->word) : reject(Reject::certificate_signature);
+  return {shown->key, word ? encode(word->public_point) : Bytes(), own && own->key == shown->key};
 }
 
 }  // namespace caduceus

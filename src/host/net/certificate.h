@@ -57,6 +57,15 @@ SecretBytes make_tls_key();
 // exactly one name, or one that does not parse.
 [[nodiscard]] Checked<Subject> subject_of(ByteView certificate);
 
+// CallerKey has the keys under which somebody holds the name in a certificate.
+struct CallerKey {
+  Bytes32 tls{};  // the certificate's Ed25519 key
+  Bytes member;  // the encoded L that signed a member's own certificate; empty if the authority issued it
+  bool is_local = false;  // `tls` is the key of the node that was called
+};
+// Reads them from a certificate that was verified. `local` is the called node's own.
+[[nodiscard]] CallerKey caller_key(ByteView certificate, ByteView local);
+
 // Returns the certificate's SHA-256. A newcomer is told it, on paper, of the PKG's server.
 Bytes32 fingerprint(ByteView certificate);
 

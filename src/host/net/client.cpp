@@ -26,15 +26,18 @@ using Outcome = TlsSession::Outcome;
 using AddressList = openssl::Owner<addrinfo, freeaddrinfo>;
 
 // Waits until the descriptor can be read or written. Returns false when the time is up.
-bool wait_for(int descriptor, short what, Clock::time_point deadline) {
-  while (true) {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count();
+bool wait_for(int descriptor, short what, Clock::time_point deadline, const std::function<bool()>& is_abandoned) {
+  constexpr std::int64_t slice = 10;  // ms
+  while (!is_abandoned || !is_abandoned()) {
+    const auto left = std::max<std::int64_t>(std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count(), 0);
+    const std::int64_t now = is_abandoned ? std::min(left, slice) : left;
     pollfd one{descriptor, what, 0};
-    const int ready = ::poll(&one, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
+    const int ready = ::poll(&one, 1, static_cast<int>(now));
     if (ready > 0) return true;
-    if (ready == 0) return false;
-    CHECK(errno == EINTR);
+    if (ready == 0 && now == left) return false;
+    CHECK(ready == 0 || errno == EINTR);
   }
+  return false;
 }
 
 class Socket {
@@ -47,7 +50,7 @@ class Socket {
   ~Socket() { close(); }
 
   // Returns why it could not connect, or "".
-  std::string connect(const addrinfo& to, Clock::time_point deadline) {
+  std::string connect(const addrinfo& to, Clock::time_point deadline, const std::function<bool()>& is_abandoned) {
     close();
     descriptor_ = ::socket(to.ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (descriptor_ < 0) return std::generic_category().message(errno);
@@ -55,7 +58,7 @@ class Socket {
     ::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     if (::connect(descriptor_, to.ai_addr, to.ai_addrlen) == 0) return {};
     if (errno != EINPROGRESS) return std::generic_category().message(errno);
-    if (!wait_for(descriptor_, POLLOUT, deadline)) return "no answer in time";
+    if (!wait_for(descriptor_, POLLOUT, deadline, is_abandoned)) return "no answer in time";
     int error = 0;
     socklen_t size = sizeof error;
     ::getsockopt(descriptor_, SOL_SOCKET, SO_ERROR, &error, &size);
@@ -79,6 +82,7 @@ struct Client::State {
   Socket socket;
   std::unique_ptr<TlsSession> session;
   Bytes server;
+  std::function<bool()> is_abandoned;
 
   State(std::string where, TlsContext with, std::size_t limit) : address(std::move(where)), context(std::move(with)), reader(limit) {}
   State(const State&) = delete;
@@ -106,7 +110,7 @@ struct Client::State {
       if (outcome == Outcome::done && sent == Outcome::done) return true;
       const bool reads = outcome == Outcome::waits;
       const auto what = static_cast<short>((reads ? POLLIN : 0) | (sent == Outcome::waits ? POLLOUT : 0));
-      if (!wait_for(socket.get(), what, deadline)) return false;
+      if (!wait_for(socket.get(), what, deadline, is_abandoned)) return false;
     }
   }
 
@@ -147,7 +151,7 @@ Result<void> Client::State::connect(const addrinfo* found, Purpose purpose, Cloc
   // An endpoint that does not answer leaves the later ones their share of the time.
   for (const addrinfo* one = found; one != nullptr; one = one->ai_next, --untried) {
     const auto now = Clock::now();
-    why = socket.connect(*one, now + (deadline - now) / untried);
+    why = socket.connect(*one, now + (deadline - now) / untried, is_abandoned);
     if (why.empty()) break;
   }
   if (!why.empty()) return cannot("{0}; is it running, and is this its address?", {Failure(why)});
@@ -182,6 +186,7 @@ Result<Client> Client::connect(const ClientOptions& options, std::chrono::millis
   TRY(TlsContext context,
       is_nameless ? TlsContext::make_nameless(options.trust) : TlsContext::make(options.self ? &*options.self : nullptr));
   auto state = std::make_unique<State>(options.address, std::move(context), options.answer_limit);
+  state->is_abandoned = options.is_abandoned;
   TRY_VOID(state->connect(options.is_door, timeout));
   TRY_VOID(state->check_server(options.server));
   return Client(std::move(state));

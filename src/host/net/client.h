@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 
 #include "host/net/certificate.h"
@@ -22,6 +23,7 @@ struct ClientOptions {
   std::size_t answer_limit = 5 << 20;  // bytes
   Trust trust{};  // for a client that does not say who it is
   bool is_door = false;  // a hospital that passes browsers' frames on, and asks nothing itself
+  std::function<bool()> is_abandoned{};  // is asked while the client waits, which ends as if its time were up
 };
 
 // Client is one connection, used for one call after the other by one thread.

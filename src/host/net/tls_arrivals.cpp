@@ -175,6 +175,11 @@ Result<PeerId> TlsSwitchboard::place(TlsConnection& connection, const Caller& wh
   if (dialled != nullptr && who != dialled->who) {
     return failure("its certificate is of " + ban_name(who, "nobody") + ": is the address right?");
   }
+  const auto* const member = who ? std::get_if<Identity>(&*who) : nullptr;
+  if (member != nullptr && options_.accepts_key &&
+      !options_.accepts_key(*member, caller_key(connection.session().certificate(), options_.credentials.certificate))) {
+    return failure("its certificate names " + ban_name(who, "") + ", but not under the key that is registered for that name");
+  }
   const auto purpose = connection.session().purpose();
   if (!purpose) return failure("it does not say what it connects for");
   if (dialled == nullptr && *purpose >= Purpose::client) return place_client(connection, who);

@@ -94,6 +94,7 @@ class TlsSwitchboard final : public TlsTransport, public TlsConnection::Owner {
   void resume(PeerId peer) override;
   [[nodiscard]] unsigned protocol(PeerId peer) const override;
   [[nodiscard]] std::string network_of(PeerId peer) override { return caduceus::network_of(find(peer)); }
+  [[nodiscard]] std::optional<CallerKey> key_of(PeerId peer) override;
   void disconnect(PeerId peer) override;
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void shut_out(const Identity& who) override;

@@ -161,6 +161,11 @@ unsigned TlsSwitchboard::protocol(PeerId peer) const {
   return client->second.connection->session().purpose() == Purpose::client ? 2 : 1;
 }
 
+std::optional<CallerKey> TlsSwitchboard::key_of(PeerId peer) {
+  const ConnectionPtr connection = connection_of(peer);
+  return connection ? caller_key(connection->session().certificate(), options_.credentials.certificate) : CallerKey{};
+}
+
 void TlsSwitchboard::disconnect(PeerId peer) {
   const ConnectionPtr connection = connection_of(peer);
   if (!connection || connection->is_closed()) return;

@@ -43,6 +43,8 @@ struct TlsTransportOptions {
   TlsTimes times;
   bool is_client = false;  // a client of its peers, which do not know it: it dials them all
   std::size_t door_frame = 0;  // bytes of the longest frame from a hospital's door; 0: no door is let in
+  // Says whether a name may connect under these keys. If it is empty, every valid certificate may.
+  std::function<bool(const Identity&, const CallerKey&)> accepts_key{};
 };
 
 class TlsTransport : public Transport {

@@ -77,6 +77,9 @@ class Transport {
   // client is gone, or there are no networks.
   [[nodiscard]] virtual std::string network_of(PeerId /*peer*/) { return {}; }
 
+  // Returns the keys behind a connected peer's name. Nothing: the transport is in one process, and has no certificates.
+  [[nodiscard]] virtual std::optional<CallerKey> key_of(PeerId /*peer*/) { return std::nullopt; }
+
   // Ends the connection. A configured peer comes back.
   virtual void disconnect(PeerId peer) = 0;
   // Bans a peer that sent what no honest peer sends. Ends all its connections, and refuses its identity for this long;

@@ -200,7 +200,6 @@ Checked<roles::NewcomerRequest> read_newcomers(Bytes& frame, const G1& ppub) {
 }  // namespace
 
 void EnrolmentFront::on(RecordCall call, roles::AskIssuer request) {
-  if (call.caller.role != Role::hospital) return context_.refuse(call, Reject::caller_other);
   context_.work(
       [request = std::move(request)](RecordContext::Worker& /*own*/) { return decode<roles::IssuerRequest>(request.message.value); },
       [this, call = std::move(call)](Checked<roles::IssuerRequest> asked) {

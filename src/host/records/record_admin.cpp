@@ -20,7 +20,6 @@ Bytes about_record(const TransactionHash& htxm) { return encode(std::pair(Byte{6
 }  // namespace
 
 void RecordAdmin::on(RecordCall call, const roles::AskRecordStatus& /*ask*/) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   const roles::HospitalCounts counts = roles::counts_of(step);
   const ChainAccess::Heights heights = context_.chains().heights();
@@ -47,7 +46,6 @@ void RecordAdmin::on(RecordCall call, const roles::AskRecordStatus& /*ask*/) {
 }
 
 void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   context_.run_exclusive(std::move(call), encode(Byte{7}), [this](RecordCall mine) {
     context_.work(
         [this](RecordContext::Worker& /*own*/) {
@@ -62,7 +60,6 @@ void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {
 }
 
 void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   const roles::AccessLog log(step);
   const std::uint64_t end = log.head().number;
@@ -104,13 +101,9 @@ void answer_accesses(RecordContext& context, const RecordCall& call, std::uint64
       });
 }
 
-void RecordAdmin::on(RecordCall call, const roles::AskRecordList& ask) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
-  context_.answer(call, roles::list_records(context_.step(), ask));
-}
+void RecordAdmin::on(RecordCall call, const roles::AskRecordList& ask) { context_.answer(call, roles::list_records(context_.step(), ask)); }
 
 void RecordAdmin::on(RecordCall call, const roles::EraseRecord& erase) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   context_.run_exclusive(std::move(call), about_record(erase.htxm), [this, erase](RecordCall mine) {
     const roles::WriteSet step = context_.step();
     const auto body = roles::body_to_erase(step, erase.htxm);
@@ -147,7 +140,6 @@ void RecordAdmin::erase(const RecordCall& call, const roles::EraseRecord& order,
 }
 
 void RecordAdmin::on(RecordCall call, const roles::NamePatient& order) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   const auto named = roles::name_patient(step, order, context_.now());
   if (!named) return context_.refuse(call, named.error());
@@ -155,7 +147,6 @@ void RecordAdmin::on(RecordCall call, const roles::NamePatient& order) {
 }
 
 void RecordAdmin::on(RecordCall call, const roles::AskPatientNames& ask) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   context_.answer(call, roles::list_patient_names(context_.step(), ask));
 }
 

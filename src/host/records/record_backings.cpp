@@ -94,7 +94,6 @@ void RecordBackings::on(RecordCall call, const roles::SetPinKey& chosen) {
 }
 
 void RecordBackings::on(RecordCall call, const roles::ResetPinKey& reset) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   roles::reset_pin_key(step, reset.doctor);
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
@@ -117,7 +116,6 @@ void RecordDisputes::on(RecordCall call, const roles::DisputeWords& words) {
 }
 
 void RecordDisputes::on(RecordCall call, const roles::AskDisputes& /*ask*/) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   // Release 0.1.0 reads the disputes alone.
   if (context_.transport().protocol(call.peer) == 1)
     return context_.answer(call, roles::DisputeList{{roles::disputes_of(context_.step())}, {}});
@@ -133,7 +131,6 @@ void RecordDisputes::on(RecordCall call, const roles::DisputedRecords& records) 
 }
 
 void RecordDisputes::on(RecordCall call, const roles::AnswerDispute& answer) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   const auto terms = roles::answer_dispute(step, context_.self(), answer, context_.now());
   if (!terms) return context_.refuse(call, terms.error());

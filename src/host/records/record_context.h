@@ -133,6 +133,7 @@ struct RecordCall {
   std::uint64_t number = 0;
   std::size_t size = 0;  // that its sender is charged with until then
   Bytes turn;
+  bool is_registered = false;  // the caller's certificate is signed under its L on SUP
 };
 
 class RecordContext {

@@ -22,14 +22,13 @@ Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return enc
 RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
 
 Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
-  if (caller.role != Role::hospital || caller == context_.self()) return context_.check_own_doctor(caller);
+  if (caller.role != Role::hospital) return context_.check_own_doctor(caller);
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
   const auto gone = context_.chains().sup().departure(caller);
   return !gone || gone->successor == context_.self() ? Checked<void>() : reject(Reject::hospital_gone);
 }
 
 void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
-  if (call.caller.role != Role::hospital) return context_.refuse(call, Reject::caller_other);
   if (const auto may = check_uploader(call.caller); !may) return context_.refuse(call, may.error());
   const Identity& origin = handed.record.terms.hospital;
   if (origin != call.caller && !context_.chains().sup().departure(origin)) return context_.refuse(call, Reject::delivery_records);
@@ -233,14 +232,13 @@ void RecordDeliveries::sweep() {
 
 void RecordHandovers::on(RecordCall call, const roles::TakeOver& order) {
   const bool is_other_hospital = order.hospital.role == Role::hospital && order.hospital != context_.self();
-  if (call.caller != context_.self() || !is_other_hospital) return context_.refuse(call, Reject::caller_other);
+  if (!is_other_hospital) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   step.put(roles::taken_over, order.hospital, Byte{1});
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
 }
 
 void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   context_.run_exclusive(std::move(call), Bytes{4}, [this, ask](RecordCall mine) {
     const roles::WriteSet step = context_.step();
     auto held = ask.offset && ask.htxm ? step.get(roles::held_records, *ask.htxm) : std::nullopt;
@@ -249,6 +247,11 @@ void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
     if (!held || held->is_erased) return context_.refuse(mine, held ? Reject::record_erased : Reject::record_unknown);
     roles::HandedPart empty{{held->patient, held->terms, held->title, held->media_type, held->proof, held->note.value}, {}, held->size, {}};
     if (!ask.offset) return context_.answer(mine, std::move(empty));
+    if (*ask.offset == 0) {
+      roles::WriteSet logged = context_.step();
+      roles::AccessLog(logged).add(held->patient, roles::HandedOver{*ask.htxm, held->place}, context_.now());
+      context_.write(logged, [] {});
+    }
     context_.work(
         [this, ask, body = held->body, part = std::move(empty)](RecordContext::Worker& /*own*/) mutable -> Checked<roles::HandedPart> {
           TRY_VOID(read(body, ask, part));
@@ -256,7 +259,9 @@ void RecordHandovers::on(RecordCall call, const roles::AskToHandOver& ask) {
         },
         [this, mine](Checked<roles::HandedPart> part) {
           if (!part || reading_.offset == part->size) reading_ = {};
-          part ? context_.answer(mine, *std::move(part)) : context_.refuse(mine, part.error());
+          if (!part) return context_.refuse(mine, part.error());
+          // An empty step is done once the log's entry is on disk.
+          context_.write(context_.step(), [this, mine, whole = *std::move(part)] { context_.answer(mine, whole); });
         });
   });
 }

@@ -15,7 +15,6 @@ struct RecordHistory::Listing {
 };
 
 void RecordHistory::on(RecordCall call, const roles::AskStatuses& ask) {
-  if (call.caller.role != Role::doctor) return context_.refuse(call, Reject::caller_other);
   const roles::WriteSet step = context_.step();
   context_.write(
       step, [this, call, patient = ask.patient, now = context_.now(), all = roles::statuses_for(step, context_.self(), call.caller, ask)] {
@@ -97,7 +96,6 @@ void RecordHistory::on(RecordCall call, const roles::AskHistory& ask) {
 }
 
 void RecordHistory::on(RecordCall call, const roles::NameSystems& order) {
-  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
   roles::WriteSet step = context_.step();
   step.put(roles::identifier_systems, Byte{0}, order.systems);
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });

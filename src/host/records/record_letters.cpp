@@ -135,7 +135,6 @@ void RecordLetters::on(RecordCall call, const roles::TellAgain& /*ask*/) {
 }
 
 void RecordLetters::on(RecordCall call, const roles::AskLetters& ask) {
-  if (call.caller.role != Role::patient) return context_.refuse(call, Reject::caller_other);
   const roles::WriteSet step = context_.step();
   std::vector<Draft> drafts;
   std::uint64_t bytes = 0;

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "host/records/record_senders.h"
 
 namespace caduceus {
 namespace {
@@ -10,27 +11,27 @@ namespace {
 constexpr std::chrono::seconds ban_time{60};
 constexpr std::uintmax_t least_free = 1U << 30U;  // bytes of the disk
 
-// What a worker made of a frame. Opening what is sealed takes a multiplication, so that is done there, too.
-struct Decoded {
-  Checked<roles::NumberedRequest> request;
-  std::optional<Checked<roles::AccessRequest>> access;
-};
-
 Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const SealedTo& request) {
   TRY(const SecretBytes opened, open_sealed(sealing, roles::request_use, request));
   return decode<roles::AccessRequest>(opened.expose());
 }
 
-Decoded decode_request(const SealingKey& sealing, ByteView content) {
-  Decoded decoded{decode<roles::NumberedRequest>(content), {}};
-  if (!decoded.request) return decoded;
-  if (const auto* call = std::get_if<roles::AskRecords>(&decoded.request->request)) decoded.access = open_access(sealing, call->request);
-  if (const auto* call = std::get_if<roles::AskEmergencyList>(&decoded.request->request))
-    decoded.access = open_access(sealing, call->request);
-  return decoded;
-}
-
 }  // namespace
+
+// What a worker made of a frame. Opening what is sealed takes a multiplication, so that is done there, too.
+struct RecordServer::Decoded {
+  Checked<roles::NumberedRequest> request;
+  std::optional<Checked<roles::AccessRequest>> access;
+
+  static Decoded of(const SealingKey& sealing, ByteView content) {
+    Decoded decoded{decode<roles::NumberedRequest>(content), {}};
+    if (!decoded.request) return decoded;
+    if (const auto* call = std::get_if<roles::AskRecords>(&decoded.request->request)) decoded.access = open_access(sealing, call->request);
+    if (const auto* call = std::get_if<roles::AskEmergencyList>(&decoded.request->request))
+      decoded.access = open_access(sealing, call->request);
+    return decoded;
+  }
+};
 
 Result<std::unique_ptr<RecordServer>> RecordServer::open(Runtime& runtime, const sup::Genesis& genesis, HospitalKeys keys,
                                                          std::vector<Identity> hospitals, store::Store& store, store::BlobStore& blobs,
@@ -44,6 +45,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       folder_(options.checkpoint.parent_path()),
       context_(std::move(context)),
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
+      keys_(*context_),
       letters_(*context_, hospitals_),
       streams_(*context_),
       visits_(*context_),
@@ -97,7 +99,7 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   if (!who) return backups_.connected(peer);
   const auto* const identity = std::get_if<Identity>(&*who);
   if (identity == nullptr) return;
-  callers_.insert_or_assign(peer, *identity);
+  callers_.insert_or_assign(peer, std::make_shared<RecordCallers::Caller>(RecordCallers::Caller{*identity, transport_->key_of(peer)}));
   if (peer.value() <= hospitals_.size()) letters_.connected(peer);
   context_->connected(*identity, peer);
   questions_.connected(peer);
@@ -107,7 +109,7 @@ void RecordServer::on_down(PeerId peer) {
   const auto caller = callers_.find(peer);
   if (caller == callers_.end()) return backups_.disconnected(peer);
   questions_.disconnected(peer);
-  context_->disconnected(caller->second, peer);
+  context_->disconnected(caller->second->identity, peer);
   if (peer.value() <= hospitals_.size()) letters_.disconnected(peer);
   callers_.erase(caller);
 }
@@ -144,29 +146,47 @@ void RecordServer::on_frame(PeerId from, Bytes frame) {
   ban(from, "a frame of no channel that is served here");
 }
 
-void RecordServer::ask(PeerId from, const Identity& caller, Bytes frame) {
-  const std::size_t size = context_->received(caller, frame.size());
+void RecordServer::ask(PeerId from, const Connected& caller, Bytes frame) {
+  const std::size_t size = context_->received(caller->identity, frame.size());
   context_->work([this, frame = std::move(frame)](
-                     RecordContext::Worker& /*own*/) { return decode_request(context_->keys().sealing, ByteView(frame).subspan(1)); },
+                     RecordContext::Worker& /*own*/) { return Decoded::of(context_->keys().sealing, ByteView(frame).subspan(1)); },
                  [this, from, caller, size](Decoded decoded) {
                    questions_.add(from, [this, from, caller, size, decoded = std::make_shared<Decoded>(std::move(decoded))](bool is_there) {
-                     if (!is_there) return context_->drop(caller, size);
+                     if (!is_there) return context_->drop(caller->identity, size);
                      if (!decoded->request) {
-                       context_->drop(caller, size);
+                       context_->drop(caller->identity, size);
                        return ban(from, std::string(explain(decoded->request.error())));
                      }
-                     RecordCall call{from, caller, decoded->request->number, size, {}};
-                     if (!has_room_for(decoded->request->request)) return context_->refuse(call, Reject::hospital_busy);
-                     if (decoded->access) {
-                       if (!*decoded->access) return context_->refuse(call, decoded->access->error());
-                       if (const auto* list = std::get_if<roles::AskEmergencyList>(&decoded->request->request)) {
-                         return history_.on(std::move(call), **std::move(decoded->access), list->proof);
-                       }
-                       return answers_.on(std::move(call), **std::move(decoded->access));
-                     }
-                     dispatch(std::move(call), std::move(decoded->request->request));
+                     authorise({from, caller->identity, decoded->request->number, size, {}}, caller, decoded);
                    });
                  });
+}
+
+void RecordServer::authorise(RecordCall call, const Connected& caller, const std::shared_ptr<Decoded>& decoded) {
+  const roles::RecordRequest& request = decoded->request->request;
+  if (!may_send(sender_of(call.caller, context_->self()), request)) return context_->refuse(call, Reject::caller_other);
+  // A refusal of the probe would say that this is an earlier release.
+  if (roles::is_protocol_probe(request)) {
+    const ChainAccess::Heights heights = context_->chains().heights();
+    return context_->answer(call, roles::ProtocolNumber{roles::records_protocol, heights.sup, heights.sup_time});
+  }
+  if (const auto* const binding = std::get_if<roles::BindKey>(&request)) return keys_.on(std::move(call), *caller, *binding);
+  keys_.check(caller, [this, call = std::move(call), caller, decoded](const Checked<void>& is_genuine) mutable {
+    if (!is_genuine) return context_->refuse(call, is_genuine.error());
+    call.is_registered = caller->is_registered;
+    serve(std::move(call), std::move(*decoded));
+  });
+}
+
+void RecordServer::serve(RecordCall call, Decoded decoded) {
+  roles::RecordRequest& request = decoded.request->request;
+  if (!has_room_for(request)) return context_->refuse(call, Reject::hospital_busy);
+  if (!decoded.access) return dispatch(std::move(call), std::move(request));
+  if (!*decoded.access) return context_->refuse(call, decoded.access->error());
+  if (const auto* list = std::get_if<roles::AskEmergencyList>(&request)) {
+    return history_.on(std::move(call), **std::move(decoded.access), list->proof);
+  }
+  answers_.on(std::move(call), **std::move(decoded.access));
 }
 
 namespace {
@@ -193,10 +213,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](roles::Upload& one) { deliveries_.on(std::move(call), std::move(one)); },
                  [&](roles::Deliver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
-                 [&](const roles::AskPart& one) {
-                   if (encode(one) == encode(roles::protocol_probe())) return context_->answer(call, roles::ProtocolNumber{});
-                   streams_.on(std::move(call), one);
-                 },
+                 [&](const roles::AskPart& one) { streams_.on(std::move(call), one); },
                  [&](const roles::AskOwn& one) { streams_.on(std::move(call), one); },
                  [&](const roles::RetireTokens& one) { answers_.on(std::move(call), one); },
 
@@ -236,7 +253,8 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskRegister& one) { history_.on(std::move(call), one); },
                  [&](const roles::AskLetters& one) { letters_.on(std::move(call), one); },
 
-                 // These were opened before they came here.
+                 // These were answered before they came here.
+                 [&](const roles::BindKey& /*one*/) { CHECK(false); },
                  [&](const roles::AskRecords& /*one*/) { CHECK(false); },
                  [&](const roles::AskEmergencyList& /*one*/) { CHECK(false); },
              },

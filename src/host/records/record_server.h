@@ -7,6 +7,7 @@
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
+#include "host/records/record_callers.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/record_history.h"
 #include "host/records/record_publisher.h"
@@ -53,7 +54,13 @@ class RecordServer final : public TransportEvents {
  private:
   RecordServer(std::unique_ptr<RecordContext> context, std::vector<Identity> hospitals, const Options& options);
 
-  void ask(PeerId from, const Identity& caller, Bytes frame);
+  struct Decoded;
+  using Connected = std::shared_ptr<RecordCallers::Caller>;
+
+  void ask(PeerId from, const Connected& caller, Bytes frame);
+  // Refuses a request unless its caller is genuine and may send it.
+  void authorise(RecordCall call, const Connected& caller, const std::shared_ptr<Decoded>& decoded);
+  void serve(RecordCall call, Decoded decoded);
   // Hands a request to what answers its kind.
   void dispatch(RecordCall call, roles::RecordRequest request);
   void hear(PeerId from, const Bytes& frame);
@@ -65,10 +72,11 @@ class RecordServer final : public TransportEvents {
   std::vector<Identity> hospitals_;
   std::filesystem::path folder_;
   bool had_room_ = true;
-  std::map<PeerId, Identity> callers_;
+  std::map<PeerId, Connected> callers_;
   Transport* transport_ = nullptr;
   std::unique_ptr<RecordContext> context_;
   FairQueue questions_;
+  RecordCallers keys_;
   RecordLetters letters_;
   RecordStreams streams_;
   RecordVisits visits_;

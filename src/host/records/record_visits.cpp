@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "host/records/record_access.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -130,9 +131,13 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
   const Bytes about = about_patient(order.before);
   context_.run_exclusive(std::move(call), about, [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();
-    if (is_own && !roles::active_visit_of(step, order.before)) return context_.refuse(mine, Reject::visit_unknown);
+    const auto visit = roles::active_visit_of(step, order.before);
+    if (is_own && !visit) return context_.refuse(mine, Reject::visit_unknown);
     auto checked = roles::check_readmission(step, order);
     if (checked && is_own) checked = roles::check_own_order(step, order, context_.now());
+    // Earlier releases do not sign the order. Their own certificate, which the old keys signed, counts in its place.
+    if (checked && is_own && (order.signature.value || !mine.is_registered))
+      checked = roles::verify_replacement(context_.ppub(), visit->card.patient, context_.self(), order);
     if (!checked) return context_.refuse(mine, checked.error());
     const bool is_done = is_own && step.get(roles::replaced_patients, order.before);
     if (is_done || roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
@@ -177,9 +182,14 @@ void RecordVisits::on(RecordCall call, const roles::StoreKeyslot& store) {
       [this, visit = *visit, store](RecordContext::Worker& /*own*/) { return verify(context_.ppub(), visit->card.patient, store.keyslot); },
       [this, call, store](const Checked<void>& verified) {
         if (!verified) return context_.refuse(call, verified.error());
-        roles::WriteSet step = context_.step();
-        step.put(roles::keyslots, call.caller, store.keyslot);
-        context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+        find_keyslots(context_, call.caller, [this, call, store](const std::vector<Bytes32>& named) {
+          // Such a slot can be guessed offline. After the hand-over only one that is in use may move to another holder.
+          const bool is_new = std::ranges::count(named, keyslot_hash(store.keyslot)) == 0;
+          if (is_new && context_.chains().sup().state().get(sup::StateKey::custody())) return context_.refuse(call, Reject::custody_held);
+          roles::WriteSet step = context_.step();
+          step.put(roles::keyslots, call.caller, store.keyslot);
+          context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+        });
       });
 }
 

@@ -57,7 +57,8 @@ TEST_F(record_readmission, to_another_name_by_her_own_order_needs_the_wish_of_th
   visit();
   deliver({text(1)});
   const Identity renamed{Role::patient, {"0a11"}, 1}, stranger{Role::patient, {"0b22"}, 1};
-  const roles::Readmit own{renamed, patient(), {std::string(roles::own_order)}};
+  const Signature signature = roles::sign_replacement(ppub(), patient_->member.keys.signing, hospital().identity(), renamed, world().rng);
+  const roles::Readmit own{renamed, patient(), {std::string(roles::own_order)}, {signature}};
   EXPECT_EQ(refusal(patient(), own), name_of(Reject::readmission));
   EXPECT_EQ(refusal(stranger, own), name_of(Reject::caller_other));
   get<roles::Done>(renamed, roles::Readmit{renamed, stranger, own.reason});
@@ -106,6 +107,12 @@ TEST_F(record_handover, gives_the_desk_each_record_in_the_order_of_its_parts) {
   std::ranges::copy(get<roles::HandedPart>(self, roles::AskToHandOver{htxm, bytes.size()}).bytes.value, std::back_inserter(bytes));
   EXPECT_EQ(record_hash(whole.salt, bytes), first.record.terms.record);
   EXPECT_EQ(refusal(self, roles::AskToHandOver{htxm, {}}), name_of(Reject::record_unknown));
+
+  const std::vector<roles::LogEntry> entries = log();
+  ASSERT_EQ(entries.size(), 1U);
+  EXPECT_EQ(entries[0].patient, patient());
+  EXPECT_EQ(std::get<roles::HandedOver>(entries[0].request).htxm, htxm);
+  EXPECT_TRUE(get<roles::Accesses>(patient(), roles::AskAccesses{}).entries.items.empty()) << "earlier wallets could not decode it";
 }
 
 TEST_F(record_handover, is_taken_once_and_only_of_a_hospital_that_the_desk_has_named) {

@@ -151,6 +151,11 @@ std::string DoorSessions::network_of(PeerId peer) {
   return browser == nullptr ? below_->network_of(peer) : browser->network;
 }
 
+std::optional<CallerKey> DoorSessions::key_of(PeerId peer) {
+  const Browser* const browser = find(peer);
+  return browser == nullptr ? below_->key_of(peer) : caller_key(browser->session.client_certificate(), self_.certificate);
+}
+
 void DoorSessions::disconnect(PeerId peer) {
   if (!is_session(peer)) return below_->disconnect(peer);
   const auto ended = browsers_.extract(peer);

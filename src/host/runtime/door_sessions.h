@@ -31,6 +31,7 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   void resume(PeerId peer) override;
   [[nodiscard]] unsigned protocol(PeerId peer) const override { return is_session(peer) ? 2 : below_->protocol(peer); }
   [[nodiscard]] std::string network_of(PeerId peer) override;
+  [[nodiscard]] std::optional<CallerKey> key_of(PeerId peer) override;
   void disconnect(PeerId peer) override;
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void shut_out(const Identity& who) override;

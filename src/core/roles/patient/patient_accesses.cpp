@@ -73,7 +73,8 @@ void change_dispute(WriteSet& step, const TransactionHash& htxu, const auto& how
 
 Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const SignedLogEntry& entry) {
   TRY_VOID(verify(self.ppub, hospital, entry));
-  if (entry.entry.patient != self.identity() || patient_of(entry.entry.request) != self.identity()) return reject(Reject::access_log);
+  const auto asked = request_of(entry.entry.request);
+  if (!asked || entry.entry.patient != self.identity() || patient_of(*asked) != self.identity()) return reject(Reject::access_log);
   const Bytes32 hash = entry_hash(entry.entry);
   const std::pair place{entry.hospital, entry.entry.of_patient};
   const auto there = step.get(log_letters, place);

@@ -1,0 +1,46 @@
+// Decides whether a caller is who its certificate names (docs/protocol.md R28). Whoever has the master secrets, or the
+// authority's TLS key, can make a certificate for any name.
+#pragma once
+
+#include "host/records/record_context.h"
+
+namespace caduceus {
+
+// Table 113 has the TLS key that a member has signed for under its registered L.
+inline constexpr roles::Table<Identity, Bytes32> bound_keys{113};
+
+// Says whether nothing that the node knows at once speaks against this key. Every port asks that of a new connection.
+[[nodiscard]] bool may_be_genuine(const sup::SupState& sup, const Identity& self, const Identity& caller, const CallerKey& key);
+
+class RecordCallers {
+ public:
+  struct Caller {
+    Identity identity;
+    std::optional<CallerKey> key;  // as Transport::key_of()
+    bool is_registered = false;  // its certificate was found to be signed under the L on SUP, which never changes
+  };
+  using Then = std::function<void(Checked<void>)>;
+
+  explicit RecordCallers(RecordContext& context) : context_(context) {}
+
+  // Calls `then` at once, or after a worker has found a patient's account. Errors: Reject::caller_other; sup_behind if the
+  // node has lost the account of a patient whom it knows.
+  void check(const std::shared_ptr<Caller>& caller, Then then);
+  // The request proves itself, so it needs no check() before.
+  void on(RecordCall call, const Caller& caller, const roles::BindKey& request);
+
+ private:
+  enum class Registration : std::uint8_t { none, same, other };
+  using Found = std::function<void(Registration)>;
+  static constexpr std::size_t most_accounts = 1U << 16U;
+
+  // Compares an L with what SUP has for its identity.
+  void compare(const VerificationKey& key, Found found);
+  void find_account(const Identity& patient, std::function<void(const Identity&)> then);
+
+  RecordContext& context_;
+  std::map<Identity, Identity> accounts_;  // on MED, of patients who are not linked to this hospital
+  std::map<Identity, std::vector<std::function<void(const Identity&)>>> waiting_;  // for a worker
+};
+
+}  // namespace caduceus

@@ -1,0 +1,145 @@
+// Tests that a name in a certificate authorises nothing at the records port, and who may send which request.
+#include "host/records/record_callers.h"
+
+#include "core/door/x509.h"
+#include "host/records/record_senders.h"
+#include "test/node/records_world.h"
+
+namespace caduceus {
+namespace {
+
+template <std::size_t... Index>
+std::vector<roles::RecordRequest> default_requests(std::index_sequence<Index...> /*all*/) {
+  std::vector<roles::RecordRequest> all;
+  (all.emplace_back(std::in_place_index<Index>), ...);
+  return all;
+}
+
+// Returns the numbers, in docs/formats.md, of the requests that a kind of caller may send.
+std::vector<std::size_t> requests_of(Sender sender) {
+  std::vector<std::size_t> allowed;
+  for (const roles::RecordRequest& request : default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest>>())) {
+    if (may_send(sender, request)) allowed.push_back(request.index());
+  }
+  return allowed;
+}
+
+TEST(RecordSendersTest, EachKindOfCallerHasItsOwnRequests) {
+  using Numbers = std::vector<std::size_t>;
+  EXPECT_EQ(requests_of(Sender::other), (Numbers{0, 31}));
+  EXPECT_EQ(requests_of(Sender::hospital), (Numbers{0, 5, 31, 34, 35}));
+  EXPECT_EQ(requests_of(Sender::doctor), (Numbers{0, 1, 2, 5, 6, 7, 9, 10, 11, 23, 31, 36, 37, 38, 43, 44}));
+  EXPECT_EQ(requests_of(Sender::patient), (Numbers{0, 1, 2, 3, 4, 8, 9, 12, 13, 14, 15, 22, 24, 25, 26, 31, 36, 39, 40, 41, 44}));
+  EXPECT_EQ(requests_of(Sender::administrator), (Numbers{0, 16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 35, 42, 43}));
+}
+
+class RecordCallersTest : public RecordsWorld {
+ protected:
+  // Returns what a copy of the authority's keystore makes for a name.
+  TlsCredentials issued_again(const Identity& who) {
+    TlsCredentials made = consortium_.credentials(who);
+    made.key = make_tls_key();
+    made.certificate = issue_certificate(consortium_.authority, certificate_request(made.key).value(), who, consortium_.validity).value();
+    return made;
+  }
+  TlsCredentials signed_by(const SigningKey& member) {
+    TlsCredentials made = consortium_.credentials(member.identity);
+    made.key = make_tls_key();
+    made.certificate = own_certificate(made.key, ppub(), member, consortium_.validity, world().rng);
+    return made;
+  }
+  // Returns what the master secrets make for a name: keys under another L.
+  TlsCredentials under_another_key(const Identity& who) { return signed_by(world().enrol(who, who).keys.signing); }
+  roles::BindKey binding(const SecretBytes& tls_key, const SigningKey& member) {
+    return {{own_certificate(tls_key, ppub(), member, {}, world().rng)}};
+  }
+  [[nodiscard]] const SigningKey& patients_key() const { return patient_.value().member.keys.signing; }
+
+  const std::string other_ = name_of(Reject::caller_other);
+};
+
+TEST_F(RecordCallersTest, OnlyTheNodesOwnKeyAdministers) {
+  visit();
+  deliver({text(1)});
+  const Identity self = hospital().identity();
+  const TransactionHash htxm = hash_of(get<roles::HandedPart>(self, roles::AskToHandOver{}).record.terms);
+  std::vector<TlsCredentials> second;
+  second.push_back(issued_again(self));
+  second.push_back(under_another_key(self));
+  second.push_back(signed_by(hospital().keys.signing));
+  for (TlsCredentials& credentials : second) {
+    call_as(self, std::move(credentials));
+    EXPECT_EQ(refusal(self, roles::AskToHandOver{htxm, 0}), other_);
+    EXPECT_EQ(refusal(self, roles::AskPatientNames{}), other_);
+    EXPECT_EQ(refusal(self, roles::EraseRecord{htxm, {"no reason"}}), other_);
+    EXPECT_EQ(refusal(self, roles::Readmit{patient(), patient(), {"no reason"}}), other_);
+    EXPECT_EQ(refusal(self, roles::ResetPinKey{doctor().identity()}), other_);
+  }
+}
+
+TEST_F(RecordCallersTest, AnOwnCertificateCountsOnlyUnderTheRegisteredKey) {
+  const Identity closing = world().hospital(1).identity();
+  get<roles::Done>(hospital().identity(), roles::TakeOver{closing});
+  const roles::Upload upload{{1}, {2}, 1, 0, {{'x'}}};
+  for (const SigningKey* const member : {&patients_key(), &doctor().keys.signing, &world().hospital(1).keys.signing}) {
+    const Identity& who = member->identity;
+    const roles::RecordRequest request = who == closing ? roles::RecordRequest(upload) : roles::Collect{};
+    call_as(who, under_another_key(who));
+    EXPECT_EQ(refusal(who, request), other_) << to_string(who);
+    call_as(who, signed_by(*member));
+    EXPECT_EQ(refusal(who, request), "") << to_string(who);
+  }
+}
+
+TEST_F(RecordCallersTest, AnIssuedCertificateCountsOnlyForTheKeyThatItsMemberHasBound) {
+  visit();
+  for (const SigningKey* const member : {&patients_key(), &doctor().keys.signing}) {
+    const Identity& who = member->identity;
+    const roles::BindKey genuine = binding(consortium_.credentials(who).key, *member);
+    get<roles::Done>(who, genuine);
+    restart();
+    get<roles::MailList>(who, roles::Collect{});
+
+    const TlsCredentials second = issued_again(who);
+    call_as(who, second.copy());
+    EXPECT_EQ(refusal(who, genuine), other_) << "the binding of another connection's key";
+    EXPECT_EQ(refusal(who, binding(second.key, world().enrol(who, who).keys.signing)), other_) << "one under another L";
+    EXPECT_EQ(refusal(who, roles::Collect{}), other_);
+    EXPECT_EQ(refusal(who, roles::Discard{9}), other_);
+    get<roles::Done>(who, binding(second.key, *member));
+    get<roles::MailList>(who, roles::Collect{});
+  }
+}
+
+TEST_F(RecordCallersTest, TheOldKeysSignTheirReplacement) {
+  visit();
+  const Identity renamed{Role::patient, {"0a11"}, 1}, other{Role::patient, {"0b22"}, 1};
+  roles::Readmit order{renamed, patient(), {std::string(roles::own_order)}};
+  get<roles::Done>(renamed, order);
+  EXPECT_EQ(refusal(patient(), order), other_);
+  order.signature = {roles::sign_replacement(ppub(), patients_key(), hospital().identity(), other, world().rng)};
+  EXPECT_EQ(refusal(patient(), order), name_of(Reject::signature_invalid));
+
+  order.signature = {};
+  call_as(patient(), signed_by(patients_key()));
+  EXPECT_EQ(refusal(patient(), order), "") << "as an earlier release gives the order";
+}
+
+TEST_F(RecordCallersTest, NoPortConnectsAKeyThatIsKnownToBeAnother) {
+  const TlsCredentials own = consortium_.credentials(hospital().identity());
+  const auto connects = [&](const Identity& who, const TlsCredentials& credentials) {
+    return ask_chains([&](ChainAccess& chains) {
+      return may_be_genuine(chains.sup(), hospital().identity(), who, caller_key(credentials.certificate, own.certificate));
+    });
+  };
+  const SupWorld::Member& peer = world().hospital(1);
+  const Identity newcomer{Role::hospital, {"h9"}, 1};
+  EXPECT_TRUE(connects(hospital().identity(), own));
+  EXPECT_FALSE(connects(hospital().identity(), issued_again(hospital().identity())));
+  EXPECT_TRUE(connects(peer.identity(), signed_by(peer.keys.signing)));
+  EXPECT_FALSE(connects(peer.identity(), under_another_key(peer.identity())));
+  EXPECT_TRUE(connects(newcomer, under_another_key(newcomer)));
+}
+
+}  // namespace
+}  // namespace caduceus
