@@ -21,7 +21,8 @@ caduceus_library(member_client
 caduceus_library(network_client
   HEADERS network/chain_reader.h network/consensus_keys.h network/custody_reader.h network/joining.h network/light_session.h
           network/network_file.h network/node_client.h network/node_peers.h network/receipt_file.h network/sup_client.h
-  SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/network_file.cpp
+  SOURCES network/chain_reader.cpp network/consensus_keys.cpp network/joining.cpp network/light_session.cpp network/med_batches.cpp
+          network/network_file.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
@@ -42,12 +43,13 @@ caduceus_library(doctor_client
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
+          doctor/hospital_watch.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
-          doctor/record_statuses.cpp
+          doctor/hospital_watch.cpp doctor/record_statuses.cpp
   USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 

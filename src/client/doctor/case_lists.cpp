@@ -46,12 +46,19 @@ bool is_named_as_file(const std::string& title) {
 
 }  // namespace
 
-Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened) {
+Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened,
+                                               const std::set<Identity>& unreachable) {
   if (!opened.hospitals.value) return std::vector<std::string>();
   std::vector<roles::CaseHospital>& hospitals = opened.hospitals.value->items;
   std::vector<Result<std::future<ListAnswer>>> answers;
   answers.reserve(hospitals.size());
-  for (const roles::CaseHospital& one : hospitals) answers.push_back(begin_asking(session, opened, one));
+  for (const roles::CaseHospital& one : hospitals) {
+    if (unreachable.contains(one.hospital)) {
+      answers.emplace_back(failure("{0}: {1}", {to_string(one.hospital), Failure("no answer in time")}));
+    } else {
+      answers.push_back(begin_asking(session, opened, one));
+    }
+  }
   std::vector<std::string> troubles;
   roles::WriteSet step = session.step();
   for (std::size_t i = 0; i < hospitals.size(); ++i) {

@@ -8,8 +8,9 @@
 namespace caduceus {
 
 // Asks all hospitals that have an entry of their own at once, and keeps the case with what they list. Returns why
-// those that did not answer did not. Errors: the disk fails.
-[[nodiscard]] Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened);
+// those that did not answer did not. The unreachable ones are not waited for. Errors: the disk fails.
+[[nodiscard]] Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened,
+                                                             const std::set<Identity>& unreachable);
 
 // Returns a case's entries without those that were corrected or withdrawn, the most urgent first.
 [[nodiscard]] std::vector<const IndexEntry*> live_entries(const roles::WriteSet& view, const roles::EmergencyCase& opened);

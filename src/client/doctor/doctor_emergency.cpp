@@ -135,8 +135,8 @@ void say_entries(const DoctorSession& session, const roles::EmergencyCase& opene
 }
 
 // Asks the hospitals for their lists, and reports the case with them.
-Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened) {
-  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened));
+Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened, const std::set<Identity>& unreachable = {}) {
+  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened, unreachable));
   const std::string id = to_hex(opened.htxu());
   Report report{{"case", "", id},
                 {"htxu", "", id},
@@ -167,7 +167,7 @@ Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
   TRY(const PinOptions pin, input.pin.confirming(session));
   MatchingReport matching;
   TRY(roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin, matching));
-  TRY(Report report, listed_case(session, opened));
+  TRY(Report report, listed_case(session, opened, matching.unreachable));
   if (!matching.quorum.empty()) report.add({"comparison", "", comparison_of(matching)});
   report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
   return report;

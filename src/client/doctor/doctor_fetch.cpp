@@ -6,7 +6,6 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/record_statuses.h"
-#include "client/network/light_session.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
@@ -123,14 +122,14 @@ Result<bool> verify_anew(DoctorSession& session, const roles::GrantId& id, std::
     hashes.push_back(one.file.htxm);
   }
   if (open.empty()) return true;
-  const auto med = session.chains().med();
-  if (!med) return true;  // they show as unverified
-  const auto found = (*med)->find(hashes, &open.front()->hospital);
+  const auto places = session.med().find(hashes, open.front()->hospital);
+  if (!places) return true;  // they show as unverified
+  const auto& found = *places;
   std::vector<roles::FetchedFile> files;
   for (std::size_t i = 0; i < open.size(); ++i) {
     if (!found[i]) continue;
-    if (!session.check_record(open[i]->file.record, open[i]->hospital, found[i]->terms)) return false;
-    open[i]->file.on_chain = {found[i]->header.height, found[i]->is_final, found[i]->terms.doctor};
+    if (!session.check_record(open[i]->file.record, open[i]->hospital, found[i]->proof.terms)) return false;
+    open[i]->file.on_chain = {found[i]->header.height, found[i]->is_final, found[i]->proof.terms.doctor};
     files.push_back(open[i]->file);
   }
   roles::WriteSet change = session.step();

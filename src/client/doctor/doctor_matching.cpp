@@ -42,6 +42,7 @@ class Matching {
     }();
     TRY(roles::EmergencyCase opened, std::move(committed));
     guess_.htxu = opened.htxu();
+    committed_ = opened.committed.value().height;
     TRY(VaultKey key, compare(report));
     report.sent = talks_.sent();
     report.received = talks_.received();
@@ -51,14 +52,14 @@ class Matching {
  private:
   [[nodiscard]] const std::vector<Identity>& keepers() const { return wanted_.slot.holders.items; }
 
-  // Whoever was silent when the slot was fetched is asked last.
+  // Whoever was silent when the slot was fetched, hangs, or lacks the committed request is asked last.
   [[nodiscard]] std::vector<Identity> order() const {
     std::vector<Identity> holders = roles::holders_in_order(custody_, keepers(), session_.self().hospital());
     std::ranges::stable_partition(holders, [&](const Identity& holder) {
       return std::ranges::none_of(
           unhelpful_, [&](const HolderTrouble& one) { return one.holder == holder && one.kind == HolderTrouble::Kind::silent; });
     });
-    return holders;
+    return wanted_.watch.ready_first(std::move(holders), custody_.threshold(), committed_);
   }
 
   // The whole quorum is asked, since a holder decodes the slot when it gives it out.
@@ -145,6 +146,7 @@ class Matching {
   sup::Custody custody_;
   HolderTalks talks_;
   VaultOpening::CommittedGuess guess_;
+  Height committed_;  // of the request, once it is
   std::vector<HolderTrouble> unhelpful_;  // did not give the slot
   std::size_t lacking_ = 0;               // keepers that have no such slot of version 3
 };

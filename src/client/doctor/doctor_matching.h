@@ -3,6 +3,7 @@
 
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/hospital_watch.h"
 #include "core/med/emr_index.h"
 #include "core/roles/doctor/vault_opening.h"
 
@@ -50,6 +51,7 @@ struct WantedVault {
   const std::vector<Template>& scans;
   std::uint16_t reason = 0;
   const PinOptions& pin;
+  HospitalWatch& watch;
 };
 
 struct OpenedVault {

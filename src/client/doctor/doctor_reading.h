@@ -42,6 +42,7 @@ struct MatchingReport {
   std::size_t sent = 0;           // bytes of the messages to holders
   std::size_t received = 0;
   std::chrono::milliseconds took{};  // from the first question about the custody to VK
+  std::set<Identity> unreachable;  // hospitals that hung, or were behind, all the while
 };
 
 // Opens a patient's index by scans of her, in the order in which they were enrolled: his hospital's backing, SUP, the

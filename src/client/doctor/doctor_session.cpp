@@ -28,7 +28,9 @@ DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& pa
       licence_(std::move(licence)),
       hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()),
       self_{chains_.genesis().network(), chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing,
-            licence_} {}
+            licence_} {
+  chains_.set_home(self_.hospital());
+}
 
 Result<std::unique_ptr<DoctorSession>> DoctorSession::open(const std::filesystem::path& folder, const SecretBytes& passphrase,
                                                            Language language) {

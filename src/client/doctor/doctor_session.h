@@ -26,6 +26,7 @@ class DoctorSession final : public Session {
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   [[nodiscard]] ChainReader& chains() { return chains_; }
+  [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
   [[nodiscard]] const roles::DoctorSelf& self() const { return self_; }
   [[nodiscard]] Rng& random() { return random_; }
@@ -42,7 +43,7 @@ class DoctorSession final : public Session {
   // yesterday.
   [[nodiscard]] Result<void> enter() override;
   void leave() override {
-    chains_.leave_med();  // it has a store in the folder, too
+    med_.leave();
     tables_.reset();
   }
 
@@ -71,6 +72,7 @@ class DoctorSession final : public Session {
   std::filesystem::path folder_;
   SecretBytes passphrase_;
   ChainReader chains_;
+  MedReader med_{folder_, chains_};
   SignedLicence licence_;
   RecordsClient hospitals_;
   std::map<Identity, MemberAccount> accounts_;  // that were used since the session began

@@ -5,7 +5,6 @@
 
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
-#include "client/network/light_session.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/med/state.h"
@@ -21,14 +20,13 @@ Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& 
   const std::uint64_t length = session.chains().genesis().med.epoch_length, now = session.now().value() / length;
   const std::uint64_t first =
       std::max({mark.epoch.value(), licence.issued.value() / length, now < med::epochs_back ? 0 : now - med::epochs_back});
-  TRY(LightSession* const med, session.chains().med());
-  std::vector<std::pair<Epoch, std::uint64_t>> look_ups;
-  for (std::uint64_t epoch = now + med::epochs_ahead; epoch >= first; --epoch) {
-    look_ups.emplace_back(Epoch(epoch), med->node().look_up(med::StateKey::used(Epoch(epoch), session.self().identity())));
-  }
-  for (const auto& [epoch, look_up] : look_ups) {
-    TRY(const auto answer, med->wait_for(look_up));
-    const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+  std::vector<Bytes> keys;
+  const std::uint64_t last = now + med::epochs_ahead;
+  for (std::uint64_t epoch = last; epoch >= first; --epoch) keys.push_back(med::StateKey::used(Epoch(epoch), session.self().identity()));
+  TRY(const auto values, session.med().states(keys));
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const Epoch epoch(last - i);
+    const auto& value = values[i];
     const auto used = value ? decode<med::UsedSlots>(*value) : med::UsedSlots{};
     if (!used) return session.refused(session.say(Phrase::no_signature_now), used.error());
     if (const auto slot = med::newest_of_device(*used, epoch, licence.device)) return slot;
@@ -109,6 +107,8 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     // Records that were written against a warning teach nothing about the patient.
     const auto facts = chart.judged.refusal.empty() ? facts_in(source.subjects) : std::nullopt;
     if (facts) roles::learn_facts(change, chart.patient(), hashes[i], *facts);
+    // Without it the author's chart would lose what a correction replaces.
+    if (source.media_type == "application/fhir+json") TRY_VOID(keep_copy(written_folder(session), to_hex(hashes[i]), source.file));
   }
   TRY_VOID(session.write(change));
   return pending;
@@ -118,7 +118,9 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
 
 Result<ReservedSlot> take_slot(DoctorSession& session) {
   // The hospital's account is proved by the newest committed block: its time is what the clock is held against.
-  TRY(const auto newest, session.chains().sup().account(session.self().hospital()));
+  // The ledger judges its age, so that a doctor can still write while SUP pauses.
+  const sup::AskProof account{sup::SnapshotTrie::state, {sup::StateKey::account(session.self().hospital())}};
+  TRY(const Proven newest, session.chains().sup().client().prove(account, Height(0)));
   const SlotRules rules{.net = session.self().net, .epoch_length = session.chains().genesis().med.epoch_length, .run = 1};
   const SlotMark mark = session.step().get(roles::doctor_slots, Byte{0}).value_or(SlotMark{});
   SlotLedger ledger(rules, session.self().licence.licence.device, mark);

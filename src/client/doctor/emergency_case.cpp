@@ -1,7 +1,6 @@
 // Opens a patient's index of records with her biometrics, and reads records of the open index (docs/protocol.md §7).
 #include "client/doctor/doctor_matching.h"
 #include "client/doctor/doctor_reading.h"
-#include "client/network/light_session.h"
 #include "core/crypto/vault.h"
 #include "core/med/emr_index.h"
 #include "core/med/state.h"
@@ -13,10 +12,10 @@ namespace caduceus {
 namespace {
 
 // Returns what the index has under the account, after the newest anchored block.
-Result<med::IndexRecord> index_record(const DoctorSession& session, LightSession& med, const Identity& account) {
-  const Bytes key = med::StateKey::storage(med::emr_index_name, med::index_record_key(account.name.value));
-  TRY(const auto answer, med.wait_for(med.node().look_up(key)));
-  const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+Result<med::IndexRecord> index_record(DoctorSession& session, const Identity& account) {
+  const std::array key{med::StateKey::storage(med::emr_index_name, med::index_record_key(account.name.value))};
+  TRY(const auto values, session.med().states(key));
+  const auto& value = values.front();
   if (!value) return session.refused(session.say(Phrase::no_index), Reject::keyslot_unknown);
   auto record = decode<med::IndexRecord>(*value);
   if (!record) return session.refused(session.say(Phrase::no_index), record.error());
@@ -43,7 +42,7 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   TRY(roles::EmergencyCase opened, commit_opening(session, wanted, session.random().bytes<32>()));
   TRY(const Bytes32 key_hash, key_hash_of(session, wanted));
   std::string troubles;
-  for (const Identity& holder : wanted.slot.holders.items) {
+  for (const Identity& holder : wanted.watch.ready_first(wanted.slot.holders.items, 1, opened.committed.value().height)) {
     const auto keyslot = keyslot_from(session, opened, holder);
     if (!keyslot) {
       troubles += (troubles.empty() ? "" : "; ") + session.say(keyslot.error());
@@ -59,25 +58,27 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   return failure(troubles);
 }
 
+Bytes entry_key(const Identity& account, const roles::EntryId& id) {
+  return med::StateKey::storage(med::emr_index_name, med::index_entry_key(account.name.value, id));
+}
+
 // Returns the hospitals that have an entry of their own. Its id follows from the vault key and the hospital, so each
 // one that is or was a member is looked up.
-Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session, LightSession& med, const VaultKey& vault,
-                                                          const Identity& account) {
+Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session, const VaultKey& vault, const Identity& account) {
   session.chains().look_for_epochs();
   const CommitteeChain committees = session.chains().committees();
-  std::map<Identity, std::uint64_t> asked;
+  std::set<Identity> members;
   for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
-    for (const Seat& seat : committees.at(epoch).seats) {
-      const Bytes key = med::index_entry_key(account.name.value, roles::hospital_entry_id(vault, seat.hospital));
-      if (!asked.contains(seat.hospital))
-        asked.emplace(seat.hospital, med.node().look_up(med::StateKey::storage(med::emr_index_name, key)));
-    }
+    for (const Seat& seat : committees.at(epoch).seats) members.insert(seat.hospital);
   }
+  std::vector<Bytes> keys;
+  for (const Identity& hospital : members) keys.push_back(entry_key(account, roles::hospital_entry_id(vault, hospital)));
+  TRY(const auto values, session.med().states(keys));
   const Bytes32 index = decode<Bytes32>(from_hex(account.name.value).value_or(Bytes())).value_or(Bytes32{});
   std::vector<roles::CaseHospital> all;
-  for (const auto& [hospital, look_up] : asked) {
-    TRY(const auto answer, med.wait_for(look_up));
-    const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+  auto next = values.begin();
+  for (const Identity& hospital : members) {
+    const auto& value = *next++;
     const auto sealed = value ? decode<SealedEntry>(*value) : reject(Reject::record_unknown);
     auto entry = sealed ? open_entry(vault, index, *sealed) : tl::unexpected(sealed.error());
     if (!entry) continue;
@@ -89,22 +90,19 @@ Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session
 }
 
 // Returns the entries of all the patient's records. Their ids follow from the vault key; gaps are entries that she deleted.
-Result<std::vector<IndexEntry>> index_entries(const DoctorSession& session, LightSession& med, const VaultKey& vault,
-                                              const Identity& account, std::uint32_t count) {
-  constexpr std::uint32_t at_once = 32;
+Result<std::vector<IndexEntry>> index_entries(DoctorSession& session, const VaultKey& vault, const Identity& account, std::uint32_t count) {
+  const std::uint32_t at_once = std::clamp<std::uint32_t>(2 * count, 16, 128);
   const auto index_bytes = from_hex(account.name.value);
   const auto index = index_bytes ? decode<Bytes32>(*index_bytes) : reject(Reject::too_short);
   if (!index) return session.refused(session.say(Phrase::no_index), index.error());
   std::vector<IndexEntry> entries;
+  std::set<std::pair<Identity, RecordPlace>> seen;
   for (std::uint32_t first = 0, found = 0; found < count && first < roles::most_entries; first += at_once) {
-    std::vector<std::uint64_t> asked;
-    for (std::uint32_t n = first; n < first + at_once; ++n) {
-      const Bytes key = med::index_entry_key(account.name.value, roles::entry_id(vault, n));
-      asked.push_back(med.node().look_up(med::StateKey::storage(med::emr_index_name, key)));
-    }
+    std::vector<Bytes> keys;
+    for (std::uint32_t n = first; n < first + at_once; ++n) keys.push_back(entry_key(account, roles::entry_id(vault, n)));
+    TRY(const auto values, session.med().states(keys));
     for (std::uint32_t i = 0; i < at_once; ++i) {
-      TRY(const auto answer, med.wait_for(asked[i]));
-      const auto& value = std::get<std::optional<Bytes>>(answer.proven);
+      const auto& value = values[i];
       if (!value) continue;
       ++found;
       const auto sealed = decode<SealedEntry>(*value);
@@ -113,7 +111,8 @@ Result<std::vector<IndexEntry>> index_entries(const DoctorSession& session, Ligh
         session.tell(session.refused(session.say(Phrase::the_entry, {std::to_string(first + i)}), entry.error()).value().message);
         continue;
       }
-      entries.push_back(*std::move(entry));
+      // Two devices of one patient may each have added the record.
+      if (seen.emplace(entry->hospital, entry->place).second) entries.push_back(*std::move(entry));
     }
   }
   return entries;
@@ -286,26 +285,27 @@ class CaseReader {
 
 Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
                                        const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report) {
+  HospitalWatch watch(session.chains());
   const Identity account = med_account(session.self().net, patient);
   // Nothing is asked of SUP for a patient who has no index that could be opened.
-  TRY(LightSession* const med, session.chains().med());
-  TRY(const med::IndexRecord record, index_record(session, *med, account));
+  TRY(const med::IndexRecord record, index_record(session, account));
 
-  const WantedVault wanted{patient, account, *record.slot, scans, reason, pin};
+  const WantedVault wanted{patient, account, *record.slot, scans, reason, pin, watch};
   TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, report));
   if (!vault) {
     TRY(vault, open_by_helpers(session, wanted));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
-  TRY(std::vector<roles::CaseHospital> hospitals, linked_hospitals(session, *med, vault->key, account));
+  TRY(std::vector<roles::CaseHospital> hospitals, linked_hospitals(session, vault->key, account));
   const std::uint32_t of_records = record.entries - std::min(record.entries, static_cast<std::uint32_t>(hospitals.size()));
   opened.hospitals.value.emplace().items = std::move(hospitals);
-  TRY(opened.entries.items, index_entries(session, *med, vault->key, account, of_records));
+  TRY(opened.entries.items, index_entries(session, vault->key, account, of_records));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
   roles::note_access(change, opened.terms.ts3,
                      {roles::AccessKind::opened, patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, reason, {}, {}});
   TRY_VOID(session.write(change));
+  report.unreachable = watch.unreachable(opened.committed.value());
   return opened;
 }
 

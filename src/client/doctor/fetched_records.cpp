@@ -6,7 +6,6 @@
 
 #include "client/doctor/received_content.h"
 #include "client/doctor/record_statuses.h"
-#include "client/network/light_session.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/roles/doctor/doctor_statuses.h"
@@ -167,7 +166,7 @@ class Receiver {
     }
   }
 
-  using Found = std::optional<RecordSearch::Found>;
+  using Found = std::optional<med::Place>;
 
   // Returns what MED has of each record; nothing of one that did not arrive.
   std::vector<Found> look_up(const std::vector<Opened>& records, const Identity& keeper) {
@@ -177,15 +176,14 @@ class Receiver {
       if (one) hashes.push_back(one->head.htxm);
     }
     if (hashes.empty() || is_med_silent_) return found;
-    const auto med = session_.chains().med();
-    if (!med) {
+    auto there = session_.med().find(hashes, keeper);
+    if (!there) {
       is_med_silent_ = true;
-      session_.tell(session_.say(Phrase::nothing_verified, {session_.say(med.error())}));
+      session_.tell(session_.say(Phrase::nothing_verified, {session_.say(there.error())}));
       return found;
     }
-    std::vector<Found> there = (*med)->find(hashes, &keeper);
     for (std::size_t i = 0, next = 0; i < records.size(); ++i) {
-      if (records[i]) found[i] = std::move(there[next++]);
+      if (records[i]) found[i] = std::move((*there)[next++]);
     }
     return found;
   }
@@ -193,7 +191,8 @@ class Receiver {
   tl::expected<FetchedRecord, Trouble> settle(const RecordsRequest& request, const WantedRecord& wanted, Opened opened,
                                               const Found& found) {
     if (opened && found) {
-      if (const auto good = session_.check_record(opened->record, request.hospital, found->terms); !good) opened = trouble(good.error());
+      if (const auto good = session_.check_record(opened->record, request.hospital, found->proof.terms); !good)
+        opened = trouble(good.error());
     }
     if (!opened) {
       Trouble lost = std::move(opened).error();
@@ -208,7 +207,7 @@ class Receiver {
     FetchedRecord record{request.hospital, wanted.title, *path, {}};
     record.file = {wanted.place,      opened->head.htxm, {std::filesystem::absolute(*path).lexically_normal().string()},
                    opened->head.salt, opened->record,    {}};
-    if (found) record.file.on_chain = {found->header.height, found->is_final, found->terms.doctor};
+    if (found) record.file.on_chain = {found->header.height, found->is_final, found->proof.terms.doctor};
     return record;
   }
 

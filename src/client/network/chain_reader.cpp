@@ -49,7 +49,14 @@ Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const
   TRY(const CommitteeChain committees, load_epochs(folder, genesis.committees()));
   std::vector<std::string> nodes = network.of(committees, member.known.identity).sup_nodes();
   TRY(SupClient sup, SupClient::make(genesis, member.credentials(), nodes.empty() ? network.sup_nodes() : nodes, folder));
-  return ChainReader(folder, std::move(genesis), std::move(network), std::move(member), SupReader(std::move(sup)));
+  SupReader reader(std::move(sup));
+  reader.refuse_old_state();
+  return ChainReader(folder, std::move(genesis), std::move(network), std::move(member), std::move(reader));
+}
+
+void ChainReader::set_home(const Identity& hospital) {
+  home_ = hospital;
+  sup_.client().prefer(hospital);
 }
 
 CommitteeChain ChainReader::committees() const { return load_epochs(folder_, opened_).value_or(opened_); }
@@ -96,8 +103,14 @@ void MedReader::begin() {
   for (const Seat& seat : trust.committees.newest().seats) {
     const auto ports = network.hospitals.find(seat.hospital.name.value);
     const bool is_new = std::ranges::none_of(nodes_, [&](const Node& node) { return node.where.identity == seat.hospital; });
-    if (is_new && ports != network.hospitals.end()) nodes_.push_back({{seat.hospital, ports->second.med}, {}});
+    if (!is_new || ports == network.hospitals.end()) continue;
+    nodes_.insert(seat.hospital == chains_.home() ? nodes_.begin() : nodes_.end(), Node{{seat.hospital, ports->second.med}, {}});
   }
+}
+
+Result<void> MedReader::keep_anchor(Height before) const {
+  if (client_->known().height <= before) return {};
+  return write_durably(folder_ / "anchor", encode(client_->known()), IfExists::replace);
 }
 
 void MedReader::leave() {
@@ -127,7 +140,7 @@ Result<void> MedReader::ask_around(const Step& step) {
   Failure trouble("none of its nodes answers");
   for (Node& node : nodes_) {
     if (node.is_silent || node.has_lied) continue;
-    const auto goes_on = step([&](const med::Request& request) { return ask(node, request); });
+    const auto goes_on = step(Asker{*this, node});
     TRY_VOID(keep_epochs(folder_, client_->committees()));
     if (goes_on && (!*goes_on || ++answers > faults())) return {};
     if (goes_on || node.is_silent) continue;
@@ -169,7 +182,7 @@ Result<std::optional<Bytes>> MedReader::state(const Bytes& key) {
     TRY(value, client_->state(node, key));
     return false;
   }));
-  if (client_->known().height > before) TRY_VOID(write_durably(folder_ / "anchor", encode(client_->known()), IfExists::replace));
+  TRY_VOID(keep_anchor(before));
   return value;
 }
 

@@ -3,7 +3,7 @@
 //   DIR/member.keystore             who they are (member.h)
 //   DIR/genesis, DIR/network.json   what is trusted, and where to ask (network_file.h)
 //   DIR/epochs/                     the committees since genesis (host/runtime/epoch_files.h)
-//   DIR/light.json, DIR/light/      a light client of MED (light_session.h)
+//   DIR/light.json, DIR/light/      the client of `caduceus light` (light_session.h)
 #pragma once
 
 #include "client/consortium/member.h"
@@ -12,8 +12,6 @@
 #include "core/med/anchored_client.h"
 
 namespace caduceus {
-
-class LightSession;
 
 class ChainReader {
  public:
@@ -40,11 +38,9 @@ class ChainReader {
   [[nodiscard]] Result<std::string> records_of(const Identity& hospital);
   [[nodiscard]] const MemberSecrets& member() const { return member_; }
   [[nodiscard]] SupReader& sup() { return sup_; }
-  // Connects with the first call, and is then where the nodes are. No other process of this folder has it at the same time. Failure: as
-  // LightSession::open() and sync().
-  [[nodiscard]] Result<LightSession*> med();
-  // The next med() connects anew, and is where the nodes are then: for who waits for a block.
-  void leave_med() { med_.reset(); }
+  // Names the member's own hospital, which is asked first about both chains.
+  void set_home(const Identity& hospital);
+  [[nodiscard]] const std::optional<Identity>& home() const { return home_; }
 
  private:
   ChainReader(std::filesystem::path folder, sup::Genesis genesis, Network network, MemberSecrets member, SupReader sup)
@@ -62,11 +58,11 @@ class ChainReader {
   SupReader sup_;
   CommitteeChain opened_;  // as the folder had them at first
   Time looked_;
-  std::shared_ptr<LightSession> med_;  // shared with nobody: it only knows how to delete what is declared here
+  std::optional<Identity> home_;
 };
 
-// Reads MED for a wallet, by a client that begins at SUP's anchor (core/med/anchored_client.h). It asks f + 1 hospitals,
-// so that one of them is honest, and asks no more who has lied.
+// Reads MED by a client that begins at SUP's anchor (core/med/anchored_client.h). It asks up to f + 1 hospitals, so that
+// one of them is honest, and asks no more who has lied.
 //
 //   DIR/anchor   the header of the newest block whose state was read
 class MedReader {
@@ -79,6 +75,16 @@ class MedReader {
   [[nodiscard]] Result<std::optional<med::Place>> find(const TransactionHash& htxm);
   // Reads what stands under a key after the newest anchored block. Errors: nobody shows it.
   [[nodiscard]] Result<std::optional<Bytes>> state(const Bytes& key);
+
+  // These two are for doctors (med_batches.cpp). They take a few round trips however much is asked, and wait for no
+  // hospital that they do not need.
+  // Reads the state after an anchor that SUP had two minutes ago at the earliest, or else the newest that f + 1 hospitals
+  // show. Errors: nobody shows it.
+  [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states(std::span<const Bytes> keys);
+  // Finds the blocks that have these records. `keeper`, which gave them, is asked first: if it proves them final, no other
+  // hospital learns what was read. A block that is not final is one hospital's word. Errors: nobody answers.
+  [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records, const Identity& keeper);
+
   // Return what a receipt needs, as AnchoredClient does. Errors: nobody shows it.
   [[nodiscard]] Result<CommitProof> certificate_above(Height height);
   [[nodiscard]] Result<std::vector<MblockHeader>> headers(const MblockHeader& from, const CommitProof& to);
@@ -96,14 +102,26 @@ class MedReader {
     std::optional<NodeClient> client;
     bool is_silent = false, has_lied = false;
   };
+  // Asker is an AnchoredClient::Ask for one node.
+  struct Asker {
+    MedReader& reader;
+    Node& node;
+    Result<med::Response> operator()(const med::Request& request) const { return reader.ask(node, request); }
+  };
   // Step returns whether the next hospital is to be asked, too.
-  using Step = std::function<Result<bool>(const med::AnchoredClient::Ask&)>;
+  using Step = std::function<Result<bool>(const Asker&)>;
+  using Task = std::function<Result<void>(std::size_t, const med::AnchoredClient::Ask&)>;
   // Begins with the members of today. Who has lied stays a liar.
   void begin();
   [[nodiscard]] std::size_t faults() const { return client_->committees().newest().committee->faults(); }
   // Does the step with f + 1 hospitals at most, not counting those with which it fails. Errors: it fails with all.
   [[nodiscard]] Result<void> ask_around(const Step& step);
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
+  [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
+  // Runs tasks 0 to count − 1, with their requests under way together.
+  [[nodiscard]] Result<void> run_together(Node& node, std::size_t count, const Task& task);
+  void prefer(const std::optional<Identity>& hospital);
+  [[nodiscard]] Result<void> keep_anchor(Height before) const;
 
   std::filesystem::path folder_;
   const ChainReader& chains_;

@@ -3,7 +3,6 @@
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
-#include "client/network/chain_reader.h"
 #include "client/network/node_peers.h"
 #include "host/runtime/epoch_files.h"
 #include "host/store/rocks_store.h"
@@ -113,14 +112,6 @@ void LightSession::follow(std::function<void()> on_changed) {
   on_changed_ = std::move(on_changed);
   on_changed_();  // whoever hears this may send the signal
   loop_.run();
-}
-
-Result<LightSession*> ChainReader::med() {
-  if (!med_) {
-    TRY(med_, LightSession::open(folder_, member_));
-    TRY_VOID(med_->sync());
-  }
-  return med_.get();
 }
 
 }  // namespace caduceus

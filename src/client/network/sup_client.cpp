@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "host/runtime/epoch_files.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -101,18 +102,39 @@ Result<Proven> SupClient::check(const sup::AskProof& question, const sup::Proven
   return Proven{std::move(step->value), block.height, block.time, std::move(step->next)};
 }
 
-Result<Proven> SupClient::prove(const sup::AskProof& question, Height at_least) {
+Result<std::optional<Proven>> SupClient::judge(const sup::AskProof& question, const sup::Reply& reply, Height at_least, Time since) {
+  if (const auto* const refusal = std::get_if<Refusal>(&reply)) {
+    if (refusal->reason.value == "no-commit-yet") return std::nullopt;
+    return node_failed("{0}", {Failure::of(*refusal)});
+  }
+  const auto* const entry = std::get_if<sup::ProvenEntry>(&reply);
+  if (entry == nullptr) return node_failed("it answered what was not asked");
+  TRY(Proven proven, check(question, *entry));
+  if (proven.time < since) {
+    return node_failed("its newest block is more than two minutes old: the hospital is behind, or the clock of this device is wrong");
+  }
+  if (proven.height < at_least) return std::nullopt;
+  return proven;
+}
+
+Result<Proven> SupClient::prove(const sup::AskProof& question, Height at_least, Time since) {
+  constexpr unsigned waits_for_one = 5;  // for a block, before the next node is asked
   const auto deadline = std::chrono::steady_clock::now() + longest_wait;
-  while (true) {
+  std::vector<Failure> troubles;  // in a row
+  for (unsigned waits = 0;;) {
     TRY(const sup::Reply reply, ask(question));
-    if (const auto* const entry = std::get_if<sup::ProvenEntry>(&reply)) {
-      auto proven = check(question, *entry);
-      if (!proven || proven->height >= at_least) return proven;
-    } else if (const auto* const refusal = std::get_if<Refusal>(&reply); refusal == nullptr || refusal->reason.value != "no-commit-yet") {
-      return refusal == nullptr ? node_failed("it answered what was not asked") : node_failed("{0}", {Failure::of(*refusal)});
+    auto proven = judge(question, reply, at_least, since);
+    if (proven && *proven) return **std::move(proven);
+    if (!proven) {
+      troubles.push_back(proven.error());
+      nodes_.move_on();
+      if (troubles.size() == nodes_.size()) return tl::unexpected(troubles.front());
+      continue;
     }
+    troubles.clear();
     if (std::chrono::steady_clock::now() > deadline)
       return node_failed("it has committed no block of height {0}", {std::to_string(at_least.value())});
+    if (++waits % waits_for_one == 0) nodes_.move_on();
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
   }
 }
@@ -124,17 +146,17 @@ Result<std::vector<Proven>> SupClient::prove(std::span<const sup::AskProof> ques
   TRY(const std::vector<sup::ClientAnswer> answers, nodes_.ask_all<sup::ClientAnswer>(std::move(requests), patience));
   std::vector<Proven> all;
   for (std::size_t i = 0; i < questions.size(); ++i) {
-    const auto* const entry = std::get_if<sup::ProvenEntry>(&answers[i].reply);
-    const bool is_new_enough = entry != nullptr && entry->commit.block.height >= at_least;
-    auto proven = is_new_enough ? check(questions[i], *entry) : prove(questions[i], at_least);
-    if (!proven) return tl::unexpected(proven.error());
+    auto proven = judge(questions[i], answers[i].reply, at_least, {}).value_or(std::nullopt);
+    if (!proven) {
+      TRY(proven, prove(questions[i], at_least));
+    }
     all.push_back(*std::move(proven));
   }
   return all;
 }
 
 Result<Proven> SupReader::prove(const sup::AskProof& question) {
-  auto proven = client_.prove(question, seen_);
+  auto proven = client_.prove(question, seen_, refuses_old_state_ ? Time(wall_clock().value() - request_window) : Time());
   if (proven) seen_ = proven->height;
   return proven;
 }

@@ -37,6 +37,7 @@ class SupClient {
                                               const std::filesystem::path& folder = {});
 
   [[nodiscard]] const CommitteeChain& committees() const { return committees_; }
+  void prefer(const Identity& hospital) { nodes_.prefer(hospital); }
   // Learns the committees up to that of the first node that answers. Failure: as ask(); an end that does not hold.
   [[nodiscard]] Result<void> catch_up();
   // Learns the committees up to this epoch. Failure: as catch_up(); the node does not show them.
@@ -50,8 +51,9 @@ class SupClient {
   [[nodiscard]] Result<std::variant<sup::Committed, Refusal>> submit(const SupTransaction& transaction);
 
   // What stands under the key after a block of at least this height, or that nothing does. Waits until a node has such a block.
-  // Failure: as ask(); a proof that does not hold.
-  [[nodiscard]] Result<Proven> prove(const sup::AskProof& question, Height at_least);
+  // The next node is asked after a refusal, a false proof or one from before `since`. Failure: as ask(); what the first node
+  // did, if all did one of these.
+  [[nodiscard]] Result<Proven> prove(const sup::AskProof& question, Height at_least, Time since = {});
   // The same of each of several, which are asked at once; each by a block of its own.
   [[nodiscard]] Result<std::vector<Proven>> prove(std::span<const sup::AskProof> questions, Height at_least);
 
@@ -64,6 +66,8 @@ class SupClient {
   }
   // Failure: the proof does not hold.
   [[nodiscard]] Result<Proven> check(const sup::AskProof& question, const sup::ProvenEntry& entry);
+  // Returns nothing if the node has no such block yet. Failure: it refuses, or its proof is false or too old.
+  [[nodiscard]] Result<std::optional<Proven>> judge(const sup::AskProof& question, const sup::Reply& reply, Height at_least, Time since);
 
   CommitteeChain committees_;
   std::filesystem::path folder_;
@@ -114,6 +118,8 @@ class SupReader {
     known.value = *std::move(value);
     return known;
   }
+  // From now on no block counts that is older than hospitals allow for their own state.
+  void refuse_old_state() { refuses_old_state_ = true; }
   // Makes later answers wait for this block.
   void have_seen(Height height) { seen_ = std::max(seen_, height); }
 
@@ -126,6 +132,7 @@ class SupReader {
 
   SupClient client_;
   Height seen_;
+  bool refuses_old_state_ = false;
 };
 
 }  // namespace caduceus

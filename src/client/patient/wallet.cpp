@@ -54,6 +54,7 @@ Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder
     return failure(caduceus::say(language, Phrase::not_a_patient, {caduceus::to_string(member.known.identity)}));
   }
   std::unique_ptr<Wallet> wallet(new Wallet(folder, std::move(passphrase), language, std::move(chains)));
+  if (const auto card = wallet->card()) wallet->chains_.set_home(card->relay);
   TRY_VOID(wallet->enter());
   return wallet;
 }

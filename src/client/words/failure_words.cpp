@@ -140,6 +140,8 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"it has committed no block of height {0}", "它尚未确定高度为 {0} 的区块"},
     {"it takes nothing", "对方不接收数据"},
     {"its answer: {0}", "其答复有误：{0}"},
+    {"its newest block is more than two minutes old: the hospital is behind, or the clock of this device is wrong",
+     "其最新区块已超过两分钟：该医院的数据滞后，或本设备的时钟不准"},
     {"its proof does not hold: {0}", "其证明无效：{0}"},
     {"no address of {0}: give all hospitals' nodes (--node {0}=HOST:PORT)",
      "缺少 {0} 的地址：请给出所有医院的节点（--node {0}=HOST:PORT）"},

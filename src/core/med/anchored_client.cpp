@@ -43,6 +43,7 @@ Result<std::optional<CommitProof>> AnchoredClient::certificate_above(const Ask& 
 
 Result<void> AnchoredClient::advance(const Ask& ask) {
   TRY(const auto proof, certificate(ask, Height(UINT64_MAX)));
+  if (proof) as_of_ = std::max(as_of_, proof->block.time);
   if (proof && Block::anchored_by(*proof).height > anchor_.height) anchor_ = Block::anchored_by(*proof);
   return {};
 }

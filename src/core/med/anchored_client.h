@@ -29,6 +29,8 @@ class AnchoredClient {
   [[nodiscard]] Result<std::optional<Bytes>> state(const Ask& ask, const Bytes& key);
   // Returns the newest anchor whose state was read.
   [[nodiscard]] const MblockHeader& known() const { return known_; }
+  // Returns the time of the newest Sblock that a node has shown to advance().
+  [[nodiscard]] Time as_of() const { return as_of_; }
   // Returns the committees, which grow as nodes show certificates of newer ones.
   [[nodiscard]] const CommitteeChain& committees() const { return trust_.committees; }
 
@@ -49,6 +51,7 @@ class AnchoredClient {
   LightClient::Trust trust_;
   MblockHeader known_;
   Block anchor_;
+  Time as_of_;
   std::optional<CommitProof> verified_;  // the last certificate that held
   std::map<Height, MblockHash> final_;   // of the last stretches that were loaded: records come in company
 };

@@ -1,0 +1,151 @@
+// No single hospital and no slow link stops an emergency. Prints how long each opening took.
+//   node outage_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, patients, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+const net = new Devnet(forTest('outage'));
+const scan = net.path('scan');
+// h1 is the hospital that fails, so none of its doctors asks.
+const doctors = ['dr-chen', 'dr-garcia', 'dr-okafor'];
+
+async function prepare(patient) {
+  for (const [hospital, doctor] of [
+    ['h1', 'dr-lee'],
+    ['h2', 'dr-chen'],
+  ]) {
+    await net.of(patient, 'patient', 'visit', '--hospital', hospital);
+    writeFileSync(net.path(`${patient}.txt`), `a letter about ${patient} from ${hospital}\n`);
+    await net.of(doctor, 'doctor', 'write', '--patient', net.path(patient, 'card'), net.path(`${patient}.txt`));
+  }
+  await net.of(patient, 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h1');
+}
+
+function isIndexed(patient) {
+  return until(`the index of ${patient} is complete`, async () => {
+    await net.of(patient, 'patient', 'sync');
+    const { records } = await net.of(patient, 'patient', 'records', '--verify');
+    return records.length === 2 && records.every((one) => one.indexed);
+  });
+}
+
+/** Opens the index once as each doctor, and prints the times. A hospital may back three openings of one patient a day. */
+async function opens(when, patient, hasFirst, by = doctors) {
+  const seconds = [];
+  let opened;
+  for (const doctor of by) {
+    const began = performance.now();
+    const whose = ['--patient', net.path(patient, 'card'), '--scan', scan];
+    opened = await net.of(doctor, 'doctor', 'emergency', 'open', ...whose, '--reason', '1', ...net.withPin);
+    seconds.push(((performance.now() - began) / 1000).toFixed(2));
+    assert.equal(opened.entries.length, 2, when);
+    assert.deepEqual(
+      opened.hospitals.map((one) => [one.hospital, one.state]),
+      [
+        ['h1', hasFirst ? 'answered' : 'no_answer'],
+        ['h2', 'answered'],
+      ],
+      when,
+    );
+  }
+  console.log(`${when}: ${seconds.join(', ')} s`);
+  return opened;
+}
+
+/** Passes connections on to an address, with `link.delay` ms for each round trip. Returns its own address. */
+async function delayed(address, link) {
+  const server = createServer((near) => {
+    const far = connect(Number(address.split(':')[1]), '127.0.0.1');
+    const connected = Date.now() + link.delay;
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ]) {
+      let queue = Promise.resolve();
+      const later = (work) => {
+        const at = Math.max(Date.now(), connected) + link.delay / 2;
+        queue = queue.then(() => sleep(Math.max(0, at - Date.now()))).then(work);
+      };
+      from.setNoDelay(true);
+      from.on('data', (data) => later(() => to.write(data)));
+      from.on('error', () => from.destroy());
+      from.on('close', () => later(() => to.end()));
+    }
+  }).unref();
+  await new Promise((done) => server.listen(0, '127.0.0.1', done));
+  return `127.0.0.1:${server.address().port}`;
+}
+
+/** Returns the options of `init` for a network in which the hospitals have other addresses. */
+async function networkWith(name, addressOf) {
+  const { network } = net;
+  for (const [hospital, ports] of Object.entries(network.hospitals)) {
+    for (const port of Object.keys(ports)) ports[port] = await addressOf(hospital, ports[port]);
+  }
+  writeFileSync(net.path(name), JSON.stringify(network));
+  return ['--genesis', net.path('genesis'), '--network', net.path(name)];
+}
+const moveDoctors = (where) =>
+  Promise.all(doctors.map((doctor) => net.of(doctor, 'doctor', 'init', ...where, '--licence', net.path(`${doctor}.licence`))));
+
+async function survivesSlowLinks() {
+  const link = { delay: 0 };
+  await moveDoctors(await networkWith('slow.json', (_, address) => delayed(address, link)));
+  for (const [i, delay] of [100, 250, 400].entries()) {
+    link.delay = delay;
+    await opens(`${delay} ms`, 'pat-a', true, [doctors[i]]);
+    const opened = await opens(`${delay} ms`, 'pat-b', true, [doctors[i]]);
+    const read = await net.of(
+      doctors[i],
+      'doctor',
+      'emergency',
+      'read',
+      '--case',
+      opened.case,
+      '--all',
+      '--out',
+      net.path(`read-${i}`),
+      ...net.withPin,
+    );
+    assert.deepEqual(
+      read.records.map((one) => one.verified),
+      [true, true],
+    );
+  }
+  await moveDoctors(net.where);
+}
+
+async function survivesTheFirstHospital() {
+  await opens('all four', 'pat-a', true);
+  const { pid } = net.daemon('h1');
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await sleep(3000); // SUP gives up on it as a leader
+    await opens('one hangs', 'pat-b', false);
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+  await net.daemon('h1').stop();
+  await opens('one is off', 'pat-a', false);
+
+  // It dials the others, and finds nobody there.
+  const alone = await networkWith('alone.json', (hospital, address) => (hospital === 'h1' ? address : `127.0.0.1:${net.port + 48}`));
+  await net.of('h1', 'hospital', 'init', ...alone);
+  await net.start('h1');
+  await sleep(10_000);
+  await opens('one is behind', 'pat-b', false);
+}
+
+await runAndReset(net, async () => {
+  await net.up();
+  assert.equal((await run(net.lab, ['scan', '--new', '--out', scan])).status, 0);
+  for (const patient of patients) await prepare(patient);
+  await Promise.all(patients.map(isIndexed));
+  await survivesSlowLinks();
+  await survivesTheFirstHospital();
+  await net.down();
+});
