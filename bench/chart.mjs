@@ -1,11 +1,11 @@
-// Compiles chart.cpp to WebAssembly as the wallet is compiled, and prints the processor time of a chart of 1,000
-// records against one of 100.
+// Compiles chart.cpp to WebAssembly as the wallet is compiled, and prints the processor time that Chromium takes for a
+// chart of 1,000 records against one of 100.
 //   node bench/chart.mjs
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { WASI } from "node:wasi";
+import { openBrowser } from "../web/test/browser.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const folder = join(root, "build/chart");
@@ -26,19 +26,30 @@ function compile() {
 }
 
 compile();
-const wasi = new WASI({ version: "preview1" });
-const { instance } = await WebAssembly.instantiate(readFileSync(module), wasi.getImportObject());
-wasi.initialize(instance);
+const browser = await openBrowser();
+const page = await browser.newPage();
+await page.evaluate(async (base64) => {
+  const bytes = Uint8Array.from(atob(base64), (one) => one.charCodeAt(0));
+  // The chart makes no system call.
+  const { instance } = await WebAssembly.instantiate(bytes, { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 0 }) });
+  instance.exports._initialize();
+  globalThis.chart = instance.exports.chart;
+}, readFileSync(module).toString("base64"));
+const tools = await page.context().newCDPSession(page);
+await tools.send("Performance.enable");
+const threadTime = async () => (await tools.send("Performance.getMetrics")).metrics.find(({ name }) => name === "ThreadTime").value;
 
 // Returns the milliseconds of processor time for one chart.
-function measure(records, times) {
-  const before = process.cpuUsage();
-  for (let i = 0; i < times; i++) if (instance.exports.chart(records) === 0) throw new Error("a record was not understood");
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000 / times;
+async function measure(records, times) {
+  const before = await threadTime();
+  const sizes = await page.evaluate(([count, length]) => Array.from({ length }, () => globalThis.chart(count)), [records, times]);
+  if (sizes.includes(0)) throw new Error("a record was not understood");
+  return (((await threadTime()) - before) * 1000) / times;
 }
 
 // The fastest of twelve rounds counts: the first ones include the engine's compiler, and a shared machine only ever adds.
-const rounds = Array.from({ length: 12 }, () => [measure(100, 10), measure(1000, 1)]);
+const rounds = [];
+while (rounds.length < 12) rounds.push([await measure(100, 10), await measure(1000, 1)]);
+await browser.close();
 const [few, many] = [0, 1].map((i) => Math.min(...rounds.map((round) => round[i])));
 console.log(`100 records: ${few.toFixed(1)} ms; 1,000 records: ${many.toFixed(1)} ms; ratio ${(many / few).toFixed(2)}`);
