@@ -37,6 +37,8 @@ struct AgentView {
 // Returns what he read, an AuditEvent a record, as IHE's BALP has it.
 [[nodiscard]] std::vector<ServedResource> audit_events(const AgentView& view);
 
+// Returns whose card the doctor was shown, or whose emergency the doctor has open, as far as the token is for them.
+[[nodiscard]] std::set<Identity> known_patients(const AgentView& view);
 // Returns the patients whose cards he was shown. `found`: Patients out of their records; the newest has what is known
 // of a person.
 [[nodiscard]] std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found);

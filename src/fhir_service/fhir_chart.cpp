@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/received_content.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/presentation.h"
 #include "core/crypto/answer.h"
 #include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
@@ -27,6 +28,33 @@ std::string with_newest(const std::string& members, const std::map<std::string, 
     done = end;
   }
   return changed.append(members, done);
+}
+
+// Returns the entries that say of themselves that they are in force, while the chart knows better.
+std::vector<std::size_t> outdated_entries(const clinical::Chart& chart) {
+  using clinical::Status;
+  std::vector<std::size_t> all;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (chart.fates[i] == clinical::Fate::outweighed) all.push_back(i);
+  }
+  for (const std::vector<clinical::Line>& section : chart.sections) {
+    for (const clinical::Line& line : section) {
+      const clinical::Entry& head = chart.entries[line.entry];
+      if (head.status == Status::current || head.kind < clinical::Kind::allergy || head.kind > clinical::Kind::problem) continue;
+      std::ranges::copy_if(line.merged, std::back_inserter(all), [&](std::size_t i) { return chart.entries[i].status == Status::current; });
+    }
+  }
+  return all;
+}
+
+// Returns the chart's gaps without those of letters and entries that it does not interpret: a search gives these.
+clinical::Texts missing_records(const clinical::Chart& chart) {
+  clinical::Chart bare;
+  bare.language = chart.language;
+  bare.coverage = chart.coverage;
+  std::ranges::copy_if(chart.sources, std::back_inserter(bare.sources),
+                       [](const clinical::Source& one) { return one.content != clinical::Content::document; });
+  return clinical::ChartPresenter(bare).gaps();
 }
 
 bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
@@ -52,12 +80,10 @@ const ReadableRecord* FhirChart::find(const std::string& id) const {
 }
 
 std::optional<Identity> FhirChart::patient(const std::string& id) const {
-  std::optional<Identity> found;
-  tables_.for_each_under(roles::doctor_patients, {}, [&](const Identity& one, const roles::Card& /*card*/) {
-    if (patient_id(one) == id && request_.token.terms.is_for(one)) found = one;
-    return !found;
-  });
-  return found;
+  for (const Identity& one : known_patients(view_)) {
+    if (patient_id(one) == id) return one;
+  }
+  return std::nullopt;
 }
 
 void FhirChart::fetch(const roles::GrantId& grant) {
@@ -117,10 +143,17 @@ DoctorChart FhirChart::chart_of(const std::string& patient) const {
   std::vector<ReadableRecord> records;
   std::ranges::copy_if(view_.records, std::back_inserter(records),
                        [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; });
+  std::optional<roles::EmergencyCase> newest;
+  tables_.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, roles::EmergencyCase one) {
+    const bool is_meant = one.committed && patient_id(one.patient) == patient && request_.token.terms.is_for(one.patient);
+    if (is_meant && (!newest || newest->terms.ts3 < one.terms.ts3)) newest = std::move(one);
+    return true;
+  });
+  if (newest) return caduceus::chart_of(std::move(records), tables_, *newest, request_.language, view_.now);
   return caduceus::chart_of(std::move(records), request_.language, view_.now, {{say(request_.language, Phrase::chart_by_consent), false}});
 }
 
-std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) const {
+std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) {
   const DoctorChart made = chart_of(patient);
   const clinical::Chart& chart = made.chart;
   std::map<std::pair<std::size_t, std::size_t>, ServedResource> served;  // by record and position
@@ -128,7 +161,7 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
     if (!chart.sources[i].feeds_chart() || chart.sources[i].content != clinical::Content::fhir) continue;
     const ReadableRecord& record = made.records[i];
     for (ServedResource& one : resources_in(made.json_of(i), {record.id, patient, record.since, request_.base}))
-      served.emplace(std::pair(i, one.position), one);
+      served.emplace(std::pair(i, one.position), one).first->second.stored_as = chart.sources[i].id + "/" + std::to_string(one.position);
   }
   std::map<std::string, std::string, std::less<>> newest;
   const auto served_as = [&](std::size_t entry) { return served.find({chart.entries[entry].source, chart.entries[entry].position}); };
@@ -138,6 +171,17 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
     if (older == served.end() || newer == served.end() || !chart.entries[chart.newest[i]].is_whole_resource) continue;
     if (older != newer) newest.emplace(older->second.type + "/" + older->second.id, newer->second.type + "/" + newer->second.id);
     served.erase(older);
+  }
+  if (versions == Versions::newest) {
+    for (const std::string& gap : missing_records(chart)) issues_.push_back(issue_of(Severity::warning, {200, "incomplete", gap, {}, {}}));
+    for (const std::size_t i : outdated_entries(chart)) {
+      const auto found = served_as(i);
+      if (found == served.end() || !chart.entries[i].is_whole_resource) continue;
+      const std::string address = found->second.type + "/" + found->second.id;
+      const std::string text = say(request_.language, Phrase::fhir_outdated, {one_line(chart.entries[i].name), address});
+      issues_.push_back(issue_of(Severity::information, {200, "suppressed", text, {}, {}}));
+      served.erase(found);
+    }
   }
   std::vector<ServedResource> all;
   std::set<std::pair<std::string, std::string>> seen;

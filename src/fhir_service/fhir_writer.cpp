@@ -8,7 +8,9 @@
 #include "fhir_service/fhir_search.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
+#include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
+#include "host/fhir/validate.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 
@@ -36,6 +38,8 @@ class FhirWriter {
     if (posted.empty()) return refuse(400, "structure", Phrase::fhir_no_resource, {});
     if (posted != type) return refuse(400, "invalid", Phrase::fhir_other_type, {posted, type});
     if (posted == "Bundle") return post_bundle(text);
+    if (fhir::count_values(text) > fhir::most_resource_values)
+      return refuse(422, "too-costly", Phrase::fhir_too_many_values, {std::to_string(fhir::most_resource_values)});
     if (posted == "Consent" && text_member(text, "status") == "proposed") {
       TRY_VOID(may(TokenRight::ask));
       return ask_by_fhir(session_, request_, text);

@@ -8,7 +8,9 @@
 #include "fhir_service/fhir_writer.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
+#include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
+#include "host/fhir/validate.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -18,11 +20,15 @@ FhirRefusal nobody(const FhirChart& chart, Phrase phrase) {
   return {422, "business-rule", say(chart.view().language, phrase, {std::string(uri_system)}), "patient_unclear", {}};
 }
 
+// The import refuses such an entry by name. Its tree could take gigabytes.
+bool is_too_large(const BundleEntry& entry) { return fhir::count_values(entry.resource) > fhir::most_resource_values; }
+
 // Returns everybody whom the entries are about, each once.
 std::vector<clinical::Person> people_in(const std::vector<BundleEntry>& entries) {
   std::vector<clinical::Person> all;
   std::set<std::pair<std::string, std::string>> links;
   for (const BundleEntry& entry : entries) {
+    if (is_too_large(entry)) continue;
     const auto json = nlohmann::json::parse(entry.resource, nullptr, false);
     if (!json.is_object()) continue;
     const fhir::Resource resource = fhir::read_resource(json, {});
@@ -93,6 +99,53 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
   return done;
 }
 
+// A program that reads a resource here and posts it back changed knows it only by the id under which it is served, which
+// no other reader has. So the update is given a tag that names the stored version. Returns each entry's resource, or
+// nothing if none is an update.
+std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& patient, const std::vector<BundleEntry>& entries) {
+  const auto may_update = [&](const BundleEntry& one) { return one.id.starts_with(id_prefix(patient)); };
+  if (std::ranges::none_of(entries, may_update)) return {};
+  std::map<std::string, std::string> stored;
+  for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all))
+    stored.emplace(one.type + "/" + one.id, std::move(one.stored_as));
+  std::vector<std::string> all;
+  for (const BundleEntry& entry : entries) {
+    std::string& text = all.emplace_back(entry.resource);
+    const auto earlier = stored.find(entry.type + "/" + entry.id);
+    if (earlier == stored.end() || is_too_large(entry)) continue;
+    constexpr std::string_view name = "meta";
+    const auto members = fhir::members_named(entry.resource, {&name, 1});
+    FhirJson meta = members && !members->empty() ? FhirJson::parse(members->front().value, nullptr, false) : FhirJson::object();
+    if (!meta.is_object() || !meta.value("tag", FhirJson::array()).is_array()) continue;
+    // Version and time are this service's own, and would order nothing.
+    meta.erase("versionId");
+    meta.erase("lastUpdated");
+    FhirJson tags = FhirJson::array();
+    for (const FhirJson& tag : meta.value("tag", FhirJson::array())) {
+      if (!tag.is_object() || tag.value("system", FhirJson()) != clinical::update_tag) tags.push_back(tag);
+    }
+    tags.push_back(coding_of(clinical::update_tag, earlier->second));
+    meta["tag"] = std::move(tags);
+    text = "{" + members_without(entry.resource, {"meta"}).substr(1) + ",\"meta\":" + text_of(meta) + "}";
+  }
+  return all;
+}
+
+// Puts these texts in the place of the entries' resources, in the posted file.
+Result<void> rewrite_body(const std::filesystem::path& file, const std::vector<BundleEntry>& entries,
+                          const std::vector<std::string>& texts) {
+  TRY(const SecretBytes bytes, read_whole(file, fhir::most_bundle_size));
+  std::string_view rest = as_text(bytes.expose());
+  std::string body;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const std::size_t at = rest.find(entries[i].resource);
+    CHECK(at != std::string_view::npos);
+    body.append(rest.substr(0, at)).append(texts[i]);
+    rest.remove_prefix(at + entries[i].resource.size());
+  }
+  return write_durably(file, as_bytes(body.append(rest)), IfExists::replace);
+}
+
 // Finds what the posted resources became, by where they came from.
 std::map<std::string, PostedResource> made_of(const DoctorSession& session, const FhirRequest& request, const Identity& patient,
                                               const std::vector<PostedFile>& records) {
@@ -142,8 +195,11 @@ FhirResult<Identity> whose_file(const FhirChart& chart, const std::string& refer
 FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, const FhirRequest& request,
                                                       const std::vector<BundleEntry>& entries, bool is_all_or_nothing) {
   ask_register(session, std::nullopt);
-  const FhirChart chart(session, request, FhirChart::Asks::nobody);
+  FhirChart chart(session, request, FhirChart::Asks::nobody);
   TRY(const Identity whose, whose_records(chart, entries));
+  const std::vector<std::string> tagged = with_update_tags(chart, patient_id(whose), entries);
+  if (const auto done = tagged.empty() ? Result<void>() : rewrite_body(request.body, entries, tagged); !done)
+    return tl::unexpected(refusal_of(done.error()));
   TRY(const PostedSources written, write_posted(session, request.body, whose, is_all_or_nothing));
   std::map<std::string, PostedResource> made = made_of(session, request, whose, written.records);
   std::vector<PostedResource> all(entries.size());
@@ -154,7 +210,7 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
     refused.issues.push_back({422, "invalid", one.why, {}, "Bundle.entry[" + std::to_string(*one.entry) + "]"});
   }
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    const auto found = made.find(origin_of(entries[i].full_url, entries[i].resource));
+    const auto found = made.find(origin_of(entries[i].full_url, tagged.empty() ? entries[i].resource : tagged[i]));
     if (all[i].status != 422 && found != made.end()) all[i] = found->second;
     if (entries[i].type == "Patient") all[i].warnings = written.warnings;
   }

@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
 #include "client/operation/chart_report.h"
+#include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_answer.h"
@@ -75,10 +76,23 @@ FhirJson part_of_proof(std::string_view name, std::string_view value_name, FhirJ
 
 }  // namespace
 
+std::set<Identity> known_patients(const AgentView& view) {
+  std::set<Identity> all;
+  view.tables.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
+    all.insert(patient);
+    return true;
+  });
+  view.tables.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, const roles::EmergencyCase& one) {
+    if (one.committed) all.insert(one.patient);
+    return true;
+  });
+  std::erase_if(all, [&](const Identity& patient) { return !view.token.is_for(patient); });
+  return all;
+}
+
 std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found) {
   std::vector<ServedResource> all;
-  view.tables.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
-    if (!view.token.is_for(patient)) return true;
+  for (const Identity& patient : known_patients(view)) {
     const std::string id = patient_id(patient);
     const ServedResource* newest = nullptr;
     for (const ServedResource& one : found) {
@@ -87,13 +101,12 @@ std::vector<ServedResource> patients(const AgentView& view, const std::vector<Se
     const std::vector<FhirJson> identifiers = identifiers_of(view, patient);
     if (newest != nullptr) {
       add_identifiers(all.emplace_back(*newest), identifiers);
-      return true;
+      continue;
     }
     FhirJson made{{"resourceType", "Patient"}, {"id", id}, {"identifier", identifiers}};
     if (const auto name = view.tables.get(roles::patient_names, patient)) made["name"] = list_of({{"text", name->value}});
     all.push_back(served(std::move(made), id, Time(0)));
-    return true;
-  });
+  }
   return all;
 }
 

@@ -21,6 +21,7 @@ struct ServedResource {
   std::string members;  // all others, in the same way
   std::string origin;  // of what came in a record: origin_of() it
   std::size_t position = 0;  // of its entry in that record
+  std::string stored_as{};  // names record and position for every reader, as clinical::update_tag does
 
   // Returns what changes whenever the resource does.
   [[nodiscard]] std::string version() const;

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { share } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { Agent } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 
 const net = new Devnet(forTest('chart'));
@@ -56,6 +57,19 @@ async function tellsAnEarlierReader(wrong) {
   assert.equal((await fetch()).records[0].status, 'withdrawn');
 }
 
+// The doctor knows the patient only by the emergency, and h2 has not answered.
+async function showsTheGapByFhir() {
+  const agent = await Agent.start(net, 'dr-okafor', net.port + 47);
+  try {
+    const token = await agent.token('the ward', 'read');
+    const { id } = (await agent.must(200, 'Patient', { token })).body.entry[0].resource;
+    for (const path of [`Patient/${id}/$summary`, `Patient/${id}/$everything`, `AllergyIntolerance?patient=${id}`])
+      assert.match((await agent.must(200, path, { token })).text, /h2 has not listed its records/, path);
+  } finally {
+    await agent.stop();
+  }
+}
+
 async function isCompleteWhileTheWalletIsClosed(wrong) {
   const newest = await write('dr-chen', 'a18-written-last.json');
   await published('h2');
@@ -81,6 +95,7 @@ async function isCompleteWhileTheWalletIsClosed(wrong) {
   await net.start('h2');
   assert.notEqual(without.hospitals.find((one) => one.hospital === 'h2').state, 'answered');
   assert.equal((await reader('chart', '--case', without.case, '--offline')).summary.is_complete, false);
+  await showsTheGapByFhir();
   await until('h2 lists the record', async () =>
     (await reader('emergency', 'refresh', '--case', without.case)).entries.some((one) => one.is_newer),
   );
@@ -104,6 +119,7 @@ async function leavesOutWhatIsExcluded(secret) {
   const unwarned = await net.attemptOf('pat-a', 'patient', 'exclude', '--record', `h1:${secret}`);
   assert.equal(unwarned.status, 1);
   assert.match(unwarned.err, /--yes/);
+  assert.match((await patient('exclusions', '--hospital', 'h2')).effects.join(), /would not learn of: Vancomycin/);
   await patient('exclude', '--record', `h1:${secret}`, '--yes');
   await patient('exclude', '--hospital', 'h2', '--yes');
   assert.equal((await patient('exclusions')).exclusions.length, 2);
@@ -131,6 +147,7 @@ async function main() {
   const secret = await write('dr-lee', 'a07-suspected.json');
   const wrong = await write('dr-lee', 'a17-later-withdrawn.json');
   await refusesOtherPeople();
+  assert.equal((await net.of('dr-lee', 'doctor', 'chart', ...card, '--offline')).summary.read, 3, "the author's own records");
   await published('h1');
   await patient('biometrics', 'enrol', '--scan', scan, '--holder', 'h1', '--holder', 'h3');
   await indexed();

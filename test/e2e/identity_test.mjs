@@ -29,7 +29,8 @@ async function meet(agent, token, folder, name) {
       assert.ok(status === 200 || status === 201, `${input}: ${status}: ${text}`);
     }
   };
-  return { post, write, read, summary: () => read('Patient/PATIENT/$summary') };
+  const send = async (body) => (await agent.must(201, body.resourceType, { method: 'POST', token, body })).body;
+  return { id: patient.id, send, post, write, read, summary: () => read('Patient/PATIENT/$summary') };
 }
 
 async function keepsOtherPeopleOut(jose, lihua) {
@@ -62,6 +63,34 @@ async function takesUpdates(patient) {
   assert.equal(resourcesOf(JSON.parse(await patient.read('Observation?patient=PATIENT&code=17861-6'))).length, 1);
 }
 
+// A program that has no ids of its own changes what the service gave it, and posts that.
+async function takesUpdatesByItsOwnIds(patient) {
+  const subject = { reference: `Patient/${patient.id}` };
+  const medicationCodeableConcept = { text: 'Spironolactone' };
+  const order = await patient.send({
+    resourceType: 'MedicationRequest',
+    status: 'active',
+    intent: 'order',
+    medicationCodeableConcept,
+    subject,
+  });
+  const active = () => patient.read('MedicationRequest?patient=PATIENT&status=active');
+  const stop = await patient.send({ ...order, status: 'stopped' });
+  assert.doesNotMatch(await active(), /Spironolactone/);
+  await patient.send({ ...stop, meta: undefined, status: 'active' });
+  assert.equal((await active()).match(/Spironolactone/g).length, 1);
+
+  const allergy = await patient.send({ resourceType: 'AllergyIntolerance', code: { text: 'Tramadol' }, patient: subject });
+  const system = 'http://terminology.hl7.org/CodeSystem/allergyintolerance-verification';
+  await patient.send({ ...allergy, verificationStatus: { coding: [{ system, code: 'entered-in-error' }] } });
+  assert.doesNotMatch(JSON.stringify(resourcesOf(JSON.parse(await patient.summary()), 'AllergyIntolerance')), /Tramadol/);
+
+  await patient.send({ resourceType: 'AllergyIntolerance', code: { text: 'No known allergy' }, patient: subject });
+  const found = JSON.parse(await patient.read('AllergyIntolerance?patient=PATIENT'));
+  assert.doesNotMatch(JSON.stringify(resourcesOf(found, 'AllergyIntolerance')), /No known allergy/);
+  assert.match(JSON.stringify(found), /is left out, since other entries/);
+}
+
 await runAndReset(net, async () => {
   await net.up();
   const agent = await Agent.start(net, 'dr-lee', net.port + 47);
@@ -70,6 +99,9 @@ await runAndReset(net, async () => {
     const jose = await meet(agent, token, 'pat-a', 'José Müller');
     await keepsOtherPeopleOut(jose, await meet(agent, token, 'pat-b', '王丽华'));
     await takesUpdates(jose);
+    await takesUpdatesByItsOwnIds(jose);
+    const huge = { resourceType: 'Observation', x: Array.from({ length: 60_000 }, () => ({})) };
+    assert.match((await agent.must(422, 'Observation', { method: 'POST', token, body: huge })).text, /50000 values/);
   } finally {
     await agent.stop();
   }

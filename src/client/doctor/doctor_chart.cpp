@@ -28,6 +28,8 @@ clinical::Source source_of(const ReadableRecord& record) {
                           seconds_at(record.written),
                           std::uint64_t{place.batch} << 32U | place.index};
   source.status = record.status;
+  source.id = record.htxm ? to_hex(*record.htxm) : "";
+  source.keywords = record.keywords;
   if (record.is_withdrawal) {
     source.content = clinical::Content::notice;
   } else if (record.file.empty()) {
@@ -126,26 +128,38 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
 }
 
 DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  const roles::WriteSet view = session.step();
-  std::map<std::pair<Identity, RecordPlace>, ReadableRecord> held;
-  for (ReadableRecord& one : readable_records(session, opened.patient)) {
-    if (one.place && !one.file.empty()) held.emplace(std::pair(one.hospital, *one.place), one);
+  std::vector<ReadableRecord> held = readable_records(session, opened.patient);
+  std::set<std::pair<Identity, RecordPlace>> listed;
+  for (const IndexEntry& entry : opened.entries.items) listed.emplace(entry.hospital, entry.place);
+  // What an earlier emergency brought may have been excluded since.
+  std::erase_if(held, [&](const ReadableRecord& one) {
+    const bool is_listed = one.place && listed.contains({one.hospital, *one.place});
+    return one.file.empty() || !(is_listed || one.is_own || one.is_granted);
+  });
+  return chart_of(std::move(held), session.step(), opened, session.language(), session.now());
+}
+
+DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
+                     Language language, Time now) {
+  std::map<std::pair<Identity, RecordPlace>, std::size_t> places;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    if (const auto& place = records[i].place) places.emplace(std::pair(records[i].hospital, *place), i);
   }
-  std::vector<ReadableRecord> records;
-  for (const IndexEntry& entry : opened.entries.items) {
-    const auto found = held.find({entry.hospital, entry.place});
-    ReadableRecord& record = records.emplace_back(found == held.end() ? ReadableRecord() : found->second);
+  for (const IndexEntry* const entry : roles::most_urgent_first(opened)) {
+    const auto [found, is_new] = places.emplace(std::pair(entry->hospital, entry->place), records.size());
+    ReadableRecord& record = is_new ? records.emplace_back() : records[found->second];
     std::tie(record.patient, record.hospital, record.place, record.htxm) =
-        std::tie(opened.patient, entry.hospital, entry.place, entry.htxm);
-    record.title = roles::title_of(entry);
-    if (const auto known = view.get(roles::known_statuses, {entry.hospital, entry.htxm}); known && has_ended(known->status.state)) {
+        std::tie(opened.patient, entry->hospital, entry->place, entry->htxm);
+    record.title = roles::title_of(*entry);
+    for (std::size_t i = 1; i < entry->keywords.items.size(); ++i) record.keywords.push_back(entry->keywords.items[i].value);
+    if (const auto known = view.get(roles::known_statuses, {entry->hospital, entry->htxm}); known && has_ended(known->status.state)) {
       record.status = chart_status(known->status.state);
       record.corrected_by = known->status.corrected_by;
     }
   }
   std::vector<clinical::Coverage> coverage;
-  for (HospitalStanding& one : standings_of(opened, session.language())) coverage.push_back(std::move(one.coverage));
-  return chart_of(std::move(records), session.language(), session.now(), std::move(coverage));
+  for (HospitalStanding& one : standings_of(opened, language)) coverage.push_back(std::move(one.coverage));
+  return chart_of(std::move(records), language, now, std::move(coverage));
 }
 
 void add_chart(const DoctorChart& chart, Report& report) {

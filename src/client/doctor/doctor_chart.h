@@ -21,6 +21,9 @@ struct DoctorChart {
                                    std::vector<clinical::Coverage> coverage = {});
 // Covers every record that the emergency names, and counts those that have not been fetched.
 [[nodiscard]] DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& opened);
+// The same of these records, beside the case's entries that are not among them.
+[[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
+                                   Language language, Time now);
 
 // Adds the chart under the key "summary", and for people.
 void add_chart(const DoctorChart& chart, Report& report);

@@ -129,6 +129,7 @@ class Shelf {
     for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
       const RecordPlace& place = policy.records.items[i];
       ReadableRecord& record = at({policy.patient, policy.hospital, place}, grant.received);
+      record.is_granted = true;
       if (record.title.empty()) record.title = grant.content.titles.items.at(i).value;
       const auto file = std::ranges::find(history.files.items, place, &roles::FetchedFile::place);
       const bool came = file != history.files.items.end();
@@ -195,8 +196,7 @@ Result<void> keep_copy(const std::filesystem::path& folder, const std::string& h
   const std::filesystem::path to = folder / (htxm + file.extension().string());
   std::error_code error;
   if (std::filesystem::exists(to, error)) return {};
-  std::filesystem::create_hard_link(file, to, error);
-  if (error) TRY_VOID(copy_durably(file, to));
+  TRY_VOID(copy_durably(file, to));
   return sync_folder(folder);
 }
 

@@ -11,12 +11,12 @@
 
 namespace caduceus {
 
-// Returns the folder that holds copies of what other programs have written through the agent.
+// Returns the folder that holds copies of the doctor's FHIR records, and of what other programs have written through the agent.
 [[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
 // Copies of what other programs had written: whoever POSTs a resource may read it again. Each is named by its htxM.
 // Returns the files by their htxM, in hexadecimal.
 [[nodiscard]] std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder);
-// Keeps a file that does not change any more: as another name of the same bytes, where the file system can do that.
+// Keeps a copy of a record, unless there is one.
 [[nodiscard]] Result<void> keep_copy(const std::filesystem::path& folder, const std::string& htxm, const std::filesystem::path& file);
 
 // What a doctor may read now, record by record: what patients grant him, what an emergency of the last day brought, and
@@ -33,6 +33,8 @@ struct ReadableRecord {
   std::optional<roles::FetchedFile> fetched;  // as the hospital gave it
   std::optional<roles::GrantId> fetch_by;  // the grant by which its hospital can be asked for the bytes
   bool is_own = false;  // he wrote it
+  bool is_granted = false;
+  std::vector<std::string> keywords;  // of its entry in an emergency index
   clinical::RecordStatus status = clinical::RecordStatus::unknown;  // as its hospital has signed it, or as its author knows it
   Time status_as_of;                                                // 0 if no hospital has said it
   std::optional<TransactionHash> corrected_by;

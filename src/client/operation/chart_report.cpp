@@ -71,6 +71,10 @@ json line_json(const ChartPresenter& presenter, const clinical::Line& line) {
   const clinical::Chart& chart = presenter.chart();
   const Entry& entry = chart.entries[line.entry];
   json all = entry_json(presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
+  // Beside "stopped", the bare date of an order would read as that of its end.
+  const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
+  if (is_ended_order && entry.lineage.asserted && entry.lineage.asserted == clinical::seconds_of(entry.time))
+    all["when"] = presenter.format().say({"ordered {0}", "{0} 开具"}, {clinical::shown_time(entry.time)});
   for (const std::size_t i : line.merged) {
     const Entry& other = chart.entries[i];
     all["earlier"].push_back({{"text", shown_entry(presenter.format(), other).text},
@@ -170,7 +174,7 @@ json to_json(const ChartPresenter& presenter) {
   json all{{"patient", patient_json(presenter)}, {"completeness", presenter.completeness()},
            {"gaps", presenter.gaps()},           {"is_complete", presenter.is_complete()},
            {"set_aside", set_aside_json(chart)}, {"sections", json::array()},
-           {"left_out", json::array()}};
+           {"left_out", json::array()},          {"unread_keywords", presenter.unread_keywords()}};
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
     const auto section = static_cast<Section>(i);
     const clinical::SectionHeading heading = heading_of(section);

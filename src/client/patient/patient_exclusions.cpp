@@ -4,8 +4,10 @@
 #include "client/patient/emergency_index.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_summary.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
+#include "core/clinical/presentation.h"
 #include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
@@ -28,6 +30,16 @@ struct ExcludeInput : IncludeInput {
   void declare(const Command& command) {
     IncludeInput::declare(command);
     command.add_flag("--yes", is_sure, "you have read the warning");
+  }
+};
+
+struct ExclusionsInput : ListInput {
+  IncludeInput target;
+
+  void declare(const Command& command) {
+    ListInput::declare(command);
+    const Option one = command.add_option("--record", target.record, "also say what excluding this record would do: h2:1.2");
+    command.add_option("--hospital", target.hospital, "the same for this hospital").excludes(one);
   }
 };
 
@@ -75,6 +87,16 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
   return ExclusionTarget{hospital, roles::subject_of(hospital), std::nullopt};
 }
 
+// Compares the emergency chart with what it would be without the target.
+std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& target, std::vector<std::string>& troubles) {
+  const LongRecords long_records = fetch_long_records(wallet, troubles);
+  roles::WriteSet step = wallet.step();  // which is dropped
+  const auto chart = [&] { return summary_of(step, long_records, wallet.language(), wall_clock(), pat::excluded_records(step)).chart; };
+  const clinical::Chart before = chart();
+  pat::choose_exclusion(step, target.hospital, target.subject, true, wall_clock());
+  return effects_of_leaving_out(before, chart());
+}
+
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
 Result<Report> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
   roles::WriteSet step = wallet.step();
@@ -98,8 +120,10 @@ Result<Report> choose(Wallet& wallet, const ExclusionTarget& target, bool is_exc
 
 Result<Report> exclude(Wallet& wallet, const ExcludeInput& input) {
   TRY(const ExclusionTarget target, target_of(wallet, input));
-  if (!input.is_sure) return wallet.fail(Phrase::exclusion_confirm, {wallet.say(Phrase::exclusion_warning)});
-  return choose(wallet, target, true);
+  if (input.is_sure) return choose(wallet, target, true);
+  std::vector<std::string> sentences{wallet.say(Phrase::exclusion_warning)};
+  for (std::string& effect : effects_of(wallet, target, sentences)) sentences.push_back(std::move(effect));
+  return wallet.fail(Phrase::exclusion_confirm, {clinical::joined(sentences, " ")});
 }
 
 Result<Report> include(Wallet& wallet, const IncludeInput& input) {
@@ -107,9 +131,16 @@ Result<Report> include(Wallet& wallet, const IncludeInput& input) {
   return choose(wallet, target, false);
 }
 
-Result<Report> list_exclusions(Wallet& wallet, const ListInput& input) {
+Result<Report> list_exclusions(Wallet& wallet, const ExclusionsInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   Report report = exclusions_report(wallet);
+  std::vector<std::string> effects;
+  if (!input.target.record.empty() || !input.target.hospital.empty()) {
+    TRY(const ExclusionTarget target, target_of(wallet, input.target));
+    effects = effects_of(wallet, target, report.troubles);
+  }
+  for (const std::string& effect : effects) report.say(effect);
+  report.add({"effects", "", effects});
   add_freshness(wallet, freshness, report);
   return report;
 }

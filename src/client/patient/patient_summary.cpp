@@ -44,6 +44,7 @@ clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions
                           title_after_day(notice),          day_of(notice),
                           seconds_at(notice.terms.written), std::uint64_t{notice.place.batch} << 32U | notice.place.index};
   source.status = chart_status(state);
+  source.id = to_hex(record.htxm());
   const bool is_notice = state == roles::RecordState::withdrawal || notice.terms.doctor.name.value == "desk";
   source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;
   return source;

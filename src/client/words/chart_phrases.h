@@ -60,6 +60,9 @@
     "{0}（--yes 仍然写入，--only 只选导入结果中的部分病历，--patient-name 更改患者姓名）")                                                                                                                                        \
   X(fhir_not_this_patient, "nothing was written: {0} If the records are this patient's, the doctor can add them in the web app",                                                                                                  \
     "未写入任何内容：{0} 如确属该患者，请医生在网页应用中添加")                                                                                                                                                                   \
+  X(fhir_outdated, "\"{0}\" is left out, since other entries end or contradict it. It can be read as {1}",                                                                                                                        \
+    "“{0}”已被其他条目终止或否定，因此未列出。可通过 {1} 读取")                                                                                                                                                                   \
+  X(fhir_too_many_values, "nothing was written: one resource may have {0} values at most", "未写入任何内容：单个资源最多可含 {0} 个值")                                                                                           \
   X(systems_none, "No identifier system is named: any patient number counts, except social security and insurance numbers.",                                                                                                      \
     "尚未指定标识体系：除社保号和保险号外，任何患者编号都可用于识别患者。")                                                                                                                                                       \
   X(systems_bad,                                                                                                                                                                                                                  \

@@ -74,5 +74,42 @@ TEST(Bedside, KeywordsDoNotPassForWhatIsInForce) {
   EXPECT_THAT(keywords_of(entries_of(record, Formatter(Language::english), today)), ElementsAre("(stopped) Warfarin"));
 }
 
+TEST(Bedside, AnUpdateThatNamesItsEarlierVersionNeedsNoId) {
+  const std::string codeine = "'code':{'text':'Codeine'}";
+  const auto voided = [&](const std::string& earlier) {
+    ChartInput made =
+        chart_input({bundle({allergy(codeine)}),
+                     bundle({allergy(codeine + ",'id':'served','verificationStatus':{'coding':[{'code':'entered-in-error'}]}," +
+                                     "'meta':{'tag':[{'system':'caduceus:updates','code':'" + earlier + "'}]}")})});
+    made.sources[0].id = "first";
+    return texts(chart_of(std::move(made)), Section::allergies);
+  };
+  EXPECT_THAT(voided("first/0"), IsEmpty());
+  EXPECT_THAT(voided("first/1"), ElementsAre("Codeine"));
+  EXPECT_THAT(voided("other/0"), ElementsAre("Codeine"));
+}
+
+TEST(Bedside, WhatTheIndexSaysOfUnreadRecordsIsAmongTheGaps) {
+  ChartInput made = chart_input({bundle({}), bundle({}), bundle({})});
+  made.sources[0].keywords = {"Read already"};
+  made.sources[1].keywords = {"Iodinated contrast", "Asthma"};
+  made.sources[2].keywords = {"Do not resuscitate", "Asthma"};
+  made.sources[1].content = made.sources[2].content = Content::not_fetched;
+  const Chart chart = chart_of(std::move(made));
+  EXPECT_THAT(ChartPresenter(chart).gaps(), Contains("Unread records mention: Iodinated contrast; Do not resuscitate; Asthma."));
+}
+
+TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
+  const auto warfarin = [](const std::string& status) {
+    return resource("MedicationRequest",
+                    "'id':'w','intent':'order','medicationCodeableConcept':{'text':'Warfarin'},'status':'" + status + "'");
+  };
+  const Written order = bundle({warfarin("active")}), stop = bundle({warfarin("stopped"), allergy("'code':{'text':'Latex'}")});
+  const Chart whole = chart_from({order, stop});
+  EXPECT_THAT(effects_of_leaving_out(whole, chart_from({order})),
+              ElementsAre("Doctors would take this to be true now, although it is not: Warfarin.", "Doctors would not learn of: Latex."));
+  EXPECT_THAT(effects_of_leaving_out(whole, chart_from({stop})), IsEmpty());
+}
+
 }  // namespace
 }  // namespace caduceus::clinical

@@ -33,6 +33,8 @@ struct Source {
   Content content = Content::fhir;
   RecordStatus status = RecordStatus::current;
   bool lacks_correction = false;  // it was corrected by a record that is not among the sources
+  std::string id{};               // the same for every reader; empty if it is not known
+  Texts keywords{};               // what the emergency index says of it
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the record holds, and has to be read by itself.

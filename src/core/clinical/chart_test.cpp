@@ -108,8 +108,10 @@ TEST(chart, follows_updates_and_takes_a_retry_once) {
   EXPECT_THAT(all_texts(chart_of_inputs({"update-medicine.1", "update-medicine.2"})),
               ElementsAre("stopped_medicines: warfarin 5 mg (stopped)"));
   EXPECT_THAT(all_texts(chart_of_inputs({"update-allergy.1", "update-allergy.2"})), IsEmpty());
-  EXPECT_THAT(all_texts(chart_of_inputs({"update-result.1", "update-result.2"})), ElementsAre("results: Potassium: 4.1 (corrected)"));
-  EXPECT_THAT(all_texts(chart_of_inputs({"update-result.2", "update-result.1"})), ElementsAre("results: Potassium: 4.1 (corrected)"));
+  EXPECT_THAT(all_texts(chart_of_inputs({"update-result.1", "update-result.2"})),
+              ElementsAre("results: Potassium: 4.1 (corrected result)"));
+  EXPECT_THAT(all_texts(chart_of_inputs({"update-result.2", "update-result.1"})),
+              ElementsAre("results: Potassium: 4.1 (corrected result)"));
   EXPECT_THAT(chart_of_inputs({"retry.1", "retry.2"}).fates, ElementsAre(Fate::superseded, Fate::shown));
 }
 

@@ -147,6 +147,9 @@ void EntryReader::read_lineage() {
   lineage.id = first_of({resource_["id"].text(), url.starts_with("http") ? url.substr(url.rfind('/') + 1) : ""});
   const bool has_source = !url.starts_with("http") && !source.empty() && !lineage.id.empty();
   lineage.address = has_source ? source + "/" + entry_.type + "/" + lineage.id : url;
+  for (const Value& tag : meta["tag"].list()) {
+    if (tag["system"].raw() == update_tag) lineage.updates = tag["code"].text();
+  }
   lineage.version = number_of(meta["versionId"]);
   lineage.updated = seconds_of(meta["lastUpdated"].text());
 }

@@ -60,11 +60,15 @@ struct Lineage {
   std::string address;  // its absolute URL, or meta.source with type and id
   std::string id;
   Texts identifiers;  // "system|value"
+  std::string updates;  // the resource of which it is a new version, as update_tag has it
   Texts replaces;     // the ids and identifiers of documents that it supersedes
   std::optional<double> version;
   std::optional<Seconds> updated;   // meta.lastUpdated
   std::optional<Seconds> asserted;  // when its author stated it
 };
+
+// The system of a meta.tag whose code names an earlier version: Source::id, "/", and its position in that record.
+inline constexpr std::string_view update_tag = "caduceus:updates";
 
 struct Entry {
   Kind kind = Kind::other;
@@ -72,12 +76,14 @@ struct Entry {
   std::string type_name;  // "Care plan", where the kind does not say what it is
   std::vector<Code> codes;
   std::string name;       // never empty: a code or the kind stands in for a missing one
-  bool is_named = false;  // the record states a name in words
-  bool is_nameless = false;  // it is clinical, and has neither a name nor a code
   Texts synonyms;         // what people search it by
   Status status = Status::current;
   Certainty certainty = Certainty::not_stated;
   Criticality criticality = Criticality::not_stated;
+  Flag flag = Flag::none;
+  bool is_named = false;  // the record states a name in words
+  bool is_nameless = false;  // it is clinical, and has neither a name nor a code
+  bool has_unread_text = false;  // a letter or report that only a person can read
   bool is_denial = false;  // as in "No known allergy"
   Texts labels;            // status, certainty and flag in words, where they are not the usual ones
   Texts reactions;
@@ -85,7 +91,6 @@ struct Entry {
   std::string value;  // with its unit
   std::string unit;
   std::string range;
-  Flag flag = Flag::none;
   std::string specimen;  // or the part of the body, or whom it is about if that is not the patient
   std::string reason;    // why it was stopped, not done or forbidden
   std::string time;      // as FHIR writes it; may be empty
@@ -93,7 +98,6 @@ struct Entry {
   Facts facts;
   Texts notes;
   Texts not_understood;
-  bool has_unread_text = false;  // a letter or report that only a person can read
   std::vector<Entry> parts;      // components, or a document's sections
   std::vector<std::size_t> members;  // a report's or a document's entries, by their indexes
   std::vector<Attachment> attachments;
@@ -101,9 +105,9 @@ struct Entry {
   std::optional<Person> person;  // of a Patient in a chart
 
   Lineage lineage;
-  bool ends_earlier_version = false;  // a chart has an older version that was in force
   std::size_t source = 0;    // the index of its record in a chart
   std::size_t position = 0;  // of its resource in the record's bundle
+  bool ends_earlier_version = false;  // a chart has an older version that was in force
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one
 };
 

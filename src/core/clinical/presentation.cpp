@@ -130,6 +130,7 @@ ChartPresenter::ChartPresenter(const Chart& chart) : chart_(chart), format_(char
     if (one.is_gap) gaps_.push_back(one.text);
   }
   account_for_sources();
+  account_for_keywords();
   account_for_entries();
 }
 
@@ -155,6 +156,25 @@ void ChartPresenter::account_for_sources() {
        {"Records left out because their authors withdrew them: {0}.", "已被书写医生撤回、未纳入摘要的病历：{0} 份。"}, false);
   note(count([](const Source& one) { return one.status == RecordStatus::unknown && one.content == Content::fhir; }),
        {"Records that their hospital has not confirmed as current: {0}.", "医院尚未确认仍然有效的病历：{0} 份。"}, true);
+}
+
+// Takes each record's first keyword before any second one, so that one long record does not crowd out the others.
+void ChartPresenter::account_for_keywords() {
+  constexpr std::size_t most = 16;
+  std::vector<std::pair<std::size_t, const std::string*>> ranked;
+  for (const Source& source : chart_.sources) {
+    const bool is_unread = source.feeds_chart() && source.content == Content::not_fetched;
+    for (std::size_t i = 0; is_unread && i < source.keywords.size(); ++i) ranked.emplace_back(i, &source.keywords[i]);
+  }
+  std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
+  for (const auto& [rank, word] : ranked) {
+    if (std::ranges::find(unread_keywords_, *word) != unread_keywords_.end()) continue;
+    unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
+    if (unread_keywords_.size() > most) break;
+  }
+  if (unread_keywords_.empty()) return;
+  gaps_.push_back(format_.say({"Unread records mention: {0}.", "未读取的病历中提到：{0}。"}, {format_.clauses(unread_keywords_)}));
+  completeness_.push_back(gaps_.back());
 }
 
 void ChartPresenter::account_for_entries() {
@@ -279,6 +299,35 @@ std::string ChartPresenter::empty_text(Section section) const {
   }
   return format_.say(
       {"Nothing was found in these records. That does not mean that there is none.", "这些病历中未找到相关记录，但这并不表示没有。"});
+}
+
+Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
+  // Returns the lines in force of one chart that share no name with a line in force of the other.
+  const auto only_in = [](const Chart& one, const Chart& other) {
+    Texts names;
+    for (std::size_t section = 0; section <= static_cast<std::size_t>(Section::medicines); ++section) {
+      std::set<std::string> there;
+      for (const Line& line : other.sections.at(section)) {
+        there.insert(other.entries[line.entry].name);
+        for (const std::size_t i : line.merged) there.insert(other.entries[i].name);
+      }
+      for (const Line& line : one.sections.at(section)) {
+        const auto is_there = [&](std::size_t i) { return there.contains(one.entries[i].name); };
+        if (!is_there(line.entry) && std::ranges::none_of(line.merged, is_there))
+          names.push_back(without_tag(one.entries[line.entry].name));
+      }
+    }
+    return names;
+  };
+  const Formatter format(whole.language);
+  Texts all;
+  if (const Texts revived = only_in(part, whole); !revived.empty()) {
+    all.push_back(format.say({"Doctors would take this to be true now, although it is not: {0}.", "医生会误以为以下内容仍然有效：{0}。"},
+                             {format.clauses(revived)}));
+  }
+  if (const Texts lost = only_in(whole, part); !lost.empty())
+    all.push_back(format.say({"Doctors would not learn of: {0}.", "医生将无法得知：{0}。"}, {format.clauses(lost)}));
+  return all;
 }
 
 std::string status_text(const Formatter& format, RecordStatus status) {

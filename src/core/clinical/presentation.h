@@ -59,6 +59,8 @@ class ChartPresenter {
   [[nodiscard]] const Texts& completeness() const { return completeness_; }
   // Returns those of the sentences that say that something is missing.
   [[nodiscard]] const Texts& gaps() const { return gaps_; }
+  // Returns the first keywords of records that were not fetched. A record's allergies and alerts are its first.
+  [[nodiscard]] const Texts& unread_keywords() const { return unread_keywords_; }
   // Says whether every record was read and understood, and every hospital has answered.
   [[nodiscard]] bool is_complete() const { return gaps_.empty(); }
   // Says whether a denial, such as "No known allergy", may stand without a warning.
@@ -70,6 +72,7 @@ class ChartPresenter {
  private:
   void account_for_sources();
   void account_for_entries();
+  void account_for_keywords();
   void note(std::size_t count, Wording wording, bool is_gap);
   [[nodiscard]] std::string conflict_text(const Entry& head, const Entry& other) const;
 
@@ -77,8 +80,13 @@ class ChartPresenter {
   Formatter format_;
   Texts completeness_;
   Texts gaps_;
+  Texts unread_keywords_;
   bool is_allergy_mentioned_ = false;  // by an entry that is no allergy
 };
+
+// Returns sentences on what misleads whoever sees only `part` of the records: the alerts, allergies and medicines that seem
+// to be in force and are not, and those that are missing.
+[[nodiscard]] Texts effects_of_leaving_out(const Chart& whole, const Chart& part);
 
 // Returns what a reader must know of a record that is not current. Empty for one that is.
 [[nodiscard]] std::string status_text(const Formatter& format, RecordStatus status);

@@ -53,7 +53,7 @@ constexpr auto fhir_terms = std::to_array<Term>({
     {"final", {"final", "最终结果"}},
     {"amended", {"amended", "已修订"}},
     {"appended", {"amended", "已补充"}},
-    {"corrected", {"corrected", "已更正"}},
+    {"corrected", {"corrected result", "结果已更正"}},
     {"preliminary", {"preliminary", "初步结果"}},
     {"registered", {"no result yet", "尚无结果"}},
     {"partial", {"partial, preliminary", "部分结果"}},

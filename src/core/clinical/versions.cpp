@@ -89,9 +89,28 @@ Texts labels_of(const Chart& chart, const Entry& entry) {
   return labels;
 }
 
-// Returns the entries that have a label in common with another, in order. Most have none, and tables of all labels
-// would outgrow the processor's cache. A collision of hashes only adds an entry.
-std::vector<std::size_t> entries_with_shared_labels(const Chart& chart) {
+// Returns each entry that names an earlier version, with that version.
+using Updates = std::vector<std::pair<std::size_t, std::size_t>>;
+Updates updates_in(const Chart& chart) {
+  std::multimap<std::string, std::size_t> naming;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (!chart.entries[i].lineage.updates.empty()) naming.emplace(chart.entries[i].lineage.updates, i);
+  }
+  Updates all;
+  for (std::size_t i = 0; i < chart.entries.size() && !naming.empty(); ++i) {
+    const Entry& earlier = chart.entries[i];
+    if (!earlier.is_whole_resource || earlier.kind == Kind::context) continue;
+    const auto [first, last] = naming.equal_range(chart.sources[earlier.source].id + "/" + std::to_string(earlier.position));
+    for (auto one = first; one != last; ++one) {
+      if (chart.entries[one->second].type == earlier.type) all.emplace_back(one->second, i);
+    }
+  }
+  return all;
+}
+
+// Returns the entries that are among the updates or have a label in common with another, in order. Most have none, and
+// tables of all labels would outgrow the processor's cache. A collision of hashes only adds an entry.
+std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Updates& updates) {
   std::vector<std::pair<std::size_t, std::size_t>> hashes;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (chart.entries[i].kind == Kind::context) continue;
@@ -99,6 +118,7 @@ std::vector<std::size_t> entries_with_shared_labels(const Chart& chart) {
   }
   std::ranges::sort(hashes);
   std::vector<bool> is_shared(chart.entries.size());
+  for (const auto& [update, earlier] : updates) is_shared[update] = is_shared[earlier] = true;
   for (std::size_t i = 1; i < hashes.size(); ++i) {
     if (hashes[i].first == hashes[i - 1].first) is_shared[hashes[i].second] = is_shared[hashes[i - 1].second] = true;
   }
@@ -114,6 +134,7 @@ class Versions {
   explicit Versions(Chart& chart) : chart_(chart), parents_(chart.entries.size()) { std::iota(parents_.begin(), parents_.end(), 0); }
 
   std::vector<std::size_t> reconcile() {
+    for (const auto& [update, earlier] : updates_) link(update, earlier);
     link_by_keys();
     link_revisions();
     link_rewordings();
@@ -325,7 +346,8 @@ class Versions {
   }
 
   Chart& chart_;
-  std::vector<std::size_t> candidates_ = entries_with_shared_labels(chart_);
+  Updates updates_ = updates_in(chart_);
+  std::vector<std::size_t> candidates_ = entries_with_shared_labels(chart_, updates_);
   std::vector<std::size_t> parents_;  // a forest whose trees are the resources
 };
 

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { hear } from "../live.ts";
-import { Button, Details, Dialog, Form, Notice, Select, Troubles } from "../parts/index.ts";
+import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
 import { call, datedTitle, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
@@ -22,6 +22,7 @@ interface DialogInput {
 }
 
 function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
+  const { report, ...rest } = useReport("exclusions", { ...target, offline: true });
   const exclude = async () => {
     await call("exclude", { ...target, yes: true });
     refresh();
@@ -36,6 +37,13 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
         beside={<Button onPress={onClose}>{say("exclude_cancel")}</Button>}
       >
         <Notice tone="warning">{warning}</Notice>
+        <Troubles of={rest} />
+        {!report && !rest.error && <Loading />}
+        {report?.effects.map((effect) => (
+          <p key={effect}>
+            <strong dir="auto">{effect}</strong>
+          </p>
+        ))}
       </Form>
     </Dialog>
   );

@@ -154,7 +154,7 @@ type PatientOperations = {
   dispute: { input: { htxu: string; words: string }; report: { told: boolean } };
   summary: { input: Look & { emergency?: boolean }; report: Chart };
   show: { input: { record: string; offline?: boolean }; report: Shown };
-  exclusions: { input: Look; report: Exclusions };
+  exclusions: { input: Look & { record?: string; hospital?: string }; report: Exclusions & { effects: string[] } };
   exclude: { input: ExclusionTarget & { yes: true }; report: Exclusions };
   include: { input: ExclusionTarget; report: Exclusions };
   receipt: { input: { record: string; out: string }; report: { standing: "confirmed" | "open" } };

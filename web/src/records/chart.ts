@@ -53,6 +53,7 @@ export interface Chart {
   gaps: string[]; // those sentences of `completeness` that say that something is missing
   is_complete: boolean;
   left_out: LeftOutRecord[];
+  unread_keywords?: string[]; // what the emergency index says of records that were not fetched
   [key: string]: unknown; // the lines of each section, under its key
 }
 

@@ -35,6 +35,7 @@ interface Input {
 
 export function Glance({ of: chart, sourceAddress, reveal }: Input) {
   const groups = groupsOf(chart);
+  const unread = chart.unread_keywords ?? [];
   const isDangerous = groups.some(({ items }) => items.some(({ line }) => line.tone === "danger"));
   return (
     <div class={isDangerous ? "glance danger" : "glance"}>
@@ -62,6 +63,11 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
           ))}
         </p>
       ))}
+      {unread.length > 0 && (
+        <p>
+          <strong>{say("in_unread_records")}</strong> <bdi>{unread.join(" · ")}</bdi>
+        </p>
+      )}
     </div>
   );
 }

@@ -35,6 +35,7 @@ export const { say, tell, table } = wordsOf({
   incomplete: ["This summary may be incomplete", "此摘要可能不完整"],
   range_is: ["Reference range: {range}", "参考范围：{range}"],
   at_a_glance: ["At a glance", "要点速览"],
+  in_unread_records: ["In unread records", "未读取的病历中"],
   may_be_incomplete: ["may be incomplete", "可能不完整"],
   see_warning: ["see warning", "有警示"],
   coverage: ["What this chart covers", "摘要涵盖的范围"],
