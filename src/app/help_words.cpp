@@ -326,6 +326,8 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"show one FHIR record in words, with its status", "以文字显示一份 FHIR 病历及其状态"},
     {"a record, with all its versions: h2:1.2", "一份病历及其所有版本：h2:1.2"},
     {"a hospital, with all that it has and will have", "一家医院，包括其现有和今后的全部病历"},
+    {"also say what excluding this record would do: h2:1.2", "同时说明排除这份病历的后果：h2:1.2"},
+    {"the same for this hospital", "同时说明排除这家医院的后果"},
     {"you have read the warning", "您已阅读警告"},
     {"keep a record or a hospital out of emergency access", "在急救访问中排除一份病历或一家医院"},
     {"let emergency access have an excluded record or hospital again", "恢复急救时对已排除病历或医院的访问"},
