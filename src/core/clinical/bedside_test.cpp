@@ -104,10 +104,12 @@ TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
     return resource("MedicationRequest",
                     "'id':'w','intent':'order','medicationCodeableConcept':{'text':'Warfarin'},'status':'" + status + "'");
   };
-  const Written order = bundle({warfarin("active")}), stop = bundle({warfarin("stopped"), allergy("'code':{'text':'Latex'}")});
+  const Written order = bundle({warfarin("active")}),
+                stop = bundle({warfarin("stopped"), allergy("'code':{'text':'Latex'}"), condition("'code':{'text':'Stroke'}")});
   const Chart whole = chart_from({order, stop});
   EXPECT_THAT(effects_of_leaving_out(whole, chart_from({order})),
-              ElementsAre("Doctors would take this to be true now, although it is not: Warfarin.", "Doctors would not learn of: Latex."));
+              ElementsAre("Doctors would take this to be true now, although it is not: Medicines (Warfarin).",
+                          "Doctors would not learn of: Allergies (Latex); Problems (Stroke)."));
   EXPECT_THAT(effects_of_leaving_out(whole, chart_from({stop})), IsEmpty());
 }
 

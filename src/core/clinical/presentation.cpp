@@ -85,6 +85,20 @@ Facts earlier_notes(const Formatter& format, const Chart& chart, const Line& lin
   return all;
 }
 
+Texts names_only_in(const Chart& one, const Chart& other, Section section) {
+  std::set<std::string> there;
+  for (const Line& line : other.lines(section)) {
+    there.insert(other.entries[line.entry].name);
+    for (const std::size_t i : line.merged) there.insert(other.entries[i].name);
+  }
+  const auto is_there = [&](std::size_t i) { return there.contains(one.entries[i].name); };
+  Texts names;
+  for (const Line& line : one.lines(section)) {
+    if (!is_there(line.entry) && std::ranges::none_of(line.merged, is_there)) names.push_back(without_tag(one.entries[line.entry].name));
+  }
+  return names;
+}
+
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -302,24 +316,18 @@ std::string ChartPresenter::empty_text(Section section) const {
 }
 
 Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
-  // Returns the lines in force of one chart that share no name with a line in force of the other.
-  const auto only_in = [](const Chart& one, const Chart& other) {
-    Texts names;
-    for (std::size_t section = 0; section <= static_cast<std::size_t>(Section::medicines); ++section) {
-      std::set<std::string> there;
-      for (const Line& line : other.sections.at(section)) {
-        there.insert(other.entries[line.entry].name);
-        for (const std::size_t i : line.merged) there.insert(other.entries[i].name);
-      }
-      for (const Line& line : one.sections.at(section)) {
-        const auto is_there = [&](std::size_t i) { return there.contains(one.entries[i].name); };
-        if (!is_there(line.entry) && std::ranges::none_of(line.merged, is_there))
-          names.push_back(without_tag(one.entries[line.entry].name));
-      }
-    }
-    return names;
-  };
   const Formatter format(whole.language);
+  // Returns, for each section of what is in force, the lines that only one chart has.
+  const auto only_in = [&](const Chart& one, const Chart& other) {
+    Texts groups;
+    for (const Section section : {Section::alerts, Section::directives, Section::implants, Section::pregnancy, Section::allergies,
+                                  Section::medicines, Section::problems}) {
+      const Texts names = names_only_in(one, other, section);
+      if (!names.empty())
+        groups.push_back(format.say({"{0} ({1})", "{0}（{1}）"}, {format.say(heading_of(section).title), format.list(names)}));
+    }
+    return groups;
+  };
   Texts all;
   if (const Texts revived = only_in(part, whole); !revived.empty()) {
     all.push_back(format.say({"Doctors would take this to be true now, although it is not: {0}.", "医生会误以为以下内容仍然有效：{0}。"},

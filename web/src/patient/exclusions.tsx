@@ -44,6 +44,7 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
             <strong dir="auto">{effect}</strong>
           </p>
         ))}
+        <p>{say("exclude_too_late")}</p>
       </Form>
     </Dialog>
   );

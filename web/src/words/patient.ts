@@ -320,6 +320,7 @@ export const { say, tell, table } = wordsOf({
   exclude_hospital_title: ["Hide all records of {hospital} in emergencies?", "急诊时隐藏 {hospital} 的全部病历？"],
   which_hospital: ["Which hospital?", "哪家医院？"],
   exclude_continue: ["Continue", "继续"],
+  exclude_too_late: ["A doctor who has already read it may still have a copy.", "已经读过的医生可能仍保留副本。"],
   exclude_confirm: ["Yes, hide", "确认隐藏"],
   exclude_cancel: ["Cancel", "取消"],
   include: ["Stop hiding", "取消隐藏"],
