@@ -90,9 +90,9 @@ struct DoctorServeOptions : ServeOptions<DoctorSession> {
     HttpPlace read;
     auto address = parse_address(fhir);
     if (!address) address = Address{read.address, fhir};
-    const std::string& port = address->port;
-    const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), read.port);
-    if (error != std::errc() || end != port.data() + port.size()) return fail(Phrase::fhir_bad_address, {fhir});
+    const std::string& digits = address->port;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), read.port);
+    if (error != std::errc() || end != digits.data() + digits.size()) return fail(Phrase::fhir_bad_address, {fhir});
     if (address->host != "localhost") read.address = address->host;
     if (!certificate.empty()) read.certificate = HttpCertificate{certificate, key};
     const bool is_here = read.address.starts_with("127.") || read.address == "::1";

@@ -89,10 +89,11 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
   if (!client_) begin();
   prefer(chains_.home());
   if (!std::exchange(has_advanced_, true)) {
-    TRY_VOID(ask_around([&](const Asker& node) -> Result<bool> {
+    const Step advance = [&](const Asker& node) -> Result<bool> {
       TRY_VOID(client_.value().advance(node));
       return client_.value().as_of() + request_window < wall_clock();
-    }));
+    };
+    TRY_VOID(ask_around(advance));
   }
   const Height before = client_.value().known().height;
   std::vector<std::optional<Bytes>> values(keys.size());
@@ -100,10 +101,11 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
     TRY(values[i], client_.value().state(ask, keys[i]));
     return {};
   };
-  TRY_VOID(ask_around([&](const Asker& node) -> Result<bool> {
+  const Step step = [&](const Asker& node) -> Result<bool> {
     TRY_VOID(run_together(node.node, keys.size(), read));
     return false;
-  }));
+  };
+  TRY_VOID(ask_around(step));
   TRY_VOID(keep_anchor(before));
   return values;
 }
@@ -120,10 +122,11 @@ Result<std::vector<std::optional<med::Place>>> MedReader::find(std::span<const T
     if (shown) places[i] = std::move(shown);
     return {};
   };
-  TRY_VOID(ask_around([&](const Asker& node) -> Result<bool> {
+  const Step step = [&](const Asker& node) -> Result<bool> {
     TRY_VOID(run_together(node.node, records.size(), look));
     return !std::ranges::all_of(places, is_final) && node.node.where.identity != chains_.home();
-  }));
+  };
+  TRY_VOID(ask_around(step));
   return places;
 }
 
