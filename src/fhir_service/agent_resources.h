@@ -39,7 +39,7 @@ struct AgentView {
 
 // Returns whose card the doctor was shown, or whose emergency the doctor has open, as far as the token is for them.
 [[nodiscard]] std::set<Identity> known_patients(const AgentView& view);
-// Returns the patients whose cards he was shown. `found`: Patients out of their records; the newest has what is known
+// Returns a Patient for each of known_patients(). `found`: Patients out of their records; the newest has what is known
 // of a person.
 [[nodiscard]] std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found);
 

@@ -24,7 +24,7 @@ class FhirChart {
 
   [[nodiscard]] const AgentView& view() const { return view_; }
   [[nodiscard]] const ReadableRecord* find(const std::string& id) const;
-  // Returns the patient with this id. Nothing: the token is not for her, or the doctor has neither her card nor an emergency of hers.
+  // Returns the patient with this id. Nothing: none of known_patients() has it.
   [[nodiscard]] std::optional<Identity> patient(const std::string& id) const;
 
   // Fetches the records that are wanted and not here. All that a grant gives comes at once: that is one use. What
@@ -37,7 +37,7 @@ class FhirChart {
   [[nodiscard]] DoctorChart chart_of(const std::string& patient) const;
   enum class Versions : std::uint8_t { newest, all };
   // Returns the resources in her current records that are here, each once. References to an older version lead to the newest.
-  // Versions::newest leaves out what other entries have ended or contradict, and adds that and the chart's gaps to the issues.
+  // Versions::newest leaves out what other entries have ended or contradict, and adds that and missing records to the issues.
   [[nodiscard]] std::vector<ServedResource> resources(const std::string& patient, Versions versions = Versions::newest);
   // Returns a Patient for each that the token is for. Only the one with this id has more than a name; empty: all have.
   [[nodiscard]] std::vector<ServedResource> patients(const std::string& only) const;

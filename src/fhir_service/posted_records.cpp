@@ -113,6 +113,8 @@ std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& p
     std::string& text = all.emplace_back(entry.resource);
     const auto earlier = stored.find(entry.type + "/" + entry.id);
     if (earlier == stored.end() || is_too_large(entry)) continue;
+    const std::string others = members_without(entry.resource, {"meta"});
+    if (others.empty()) continue;  // it is no JSON object, and the import refuses it
     constexpr std::string_view name = "meta";
     const auto members = fhir::members_named(entry.resource, {&name, 1});
     FhirJson meta = members && !members->empty() ? FhirJson::parse(members->front().value, nullptr, false) : FhirJson::object();
@@ -126,7 +128,7 @@ std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& p
     }
     tags.push_back(coding_of(clinical::update_tag, earlier->second));
     meta["tag"] = std::move(tags);
-    text = "{" + members_without(entry.resource, {"meta"}).substr(1) + ",\"meta\":" + text_of(meta) + "}";
+    text = "{" + others.substr(1) + ",\"meta\":" + text_of(meta) + "}";
   }
   return all;
 }

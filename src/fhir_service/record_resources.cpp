@@ -11,11 +11,10 @@
 #include "host/fhir/json_text.h"
 #include "host/fhir/references.h"
 #include "host/fhir/resource.h"
+#include "host/fhir/validate.h"
 
 namespace caduceus {
 namespace {
-
-constexpr std::size_t most_members = 1000;
 
 // Returns a member's JSON; empty when there is none.
 std::string_view member_json(std::string_view object, std::string_view name) {
@@ -141,7 +140,7 @@ ServedResource served(FhirJson resource, const std::string& patient, Time since)
 
 std::string members_without(std::string_view object, std::initializer_list<std::string_view> names) {
   std::string kept;
-  const auto members = fhir::members_of(object, most_members);
+  const auto members = fhir::members_of(object, fhir::most_resource_values);
   for (const fhir::Member& one : members ? *members : std::vector<fhir::Member>()) {
     if (std::ranges::find(names, one.name) == names.end()) kept.append(",\"").append(one.name).append("\":").append(one.value);
   }

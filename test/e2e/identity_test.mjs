@@ -80,6 +80,10 @@ async function takesUpdatesByItsOwnIds(patient) {
   await patient.send({ ...stop, meta: undefined, status: 'active' });
   assert.equal((await active()).match(/Spironolactone/g).length, 1);
 
+  const members = Object.fromEntries(Array.from({ length: 1500 }, (_, i) => [`x${i}`, i]));
+  const wide = await patient.send({ ...order, ...members });
+  assert.deepEqual([wide.x1499, wide.meta.tag[0].system], [1499, 'caduceus:updates']);
+
   const allergy = await patient.send({ resourceType: 'AllergyIntolerance', code: { text: 'Tramadol' }, patient: subject });
   const system = 'http://terminology.hl7.org/CodeSystem/allergyintolerance-verification';
   await patient.send({ ...allergy, verificationStatus: { coding: [{ system, code: 'entered-in-error' }] } });
