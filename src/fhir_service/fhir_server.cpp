@@ -1,7 +1,9 @@
 #include "fhir_service/fhir_server.h"
 
 #include <array>
+#include <atomic>
 
+#include "client/doctor/employment.h"
 #include "client/words/phrases.h"
 #include "core/base/version.h"
 #include "fhir_service/fhir_answer.h"
@@ -148,6 +150,11 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
         places_(most_at_once) {}
 
   void be_at(std::string address) { address_ = std::move(address); }
+  void hear_dismissal(bool is_dismissed) {
+    is_dismissed_ = is_dismissed;
+    // If the disk fails, the flag refuses the tokens, and the next answer of SUP tries again.
+    if (is_dismissed) static_cast<void>(end_tokens(session_.folder(), TokenEnd::dismissal));
+  }
   // From now on nobody is answered.
   void end() {
     const std::scoped_lock lock(answers_);
@@ -171,8 +178,8 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
     if (path == "metadata") return send(fhir_response(200, capability_statement(base, language)));
     if (path == smart_configuration)
       return send(fhir_response(FhirRefusal{404, "not-found", say(language, Phrase::fhir_no_login), {}, {}}));
-    const auto token = tokens_.find(bearer_of(request));
-    if (!token) return send(fhir_response(no_token(language)));
+    const auto token = authorise(bearer_of(request), language);
+    if (!token) return send(fhir_response(token.error()));
     tokens_.mark_used(token->id);
 
     auto asked = std::make_shared<Asked>();
@@ -188,6 +195,7 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
     } else if (request.method == "POST") {
       read_form(request, asked->request);
     }
+    asked->bearer = bearer_of(request);
     asked->answer = send;
     run(asked, body ? SessionWork::Needs::network : SessionWork::Needs::folder);
   }
@@ -209,6 +217,7 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
  private:
   struct Asked {
     FhirRequest request;
+    std::string bearer;
     std::shared_ptr<void> place;  // and the posted body
     std::function<void(HttpResponse)> answer;
   };
@@ -229,6 +238,16 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
   static FhirRefusal no_token(Language language) { return {401, "login", say(language, Phrase::fhir_no_token), {}, {}}; }
   static FhirRefusal too_much(Language language) { return {429, "throttled", say(language, Phrase::page_too_much), {}, {}}; }
 
+  // Returns what a token allows now. Only the holder of a real token learns anything about the doctor.
+  [[nodiscard]] FhirResult<AccessToken> authorise(std::string_view bearer, Language language) const {
+    auto token = tokens_.find(bearer);
+    const auto is_dismissed = [this](const Licence& /*licence*/) { return is_dismissed_.load(); };
+    const auto lasts = token ? check_employment(session_.folder(), session_.now(), is_dismissed) : tokens_.check_not_ended(bearer);
+    if (!lasts) return tl::unexpected(FhirRefusal{401, "expired", in_words(language, lasts.error()), {}, {}});
+    if (!token) return tl::unexpected(no_token(language));
+    return *std::move(token);
+  }
+
   // Returns how many bytes the body may have.
   FhirResult<std::uint64_t> admitted(HttpRequest& request) {
     const Language language = asked_language(request, settings_.language);
@@ -240,8 +259,8 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
     if (path == "/") return refused(404, "not-found", Phrase::fhir_is_at, {std::string(FhirServer::path)});
     const bool is_open = path == "metadata" || path == smart_configuration;
     if (request.method == "OPTIONS" || (is_open && request.only_looks())) return 0;
-    const auto token = tokens_.find(bearer_of(request));
-    if (!token) return tl::unexpected(no_token(language));
+    const auto token = authorise(bearer_of(request), language);
+    if (!token) return tl::unexpected(token.error());
     if (!takes_json(request)) return refused(406, "not-supported", Phrase::fhir_only_json);
     if (!request.only_looks() && request.method != "POST")
       return refused(405, "not-supported", Phrase::fhir_never_changes, {request.method});
@@ -280,18 +299,19 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
     auto job = [self = shared_from_this(), asked, needs](const Result<void>& taken) {
       const FhirRequest& request = asked->request;
       const auto asks = needs == SessionWork::Needs::network ? FhirChart::Asks::hospitals : FhirChart::Asks::nobody;
-      auto done = taken ? self->do_request(request, asks) : tl::unexpected(FhirRefusal{503, "transient", taken.error().message, {}, {}});
+      auto done = taken ? self->do_request(*asked, asks) : tl::unexpected(FhirRefusal{503, "transient", taken.error().message, {}, {}});
       if (!done && done.error().status == FhirChart::needs_hospitals) return self->run(asked, SessionWork::Needs::network);
       // Who was revoked meanwhile gets nothing.
-      if (!self->tokens_.has(request.token.id)) done = tl::unexpected(no_token(request.language));
+      if (const auto token = self->authorise(asked->bearer, request.language); !token) done = tl::unexpected(token.error());
       self->send(*asked, done ? *std::move(done) : fhir_response(done.error()));
       if (needs == SessionWork::Needs::network) self->settings_.tell_news();
     };
     if (!settings_.add_job(needs, std::move(job))) send(*asked, fhir_response(too_much(asked->request.language)));
   }
 
-  FhirResult<HttpResponse> do_request(const FhirRequest& request, FhirChart::Asks asks) {
-    if (!tokens_.has(request.token.id)) return tl::unexpected(no_token(request.language));
+  FhirResult<HttpResponse> do_request(const Asked& asked, FhirChart::Asks asks) {
+    const FhirRequest& request = asked.request;
+    TRY_VOID(authorise(asked.bearer, request.language));
     session_.speak(request.language);
     try {
       return request.body.empty() ? read_fhir(session_, request, asks) : write_fhir(session_, request);
@@ -308,12 +328,15 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
   DoctorSession& session_;
   const FhirSettings settings_;
   const AccessTokens tokens_;
+  std::atomic<bool> is_dismissed_ = false;
   TokenPlaces places_;
   SystemRandom random_;
   std::string address_;
   std::mutex answers_;  // guards whether there is a server to answer to
   bool is_over_ = false;
 };
+
+FhirServer::FhirServer() = default;
 
 Result<std::unique_ptr<FhirServer>> FhirServer::open(DoctorSession& session, FhirSettings settings) {
   std::unique_ptr<FhirServer> made(new FhirServer());
@@ -327,6 +350,9 @@ Result<std::unique_ptr<FhirServer>> FhirServer::open(DoctorSession& session, Fhi
   const std::string host = place.address.find(':') == std::string::npos ? place.address : "[" + place.address + "]";
   made->address_ = (place.certificate ? "https://" : "http://") + host + ":" + std::to_string(made->server_->port()) + std::string(path);
   made->service_->be_at(made->address_);
+  TRY(ChainReader chains, ChainReader::open(session.folder(), session.passphrase()));
+  const auto hear = [service = made->service_](bool is_dismissed) { service->hear_dismissal(is_dismissed); };
+  made->dismissal_ = std::make_unique<DismissalWatch>(std::move(chains), session.self().licence.licence, hear);
   return made;
 }
 

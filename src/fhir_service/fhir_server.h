@@ -8,6 +8,8 @@
 
 namespace caduceus {
 
+class DismissalWatch;
+
 struct FhirSettings {
   HttpPlace place;
   Language language = Language::english;  // of who asks for none
@@ -37,10 +39,11 @@ class FhirServer {
 
  private:
   class Service;
-  FhirServer() = default;
+  FhirServer();
 
   std::shared_ptr<Service> service_;  // jobs have it, too
   std::unique_ptr<HttpServer> server_;
+  std::unique_ptr<DismissalWatch> dismissal_;
   std::string address_;
 };
 

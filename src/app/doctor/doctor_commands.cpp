@@ -10,6 +10,7 @@
 #include "app/serve_pages.h"
 #include "app/terminal.h"
 #include "client/consortium/member.h"
+#include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_status.h"
@@ -65,8 +66,11 @@ Result<void> restore_doctors_folder(const DoctorRestoreOptions& options) {
 Result<void> change_doctors_passphrase(const DoctorChangeOptions& options) {
   TRY(const SecretBytes old, options.passphrase.read(options.say(Phrase::your_passphrase)));
   TRY(const SecretBytes replacement, options.replacement.read(options.say(Phrase::new_passphrase), options.say(Phrase::the_same_again)));
-  TRY_VOID(MemberFolder(options.directory).change_passphrase(old, replacement));
-  show(options.json, {{"changed", "", true}, {"", "", options.say(Phrase::passphrase_changed)}});
+  TRY(const std::size_t ended, change_passphrase_and_end_tokens(options.directory, old, replacement));
+  std::vector<Shown> shown{{"changed", "", true}, {"tokens_ended", "", ended}, {"", "", options.say(Phrase::passphrase_changed)}};
+  if (ended > 0)
+    shown.push_back({"", "", options.say(Failure("your access tokens have ended: make new ones with caduceus doctor token make"))});
+  show(options.json, shown);
   return {};
 }
 

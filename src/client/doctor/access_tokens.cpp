@@ -8,6 +8,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_grants.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/employment.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/aead.h"
@@ -27,12 +28,14 @@ fs::file_time_type never() { return FileClock::from_sys(std::chrono::sys_seconds
 
 Bytes32 hash_of_token(std::string_view token) { return hash({as_bytes("access token"), as_bytes(token)}); }
 
+fs::path ended_token(fs::path file, TokenEnd reason) { return file += reason == TokenEnd::dismissal ? ".dismissal" : ".passphrase"; }
+
 using nlohmann::json;
 
 constexpr std::array<std::pair<std::string_view, TokenRight>, 3> token_rights{
     {{"read", TokenRight::read}, {"write", TokenRight::write}, {"ask", TokenRight::ask}}};
 
-// None of these asks anybody, so a page is answered beside what waits for the network.
+// With --offline none of these asks anybody, so a page is answered beside what waits for the network.
 struct MakeTokenInput : OfflineInput {
   std::string name;
   std::vector<std::string> rights;
@@ -88,7 +91,16 @@ Result<Report> make_token(DoctorSession& session, const MakeTokenInput& input) {
     terms.patients.items.push_back(card.patient.identity);
   }
   if (terms.patients.items.size() > 256) return session.fail(Phrase::token_has_too_many);
-  TRY(const std::string token, tokens_of(session).make(terms, session.random()));
+  TRY_VOID(check_employment(session.folder(), session.now(), [&](const Licence& licence) {
+    return !input.is_offline && ask_dismissal(session.chains().sup(), licence).value_or(false);
+  }));
+  const AccessTokens tokens = tokens_of(session);
+  TRY(const std::string token, tokens.make(terms, session.random()));
+  // The token is stored first: a change of passphrase then either ends it, or is noticed here.
+  if (!MemberFolder(session.folder()).open(session.passphrase())) {
+    TRY_VOID(tokens.revoke(hash_of_token(token)));
+    return failure("the passphrase was changed: start again with the new one to make a token");
+  }
   return Report{{"token", session.say(Phrase::access_token), token},
                 {"name", "", terms.name.value},
                 {"may", "", rights_of(terms)},
@@ -187,9 +199,41 @@ std::optional<AccessToken> AccessTokens::find(std::string_view token) const {
   return token.starts_with(prefix) ? read(hash_of_token(token)) : std::nullopt;
 }
 
+Result<void> AccessTokens::check_not_ended(std::string_view token) const {
+  const fs::path file = path_of(hash_of_token(token));
+  std::error_code unknown;
+  if (fs::exists(ended_token(file, TokenEnd::dismissal), unknown)) return failure("this token ended when the doctor left the hospital");
+  if (fs::exists(ended_token(file, TokenEnd::passphrase), unknown)) {
+    return failure("this token ended when the doctor's passphrase was changed: ask the doctor for a new token");
+  }
+  return {};
+}
+
 void AccessTokens::mark_used(const Bytes32& id) const {
   std::error_code ignored;  // it may have been revoked just now
   fs::last_write_time(path_of(id), FileClock::now(), ignored);
+}
+
+Result<std::size_t> end_tokens(const fs::path& folder, TokenEnd reason) {
+  const fs::path tokens = folder / "tokens";
+  std::vector<fs::path> files;
+  std::error_code error;
+  const auto has_failed = [&] { return error && error != std::errc::no_such_file_or_directory; };
+  for (auto file = fs::directory_iterator(tokens, error); !error && file != fs::directory_iterator(); file.increment(error)) {
+    if (from_hex(file->path().filename().string())) files.push_back(file->path());
+  }
+  if (has_failed()) return failure("cannot read {0}: {1}", {tokens.string(), Failure(error.message())});
+  for (const fs::path& file : files) {
+    fs::rename(file, ended_token(file, reason), error);
+    if (has_failed()) return failure("cannot write {0}: {1}", {tokens.string(), Failure(error.message())});
+  }
+  if (!files.empty()) TRY_VOID(sync_folder(tokens));
+  return files.size();
+}
+
+Result<std::size_t> change_passphrase_and_end_tokens(const fs::path& folder, const SecretBytes& old, const SecretBytes& replacement) {
+  TRY_VOID(MemberFolder(folder).change_passphrase(old, replacement));
+  return end_tokens(folder, TokenEnd::passphrase);
 }
 
 void add_tokens(std::vector<Operation<DoctorSession>>& table) {

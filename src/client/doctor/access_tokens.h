@@ -1,6 +1,6 @@
 // Tokens by which other programs ask a doctor's agent (docs/fhir.md). Each is a file in FOLDER/tokens, whose name is
 // the token's hash: nobody learns a token from it, and one that is revoked is gone with its file, for whoever looks
-// next.
+// next. A token that has ended otherwise leaves its file under the name HASH.REASON, so that its holder learns why.
 #pragma once
 
 #include <filesystem>
@@ -33,6 +33,8 @@ struct AccessToken {
   std::optional<Time> used;  // last
 };
 
+enum class TokenEnd : std::uint8_t { dismissal, passphrase };
+
 class AccessTokens {
  public:
   AccessTokens(const std::filesystem::path& folder, const SecretKey& table_key);
@@ -45,7 +47,8 @@ class AccessTokens {
   [[nodiscard]] Result<void> revoke(const Bytes32& id) const;
   // Returns what a token allows, as its file says now. Nothing: there is no such token, or not any more.
   [[nodiscard]] std::optional<AccessToken> find(std::string_view token) const;
-  [[nodiscard]] bool has(const Bytes32& id) const { return read(id).has_value(); }
+  // Errors: end_tokens() has ended this token, and why.
+  [[nodiscard]] Result<void> check_not_ended(std::string_view token) const;
   void mark_used(const Bytes32& id) const;
 
  private:
@@ -55,5 +58,13 @@ class AccessTokens {
   std::filesystem::path folder_;
   SecretKey key_;
 };
+
+// Ends all tokens in a doctor's folder for good. Returns how many there were.
+[[nodiscard]] Result<std::size_t> end_tokens(const std::filesystem::path& folder, TokenEnd reason);
+
+// Changes a doctor's passphrase and ends the tokens, which whoever knew the old one may have made. Returns how many
+// there were. After a crash the same call finishes the work. Errors: as MemberFolder::change_passphrase().
+[[nodiscard]] Result<std::size_t> change_passphrase_and_end_tokens(const std::filesystem::path& folder, const SecretBytes& old,
+                                                                   const SecretBytes& replacement);
 
 }  // namespace caduceus

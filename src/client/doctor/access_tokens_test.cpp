@@ -34,7 +34,6 @@ TEST_F(AccessTokensTest, are_found_until_they_are_revoked) {
   EXPECT_TRUE(tokens().find(ward)->used);
   ASSERT_TRUE(tokens().revoke(found->id));
   EXPECT_FALSE(tokens().find(ward));
-  EXPECT_FALSE(tokens().has(found->id));
   tokens().mark_used(found->id);
   EXPECT_FALSE(tokens().find(ward)) << "a use that was under way brings no token back";
   ASSERT_EQ(tokens().all().size(), 1U);

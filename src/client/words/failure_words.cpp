@@ -182,6 +182,15 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"{0} runs release 0.1.0, which does not know this request: it has to be upgraded first",
      "{0} 运行的是 0.1.0 版本，不支持此请求：需先升级"},
     {"{0}; is it running, and is this its address?", "{0}；它是否在运行，地址是否正确？"},
+    // The end of staff sessions and access tokens.
+    {"{0} no longer has access as a doctor of {1}. If this is a mistake, contact {1}", "{0} 在 {1} 的医生权限已终止。如有疑问，请联系 {1}"},
+    {"the licence of {0} expired on {1}: ask {2} to renew it", "{0} 的工作证已于 {1} 到期：请联系 {2} 续期"},
+    {"the passphrase was changed: start again with the new one to make a token", "口令已更改：请用新口令重新进入，再创建令牌"},
+    {"this token ended when the doctor left the hospital", "医生已离职，此令牌随之失效"},
+    {"this token ended when the doctor's passphrase was changed: ask the doctor for a new token",
+     "医生已更改口令，此令牌随之失效：请向医生索取新令牌"},
+    {"your access tokens have ended: make new ones with caduceus doctor token make",
+     "您的访问令牌已全部失效：请用 caduceus doctor token make 重新创建"},
     // Certificates.
     {"the PKG's certificate is damaged: enrol again", "注册机构的证书已损坏：请重新注册"},
     {"the TLS certificate is for another key than the one beside it: enrol again", "TLS 证书与其旁的密钥不符：请重新注册"},
