@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <vector>
 
+#include "core/crypto/hash.h"
 #include "core/crypto/keystore.h"
 #include "host/net/callers.h"
 #include "host/store/durable_file.h"
@@ -70,8 +71,8 @@ HousePeople::HousePeople(const HouseSettings& settings, std::function<void()> ag
 }
 
 void HousePeople::stop() {
-  for (auto* const one : {&first_, &second_, &newcomers_}) one->stop();
-  for (auto* const one : {&first_, &second_, &newcomers_}) one->join();
+  for (auto* const one : {&first_, &second_, &newcomers_, &reviewer_}) one->stop();
+  for (auto* const one : {&first_, &second_, &newcomers_, &reviewer_}) one->join();
 }
 
 void HousePeople::look_after() {
@@ -85,6 +86,20 @@ void HousePeople::look_after() {
 
 std::optional<HousePerson> HousePeople::find(const std::string& name) const {
   return is_sign_in_name(name) ? settings_.find(name) : std::nullopt;
+}
+
+Result<void> HousePeople::check_session(const std::string& name, const StaffCredentials& credentials) const {
+  const std::optional<HousePerson> person = find(name);
+  if (!person) return failure("your account was removed. If this is a mistake, contact {0}", {settings_.name});
+  TRY(const SecretBytes keystore, load_keystore_file(person->keystore));
+  if (sha256(keystore.expose()) != credentials.keystore) return failure("your passphrase was changed: sign in with the new one");
+  if (!credentials.security_key.empty()) {
+    TRY(const std::vector<SecurityKey> keys, load_security_keys(person->folder));
+    if (std::ranges::count(keys, credentials.security_key, &SecurityKey::id) == 0) {
+      return failure("the security key that you signed in with was removed: sign in again");
+    }
+  }
+  return person->check_access();
 }
 
 boost::asio::thread_pool& HousePeople::thread_of(const std::string& name) {
@@ -124,7 +139,7 @@ void HousePeople::with_passphrase(const HouseAskerPointer& asker, Work work) {
   if (!may_try(*asker)) return;
   work_on(thread_of(asker->name), asker, [this, asker, work = std::move(work)] {
     const std::optional<HousePerson> person = find(asker->name);
-    const Result<bool> is_right = opens(person, asker->passphrase);
+    const Result<bool> is_right = opens(person, *asker);
     if (!is_right) return asker->answer(problem(409, is_right.error().message));
     // A name that is nobody's may be a passphrase in the wrong field.
     if (person && settings_.on_passphrase) settings_.on_passphrase(asker->name, asker->from, *is_right);
@@ -141,16 +156,17 @@ void HousePeople::with_newcomer(const HouseAskerPointer& asker, std::function<Re
     if (!name) return asker->answer(problem(409, name.error().message));
     limits_.succeeded(asker->from, "");
     asker->name = *std::move(name);
-    work_for(asker, work);
+    with_passphrase(asker, work);
   });
 }
 
-Result<bool> HousePeople::opens(const std::optional<HousePerson>& person, const SecretBytes& passphrase) const {
+Result<bool> HousePeople::opens(const std::optional<HousePerson>& person, HouseAsker& asker) const {
   SecretBytes sealed{ByteView(nobodys_keystore_)};
   if (person) {
     TRY(sealed, load_keystore_file(person->keystore));
   }
-  const auto content = open_keystore(sealed.expose(), passphrase);
+  asker.credentials.keystore = sha256(sealed.expose());
+  const auto content = open_keystore(sealed.expose(), asker.passphrase);
   if (content) return person.has_value();
   if (content.error() == Reject::keystore_passphrase) return false;
   return failure(person->keystore.string() + ": " + std::string(explain(content.error())));

@@ -37,6 +37,12 @@ class SignInLimits {
   std::set<std::string> known_;  // persons with the addresses where they signed in
 };
 
+// What a browser signed in with. Its session lasts only while the person still has both.
+struct StaffCredentials {
+  Bytes32 keystore{};  // its SHA-256, which changes with the passphrase
+  Bytes security_key;  // its id; empty: none was used
+};
+
 // Somebody who asks, and what it takes to let him in.
 struct HouseAsker {
   std::string from;  // his address
@@ -46,6 +52,7 @@ struct HouseAsker {
   std::function<void(HttpResponse)> answer;
   std::string name;  // by which he signs in, or is signed in
   SecretBytes passphrase;
+  StaffCredentials credentials{};
 };
 using HouseAskerPointer = std::shared_ptr<HouseAsker>;
 
@@ -62,6 +69,8 @@ class HousePeople {
   void stop();
 
   [[nodiscard]] std::optional<HousePerson> find(const std::string& name) const;
+  // Errors: why a session that began with these credentials has ended.
+  [[nodiscard]] Result<void> check_session(const std::string& name, const StaffCredentials& credentials) const;
   // Answers the asker with what the work for him returns or throws; or that he is nobody here.
   void work_for(const HouseAskerPointer& asker, Work work);
   // Does so if his passphrase is right. Else he is told, and slowed down.
@@ -75,7 +84,8 @@ class HousePeople {
   void work_on(boost::asio::thread_pool& thread, const HouseAskerPointer& asker, std::function<void()> work);
   [[nodiscard]] boost::asio::thread_pool& thread_of(const std::string& name);
   [[nodiscard]] bool may_try(const HouseAsker& asker);
-  [[nodiscard]] Result<bool> opens(const std::optional<HousePerson>& person, const SecretBytes& passphrase) const;
+  // Tries the asker's passphrase, and notes in the asker's credentials which keystore it was tried on.
+  [[nodiscard]] Result<bool> opens(const std::optional<HousePerson>& person, HouseAsker& asker) const;
   void look_after();
 
   const HouseSettings& settings_;
@@ -86,7 +96,8 @@ class HousePeople {
   std::atomic<std::size_t> waiting_ = 0;
   boost::asio::thread_pool first_{1}, second_{1};  // open keystores
   boost::asio::thread_pool newcomers_{1};  // waits for other computers
-  boost::asio::steady_timer timer_{first_};
+  boost::asio::thread_pool reviewer_{1};  // ends sessions on time, whatever the others wait for
+  boost::asio::steady_timer timer_{reviewer_};
 };
 
 }  // namespace caduceus

@@ -141,7 +141,9 @@ tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& reques
     admitted = pages.admit(request).map_error([&](HttpResponse response) { return guarded(std::move(response)); });
   });
   if (is_in) return admitted;
-  if (path.starts_with("/api/") || path.starts_with("/content/")) return refused(401, Phrase::house_sign_in);
+  if (path.starts_with("/api/") || path.starts_with("/content/")) {
+    return tl::unexpected(guarded(signed_in_->refusal(request.header("cookie"), language)));
+  }
   if (!request.only_looks()) return refused(405, Phrase::page_wrong_method, {request.path, "GET"});
   return 0;
 }

@@ -49,6 +49,8 @@ struct HousePerson {
   // Opens his session, for pages that this server tells what is new.
   std::function<Result<std::shared_ptr<PageService>>(const SecretBytes& passphrase, HttpServer& server, Language language)> open;
   std::function<Result<void>(const SecretBytes& passphrase, const SecretBytes& replacement)> change_passphrase;
+  // Says why the person may not work here now. It is called at sign-in and throughout the session, and asks no other computer.
+  std::function<Result<void>()> check_access = [] { return Result<void>(); };
 };
 
 constexpr std::size_t shortest_passphrase = 8;  // characters, of a new one
@@ -68,7 +70,7 @@ struct HouseSettings {
   // Hears, on several threads, who gave his passphrase at which address, and whether it was right.
   std::function<void(const std::string& name, const std::string& address, bool is_right)> on_passphrase;
   std::chrono::milliseconds unused = std::chrono::hours(4);       // after which a browser is signed out
-  std::chrono::milliseconds between_looks = std::chrono::seconds(20);  // at who is to be signed out
+  std::chrono::milliseconds between_looks = std::chrono::seconds(2);  // at who is to be signed out
   std::function<std::chrono::steady_clock::time_point()> now = std::chrono::steady_clock::now;
   Argon2Cost keystore_cost;  // of the people's keystores: for a name that is nobody's it takes as long to say so
   HttpLimits limits{2'000, 500, 100};

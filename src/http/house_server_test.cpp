@@ -261,8 +261,23 @@ TEST_F(HouseServerTest, asks_for_a_security_key_once_there_is_one) {
 
   EXPECT_EQ(ann.ask("POST", "/api/v1/house/remove-key?id=" + to_hex(key.id()), "", "open barley").status, 403);
   EXPECT_EQ(ann.ask("POST", "/api/v1/house/remove-key?id=" + to_hex(key.id()), "", "open sesame").status, 200);
-  other = browser();
+  TestBrowser with_the_key = std::exchange(other, browser());
   sign_in(other, "ann", "open sesame");
+  EXPECT_EQ(status_of_me(other), 200);
+  EXPECT_EQ(status_of_me(with_the_key), 401);
+
+  // A challenge does not outlast its passphrase.
+  EXPECT_EQ(add_key(ann, question_in(ann.ask("POST", "/api/v1/house/new-key", "", "open sesame"))).status, 200);
+  const std::string waiting = question_in(sign_in(other, "ann", "open sesame"));
+  const std::string adding = question_in(ann.ask("POST", "/api/v1/house/new-key", "", "open sesame"));
+  add("ann", "another one");
+  EXPECT_NE(add_key(ann, adding).status, 200);
+  EXPECT_EQ(answer(waiting).status, 403);
+
+  // The browser that removes its own key stays signed in.
+  EXPECT_EQ(answer(question_in(sign_in(other, "ann", "another one"))).status, 200);
+  EXPECT_EQ(other.ask("POST", "/api/v1/house/remove-key?id=" + to_hex(key.id()), "", "another one").status, 200);
+  sign_in(ann, "ann", "another one");
   EXPECT_EQ(status_of_me(other), 200);
 }
 
@@ -275,6 +290,30 @@ TEST_F(HouseServerTest, changes_a_passphrase) {
   EXPECT_EQ(status_of_me(ann), 401);
   EXPECT_EQ(sign_in(ann, "ann", "open sesame").status, 403);
   EXPECT_EQ(sign_in(ann, "ann", "another one").status, 200);
+}
+
+TEST_F(HouseServerTest, ends_a_session_when_the_passphrase_is_reset_and_says_why) {
+  settings_.between_looks = milliseconds(10);
+  start();
+  TestBrowser ann = browser(), lee = browser();
+  sign_in(ann, "ann", "open sesame");
+  sign_in(lee, "dr-lee.h1", "开门开门开门开门");
+  add("ann", "another one");
+  wait_until_open(1);
+  const TestAnswer refused = ann.ask("GET", "/content/h1:1.1");
+  EXPECT_EQ(refused.status, 401);
+  EXPECT_EQ(json::parse(refused.body).at("detail"), "your passphrase was changed: sign in with the new one");
+  EXPECT_EQ(json::parse(ann.ask("GET", "/api/v1/house", "Accept-Language: zh\r\n").body).at("ended"), "您的口令已更改：请用新口令登录");
+  EXPECT_EQ(status_of_me(lee), 200);
+}
+
+TEST_F(HouseServerTest, shares_no_session_between_the_old_passphrase_and_the_new_one) {
+  TestBrowser thief = browser(), ann = browser();
+  sign_in(thief, "ann", "open sesame");
+  add("ann", "another one");
+  EXPECT_EQ(sign_in(ann, "ann", "another one").status, 200);
+  EXPECT_EQ(status_of_me(thief), 401);
+  EXPECT_EQ(status_of_me(ann), 200);
 }
 
 TEST_F(HouseServerTest, lets_a_newcomer_begin) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/runtime/system.h"
@@ -58,7 +59,7 @@ SignedIn::SignedIn(bool is_secure, std::chrono::milliseconds unused, std::functi
       now_(std::move(now)),
       rng_(rng) {}
 
-Result<std::string> SignedIn::add(const std::string& person, const Open& open) {
+Result<std::string> SignedIn::add(const std::string& person, const StaffCredentials& credentials, const Open& open) {
   const auto has_session = [&] {
     const std::scoped_lock lock(mutex_);
     return sessions_.contains(person);
@@ -70,7 +71,7 @@ Result<std::string> SignedIn::add(const std::string& person, const Open& open) {
   const std::scoped_lock lock(mutex_);
   if (opened) sessions_.emplace(person, std::move(opened));
   const std::string token = to_hex(rng_.bytes<16>());
-  browsers_[sha256(as_bytes(token))] = {person, now_()};
+  browsers_[sha256(as_bytes(token))] = {person, now_(), credentials};
   return cookie_ + "=" + token + ending_;
 }
 
@@ -138,15 +139,47 @@ void SignedIn::remove_if(const std::function<bool(const Browser&)>& is_over) {
   }
 }
 
-void SignedIn::remove_all(const std::string& person) {
-  const std::scoped_lock lock(mutex_);
-  remove_if([&](const Browser& one) { return one.person == person; });
+void SignedIn::remove_ended(const HousePeople& people) {
+  const Browsers all = [&] {
+    const std::scoped_lock lock(mutex_);
+    return browsers_;
+  }();
+  for (const auto& [cookie, browser] : all) {
+    const Result<void> lasts = people.check_session(browser.person, browser.credentials);
+    if (lasts) continue;
+    const std::scoped_lock lock(mutex_);
+    const auto found = browsers_.find(cookie);
+    if (found == browsers_.end() || found->second.credentials.security_key != browser.credentials.security_key) continue;
+    ended_.emplace(cookie, Ended{lasts.error(), now_()});
+    sessions_.at(browser.person)->end_streams();
+    sign_out(found);
+  }
 }
 
-std::vector<std::string> SignedIn::remove_unused(const std::function<bool(const std::string& person)>& may_stay) {
+std::optional<Failure> SignedIn::why_ended(std::string_view cookies) {
+  const std::scoped_lock lock(mutex_);
+  for (const std::string_view one : cookies_named(cookie_, cookies)) {
+    if (const auto found = ended_.find(sha256(as_bytes(one))); found != ended_.end()) return found->second.why;
+  }
+  return std::nullopt;
+}
+
+HttpResponse SignedIn::refusal(std::string_view cookies, Language language) {
+  const std::optional<Failure> why = why_ended(cookies);
+  return problem(401, why ? in_words(language, *why) : say(language, Phrase::house_sign_in));
+}
+
+void SignedIn::release_key(std::string_view cookies, const Bytes& id) {
+  const std::scoped_lock lock(mutex_);
+  const auto found = find(cookies);
+  if (found != browsers_.end() && found->second.credentials.security_key == id) found->second.credentials.security_key.clear();
+}
+
+std::vector<std::string> SignedIn::remove_unused() {
   const std::scoped_lock lock(mutex_);
   const Clock::time_point now = now_();
-  remove_if([&](const Browser& one) { return now - one.used > unused_ || !may_stay(one.person); });
+  remove_if([&](const Browser& one) { return now - one.used > unused_; });
+  std::erase_if(ended_, [&](const auto& one) { return now - one.second.at > unused_; });
   std::vector<std::string> alone;
   for (const auto& [person, session] : sessions_) {
     if (!has_browser(person)) alone.push_back(person);
@@ -186,7 +219,7 @@ void HouseSignIn::serve(HttpRequest request, WebSite site, Language language, st
 // Does what needs a person who is signed in.
 void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what, HttpRequest& request) {
   asker->name = signed_in_.person_at(asker->cookies);
-  if (asker->name.empty()) return asker->answer(problem(401, say(asker->language, Phrase::house_sign_in)));
+  if (asker->name.empty()) return asker->answer(signed_in_.refusal(asker->cookies, asker->language));
   if (what == "sign-out") return asker->answer(sign_out(*asker));
   if (what == "add-key") return add_key(asker, request.body);
   asker->passphrase = take_secret(request.body);
@@ -194,7 +227,8 @@ void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what
     return people_.with_passphrase(asker, [this, asker](const HousePerson&) { return json_response({{"question", ask(*asker)}}); });
   }
   if (what == "remove-key") {
-    return people_.with_passphrase(asker, [id = request.argument("id").value_or("")](const HousePerson& person) {
+    return people_.with_passphrase(asker, [this, asker, id = request.argument("id").value_or("")](const HousePerson& person) {
+      signed_in_.release_key(asker->cookies, from_hex(id).value_or(Bytes()));
       auto keys = load_security_keys(person.folder);
       if (keys) std::erase_if(*keys, [&](const SecurityKey& one) { return to_hex(one.id) == id; });
       const Result<void> saved = keys ? save_security_keys(person.folder, *keys) : tl::unexpected(keys.error());
@@ -212,7 +246,8 @@ void HouseSignIn::change(const HouseAskerPointer& asker, const std::string& what
 void HouseSignIn::look(const HouseAskerPointer& asker) {
   signed_in_.use(asker->cookies);
   asker->name = signed_in_.person_at(asker->cookies);
-  const json all{{"house", settings_.name}, {"begins", bool(settings_.begin)}, {"name", asker->name}, {"keys", json::array()}};
+  json all{{"house", settings_.name}, {"begins", bool(settings_.begin)}, {"name", asker->name}, {"keys", json::array()}};
+  if (const auto why = signed_in_.why_ended(asker->cookies)) all["ended"] = in_words(asker->language, *why);
   if (asker->name.empty()) return asker->answer(json_response(all));
   people_.work_for(asker, [all](const HousePerson& person) {
     const auto keys = load_security_keys(person.folder);
@@ -254,7 +289,12 @@ HttpResponse HouseSignIn::sign_in(const HouseAsker& asker, const HousePerson& pe
 }
 
 HttpResponse HouseSignIn::let_in(const HouseAsker& asker, const HousePerson& person) {
-  const auto cookie = signed_in_.add(asker.name, [&] { return person.open(asker.passphrase, server_, asker.language); });
+  const Result<void> allowed = people_.check_session(asker.name, asker.credentials);
+  if (!allowed) return problem(403, in_words(asker.language, allowed.error()));
+  // A session that was opened with an earlier passphrase is not joined.
+  signed_in_.remove_ended(people_);
+  signed_in_.close(asker.name);
+  const auto cookie = signed_in_.add(asker.name, asker.credentials, [&] { return person.open(asker.passphrase, server_, asker.language); });
   if (!cookie) return problem(409, cookie.error().message);
   static_cast<void>(sign_out(asker));  // who was signed in at this browser before
   HttpResponse response = json_response({{"name", asker.name}});
@@ -276,7 +316,7 @@ HttpResponse HouseSignIn::change_passphrase(const HouseAsker& asker, const House
     return problem(400, say(asker.language, Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)}));
   }
   if (const auto changed = person.change_passphrase(asker.passphrase, replacement); !changed) return problem(409, changed.error().message);
-  signed_in_.remove_all(asker.name);  // the open session has the old one
+  signed_in_.remove_ended(people_);  // the open session has the old one
   close(asker.name);
   return sign_out(asker);
 }
@@ -287,6 +327,7 @@ void HouseSignIn::answer_question(const HouseAskerPointer& asker, const std::str
   if (!question) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
   asker->name = std::move(question->name);
   asker->passphrase = std::move(question->passphrase);
+  asker->credentials = {question->credentials.keystore, bytes_in(input, "id")};
   people_.work_for(asker, [this, asker, input](const HousePerson& person) {
     auto keys = load_security_keys(person.folder);
     if (!keys) return problem(409, keys.error().message);
@@ -304,7 +345,9 @@ void HouseSignIn::add_key(const HouseAskerPointer& asker, const std::string& bod
   const json input = json::parse(body, nullptr, false);
   const auto question = take_question(text_in(input, "question"));
   if (!question || question->name != asker->name) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
-  people_.work_for(asker, [asker, input](const HousePerson& person) {
+  people_.work_for(asker, [this, asker, input, credentials = question->credentials](const HousePerson& person) {
+    if (const auto lasts = people_.check_session(asker->name, credentials); !lasts)
+      return problem(403, in_words(asker->language, lasts.error()));
     auto keys = load_security_keys(person.folder);
     if (!keys) return problem(409, keys.error().message);
     auto made = accept_key(answer_in(input), bytes_in(input, "public_key"), bytes_in(input, "question"), asker->site);
@@ -323,7 +366,8 @@ void HouseSignIn::add_key(const HouseAskerPointer& asker, const std::string& bod
 std::string HouseSignIn::ask(const HouseAsker& asker) {
   const std::scoped_lock lock(mutex_);
   std::string text = to_hex(random_.bytes<32>());
-  questions_.emplace(text, Question{asker.name, SecretBytes(asker.passphrase.expose()), steady_clock::now() + longest_question});
+  questions_.emplace(
+      text, Question{asker.name, SecretBytes(asker.passphrase.expose()), steady_clock::now() + longest_question, asker.credentials});
   return text;
 }
 
@@ -339,8 +383,8 @@ void HouseSignIn::look_after() {
     const std::scoped_lock lock(mutex_);
     std::erase_if(questions_, [](const auto& one) { return one.second.until < steady_clock::now(); });
   }
-  const auto is_here = [this](const std::string& name) { return people_.find(name).has_value(); };
-  for (const std::string& name : signed_in_.remove_unused(is_here)) close(name);
+  signed_in_.remove_ended(people_);
+  for (const std::string& name : signed_in_.remove_unused()) close(name);
 }
 
 void HouseSignIn::close(const std::string& name) {

@@ -1,6 +1,7 @@
 // Answers what is under /api/v1/house: signing in and out, and all that a person changes about it.
 //
 //   GET  house                  whose house it is, who is signed in here, his security keys; it shows that he is there
+//                               `ended` says why this browser was signed out, if there is a reason to tell
 //   POST house/sign-in?name=…   his passphrase → signed in, or a question for his security key
 //   POST house/answer           the security key's answer → signed in
 //   POST house/begin            a passphrase, and in the next line an invitation → signed in
@@ -35,7 +36,7 @@ class SignedIn {
 
   // Lets a browser in, and opens the person's session if he has none. Returns the value of Set-Cookie. Errors: as open().
   // REQUIRES: of the calls of add() and close() for one person, none begins before the last one has ended.
-  [[nodiscard]] Result<std::string> add(const std::string& person, const Open& open);
+  [[nodiscard]] Result<std::string> add(const std::string& person, const StaffCredentials& credentials, const Open& open);
   // Closes the session of who has no browser any more. Waits for his operations.
   void close(const std::string& person);
 
@@ -47,13 +48,19 @@ class SignedIn {
   // Says that somebody is there. Pages ask a lot by themselves, which does not show it.
   void use(std::string_view cookies);
 
-  // Signs a browser out, or all browsers of a person. Once he has none, nothing that he asked for begins any more.
+  // Signs a browser out. Once its person has none, nothing that he asked for begins any more.
   // What remains is close().
   void remove(std::string_view cookies);
-  void remove_all(const std::string& person);
-  // Signs out browsers that were not used for long, and persons who may not stay. Returns who has a session, and no
-  // browser.
-  [[nodiscard]] std::vector<std::string> remove_unused(const std::function<bool(const std::string& person)>& may_stay);
+  // Signs out the browsers whose sessions have ended, and remembers why. Requests do not wait while it reads files.
+  void remove_ended(const HousePeople& people);
+  // Returns why remove_ended() signed this browser out.
+  [[nodiscard]] std::optional<Failure> why_ended(std::string_view cookies);
+  // Keeps this browser signed in when the security key is removed.
+  void release_key(std::string_view cookies, const Bytes& id);
+  // Signs out browsers that were not used for long. Returns who has a session, and no browser.
+  [[nodiscard]] std::vector<std::string> remove_unused();
+  // Returns the answer to a browser that is not signed in.
+  [[nodiscard]] HttpResponse refusal(std::string_view cookies, Language language);
   // Returns the value of Set-Cookie that takes the cookie away.
   [[nodiscard]] std::string no_cookie() const;
 
@@ -61,6 +68,11 @@ class SignedIn {
   struct Browser {
     std::string person;
     Clock::time_point used;
+    StaffCredentials credentials;
+  };
+  struct Ended {
+    Failure why;
+    Clock::time_point at;
   };
   using Browsers = std::map<Bytes32, Browser>;  // by SHA-256 of the cookie
 
@@ -75,6 +87,7 @@ class SignedIn {
   Rng& rng_;
   std::mutex mutex_;
   Browsers browsers_;
+  std::map<Bytes32, Ended> ended_;  // by SHA-256 of the cookie
   std::map<std::string, std::shared_ptr<PageService>> sessions_;  // by person
 };
 
@@ -93,6 +106,7 @@ class HouseSignIn {
     std::string name;
     SecretBytes passphrase;  // opens his session once his security key has answered
     std::chrono::steady_clock::time_point until;
+    StaffCredentials credentials;
   };
 
   void look(const HouseAskerPointer& asker);

@@ -25,7 +25,7 @@ function(stories_of slice)
   endforeach()
 endfunction()
 stories_of(commands bad_input chart confirmation devnet identity index large_record reading recovery start try writing)
-stories_of(web door house wallet)
+stories_of(web access_end door house wallet)
 stories_of(custody enrolment hand_over members vault)
 
 # Processes that are killed, disks that are full, clocks that are wrong, machines that are lost.

@@ -7,10 +7,12 @@
 #include "app/doctor/doctor_commands.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/terminal.h"
+#include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_status.h"
 #include "core/crypto/keystore.h"
+#include "explorer/chain_view.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -74,7 +76,7 @@ HousePerson clerk(const ClerkFolder& own, const fs::path& hospital, const std::s
   return {own.path, own.keystore, open, [own](const SecretBytes& /*before*/, const SecretBytes& words) { return own.save(words); }};
 }
 
-HousePerson doctor(const MemberFolder& own) {
+HousePerson doctor(const MemberFolder& own, const IsDismissed& is_dismissed) {
   const auto open = [own](const SecretBytes& passphrase, HttpServer& server, Language language) -> Result<std::shared_ptr<PageService>> {
     TRY(auto session, DoctorSession::open(own.path(), passphrase, language));
     PageSettings settings;
@@ -82,8 +84,12 @@ HousePerson doctor(const MemberFolder& own) {
     settings.who = session->chains().member().known.identity;
     return serve_session(std::move(session), doctor_pages(), std::move(settings), server);
   };
-  return {own.path(), own.keystore(), open,
-          [own](const SecretBytes& before, const SecretBytes& words) { return own.change_passphrase(before, words); }};
+  const auto change_passphrase = [own](const SecretBytes& before, const SecretBytes& words) -> Result<void> {
+    TRY_VOID(change_passphrase_and_end_tokens(own.path(), before, words));
+    return {};
+  };
+  const auto check_access = [own, is_dismissed] { return check_employment(own.path(), wall_clock(), is_dismissed); };
+  return {own.path(), own.keystore(), open, change_passphrase, check_access};
 }
 
 // Starts a doctor in the house by his invitation. Who has none of this hospital's makes no folder here; and whatever the
@@ -223,11 +229,11 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   TRY(const Member self, load_member(MemberFolder(hospital).known()));
   settings.name = self.identity.name.value;
   const auto words = std::make_shared<const SecretBytes>(passphrase.expose());
-  settings.find = [hospital, words, doctors = options.doctors](const std::string& name) -> std::optional<HousePerson> {
+  settings.find = [hospital, words, doctors = options.doctors, pages = made.get()](const std::string& name) -> std::optional<HousePerson> {
     const ClerkFolder own(hospital, name);
     if (fs::exists(own.keystore)) return clerk(own, hospital, words);
     const MemberFolder his(doctors / name);
-    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his);
+    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, pages->is_dismissed_);
     return std::nullopt;
   };
   settings.on_passphrase = [](const std::string& name, const std::string& address, bool is_right) {
@@ -246,7 +252,12 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   return made;
 }
 
-void HospitalPages::start() {
+void HospitalPages::start(std::shared_ptr<const store::Store> sup, std::shared_ptr<const store::Store> med,
+                          const CommitteeChain& committees) {
+  is_dismissed_ = [sup = std::move(sup), med = std::move(med), committees](const Licence& licence) -> Result<bool> {
+    TRY(const ChainView view, ChainView::take(*sup, *med, committees));
+    return view.newest() && view.state()->is_revoked(licence.hospital, licence.doctor);
+  };
   if (server_) server_->start();
   if (house_) house_->start();
 }

@@ -4,9 +4,11 @@
 
 #include <filesystem>
 
+#include "client/doctor/employment.h"
 #include "client/hospital/desk.h"
 #include "core/base/result.h"
 #include "core/base/secret.h"
+#include "host/store/store.h"
 #include "http/house_server.h"
 #include "http/page_server.h"
 
@@ -25,7 +27,8 @@ class HospitalPages {
   // with the certificate.
   [[nodiscard]] static Result<std::unique_ptr<HospitalPages>> open(const PagesOptions& options, const std::filesystem::path& hospital,
                                                                    const SecretBytes& passphrase, Language language);
-  void start();
+  // Begins to answer. Dismissals are read from the node's own stores, so an outage neither hides one nor locks anybody out.
+  void start(std::shared_ptr<const store::Store> sup, std::shared_ptr<const store::Store> med, const CommitteeChain& committees);
   // Says where the pages are, to who starts the node.
   [[nodiscard]] Shown shown() const;
 
@@ -35,6 +38,7 @@ class HospitalPages {
   std::unique_ptr<Desk> desk_;
   std::unique_ptr<PageServer> server_;
   // In the house:
+  IsDismissed is_dismissed_;
   std::unique_ptr<HouseServer> house_;
 };
 

@@ -168,8 +168,8 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
     TRY(pages, HospitalPages::open(options.pages, options.directory, passphrase, language_of(options.language)));
   }
 
-  TRY(const auto sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
-  TRY(const auto med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
+  TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
+  TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));
   TRY(const auto door, PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store, options.directory}, network,
                                         secrets.credentials(), options));
@@ -219,7 +219,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
       [&](auto transports) {
         records->start(*transports[2]);
         node->start(*transports[0], *transports[1]);
-        if (pages) pages->start();
+        if (pages) pages->start(sup_store, med_store, committees);
         if (door) door->start();
       },
       shown, options.json);

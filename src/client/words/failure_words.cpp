@@ -191,6 +191,9 @@ constexpr auto failure_words = std::to_array<FailureWords>({
      "医生已更改口令，此令牌随之失效：请向医生索取新令牌"},
     {"your access tokens have ended: make new ones with caduceus doctor token make",
      "您的访问令牌已全部失效：请用 caduceus doctor token make 重新创建"},
+    {"your passphrase was changed: sign in with the new one", "您的口令已更改：请用新口令登录"},
+    {"the security key that you signed in with was removed: sign in again", "您登录时使用的安全密钥已被移除：请重新登录"},
+    {"your account was removed. If this is a mistake, contact {0}", "您的账户已被移除。如有疑问，请联系 {0}"},
     // Certificates.
     {"the PKG's certificate is damaged: enrol again", "注册机构的证书已损坏：请重新注册"},
     {"the TLS certificate is for another key than the one beside it: enrol again", "TLS 证书与其旁的密钥不符：请重新注册"},

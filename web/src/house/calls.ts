@@ -7,6 +7,7 @@ export interface House {
   house: string; // the hospital's name
   begins: boolean; // who has an invitation can begin here
   name: string; // who is signed in at this browser; empty: nobody
+  ended?: string; // why this browser was signed out
   keys: { id: string; name: string; host: string; added: number }[];
 }
 

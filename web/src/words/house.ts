@@ -52,6 +52,9 @@ export const { say, tell, table } = wordsOf({
   key_known: ["You have added this security key already.", "此安全密钥已添加过。"],
 
   change_passphrase: ["Change your passphrase", "更改口令"],
-  change_why: ["Then you sign in anew, everywhere.", "更改后，须在各处重新登录。"],
+  change_why: [
+    "Then you sign in anew, everywhere. Any access tokens that you made for other programs stop working.",
+    "更改后，须在各处重新登录。您为其他程序创建的访问令牌也将失效。",
+  ],
   passphrase_now: ["Your passphrase until now", "当前口令"],
 });
