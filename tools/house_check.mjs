@@ -56,6 +56,9 @@ const effects = new RegExp('^(thread|mutex|shared_mutex|atomic|future|condition_
 const calls = /(?<![\w.>:])(?:(?:std)?::)?(rand|srand|time|clock|getenv|gettimeofday|clock_gettime|(?:v?f|v?sn?|v)?printf|puts|RAND_(?:priv_)?bytes)\s*\(|\brandom_device\b|\b(?:system|steady|high_resolution|utc)_clock\b/g;
 const prints = /^src\/core\/base\/check\.cpp$/;  // CHECK says what failed before it stops the process
 const shown = /\b(operator\s*<<|to_string|PrintTo|format_as)\s*\([^)]*\bSecret(Key|Bytes|\s*<)|\bformatter\s*<[^>{]*\bSecret(Key|Bytes|\s*<)/g;
+// The JSON library's parsers. Texts that are linked into the program (caduceus_…) do not come from outside.
+const parsesJson = /\b\w*[jJ]son\s*::\s*(?:parse|sax_parse|accept|from_(?:cbor|msgpack|bson|ubjson|bjdata))\b(?!\(caduceus_)/g;
+const mayParseJson = /^(?!src\/)|^src\/core\/base\/bounded_json\.h$|^src\/app\/lab\/|_test\.cpp$|\/test_\w+\.h$/;
 // Written in two parts, so that this file does not break its own rule.
 const machine = new RegExp('(?<![\\w.])/(?:wo' + 'rk/|tmp/w' + 't)', 'g');
 
@@ -102,6 +105,9 @@ function check(files, built = new Set()) {
     if (isCore && !isTest && !prints.test(path)) {
       for (const { 0: call, index } of bare.matchAll(calls)) say(path, line(bare, index), `core is pure: ${call.replace(/\s*\($/, '')}`);
     }
+    if (!mayParseJson.test(path)) {
+      for (const { index } of bare.matchAll(parsesJson)) say(path, line(bare, index), 'JSON is parsed only by core/base/bounded_json.h');
+    }
     for (const { index } of bare.matchAll(shown)) say(path, line(bare, index), 'a secret is never printed');
   }
   for (const path of files.keys()) {
@@ -141,6 +147,9 @@ function selfTest() {
       [`core calls ${call}`, 'core is pure: ', one('src/core/base/a.cpp', `const int million = 1'000'000; const char q = '"';\nint f() { return ${call}; }\n`)]),
     ['a printed secret', 'never printed', one('src/host/net/a.h', 'std::ostream& operator<<(std::ostream& out,\n const Secret<Scalar>& s);\n')],
     ['a secret as text', 'never printed', one('src/host/net/a.h', 'std::string to_string(const SecretBytes&);\n')],
+    ...['nlohmann::json::parse(body)', 'FhirJson::parse(body, nullptr, false)', 'ordered_json::sax_parse(body, &events)'].map((call) =>
+      [`unbounded ${call}`, 'JSON is parsed only', one('src/http/a.cpp', `auto tree = ${call};\n`)]),
+    ['good: bounded JSON', '', one('src/http/a.cpp', 'auto a = parse_json(body), b = json::parse(caduceus_table, caduceus_table_end);\n')],
     ['no target', 'no target builds', [['src/core/base/a.cpp', ''], ...cmake('src/core/base', 'caduceus_library(base SOURCES aa.cpp # a.cpp\n)')]],
     ['a folder that CMake does not read', 'no target builds', [['bench/a.cpp', ''], ['CMakeLists.txt', '#add_subdirectory(bench)'], ['bench/CMakeLists.txt', 'a.cpp']]],
     ['a header of nobody', 'nothing includes it', [['src/core/base/a.h', ''], ...cmake('src/core/base')]],

@@ -64,6 +64,7 @@ wallet_unit(core chains
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     patient_recovery patient_slot_upkeep)
 wallet_unit(core clinical
+  core/base/ json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_view
     resources result_entries terminology value versions)
 

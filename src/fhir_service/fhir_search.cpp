@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/bounded_json.h"
 #include "host/fhir/resource.h"
 
 namespace caduceus {
@@ -142,7 +143,7 @@ std::string in_small_letters(std::string text) {
 class Match {
  public:
   Match(const ServedResource& resource, const std::vector<ServedResource>& all)
-      : resource_(resource), all_(all), json_(json::parse(resource.text(), nullptr, false)) {}
+      : resource_(resource), all_(all), json_(parse_json(resource.text())) {}
 
   [[nodiscard]] bool holds(const FhirSearch::Filter& filter) const {
     return std::ranges::any_of(filter.values, [&](const std::string& value) { return holds(*filter.parameter, value); });
@@ -186,7 +187,9 @@ class Match {
     if (reference.empty()) return false;
     const std::string id = id_in_reference(reference);
     return std::ranges::any_of(all_, [&](const ServedResource& one) {
-      return one.type == "Medication" && one.id == id && is_token(json::parse(one.text()).value("code", json()), value);
+      if (one.type != "Medication" || one.id != id) return false;
+      const json medication = parse_json(one.text());
+      return medication.is_object() && is_token(medication.value("code", json()), value);
     });
   }
 
@@ -308,7 +311,7 @@ bool matches(const FhirSearch& search, const ServedResource& resource, const std
 
 std::string sort_date(const ServedResource& resource) {
   constexpr std::int64_t long_ago = 100'000'000'000;  // seconds from some time before 1 BC to 1970
-  const auto date = fhir::seconds_of(fhir::read_resource(json::parse(resource.text(), nullptr, false), {}).date);
+  const auto date = fhir::seconds_of(fhir::read_resource(parse_json(resource.text()), {}).date);
   return date ? std::to_string(*date + long_ago) : "0";
 }
 

@@ -5,6 +5,7 @@
 
 #include "client/doctor/employment.h"
 #include "client/words/phrases.h"
+#include "core/base/bounded_json.h"
 #include "core/base/version.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_request.h"
@@ -286,7 +287,7 @@ class FhirServer::Service final : public HttpService, public std::enable_shared_
       for (auto& one : parameters_in(request.body)) into.parameters.push_back(std::move(one));
       return;
     }
-    const auto json = nlohmann::json::parse(request.body, nullptr, false);
+    const auto json = parse_json(request.body);
     fhir::for_each_at(json, "parameter", [&](const nlohmann::json& one) {
       for (const auto& [name, value] : one.items()) {
         if (name.starts_with("value"))

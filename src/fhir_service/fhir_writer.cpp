@@ -3,6 +3,7 @@
 #include <map>
 
 #include "client/doctor/doctor_operations.h"
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_search.h"
@@ -74,7 +75,7 @@ class FhirWriter {
 
   // Takes a file that came as base64 in a resource.
   FhirResult<HttpResponse> post_binary(std::string_view text) {
-    const auto json = nlohmann::json::parse(text, nullptr, false);
+    const auto json = parse_json(text);
     const auto bytes = from_base64(fhir::text_at(json, "/data"));
     if (!bytes) return refuse(400, "value", Phrase::fhir_bad_value, {"data", ""});
     const std::filesystem::path file = request_.body.parent_path() / "document";
@@ -273,7 +274,7 @@ FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& r
 // A Consent that is proposed becomes a question to the patient, by the same operation as `caduceus doctor ask`.
 FhirResult<HttpResponse> ask_by_fhir(DoctorSession& session, const FhirRequest& request, std::string_view consent) {
   const FhirChart chart(session, request, FhirChart::Asks::nobody);
-  const json posted = json::parse(consent, nullptr, false);
+  const json posted = parse_json(consent);
   TRY(const Proposal proposal, read_proposal(session, chart, posted));
   std::string id = asked_before(session, proposal).value_or("");
   if (id.empty()) {

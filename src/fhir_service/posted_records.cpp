@@ -2,6 +2,7 @@
 #include <set>
 
 #include "client/doctor/doctor_writing.h"
+#include "core/base/bounded_json.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_search.h"
@@ -29,7 +30,7 @@ std::vector<clinical::Person> people_in(const std::vector<BundleEntry>& entries)
   std::set<std::pair<std::string, std::string>> links;
   for (const BundleEntry& entry : entries) {
     if (is_too_large(entry)) continue;
-    const auto json = nlohmann::json::parse(entry.resource, nullptr, false);
+    const auto json = parse_json(entry.resource);
     if (!json.is_object()) continue;
     const fhir::Resource resource = fhir::read_resource(json, {});
     if (resource.type == "Patient") all.push_back(clinical::person_of(clinical::Value::parse(entry.resource)));
@@ -117,7 +118,7 @@ std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& p
     if (others.empty()) continue;  // it is no JSON object, and the import refuses it
     constexpr std::string_view name = "meta";
     const auto members = fhir::members_named(entry.resource, {&name, 1});
-    FhirJson meta = members && !members->empty() ? FhirJson::parse(members->front().value, nullptr, false) : FhirJson::object();
+    FhirJson meta = members && !members->empty() ? parse_json<FhirJson>(members->front().value) : FhirJson::object();
     if (!meta.is_object() || !meta.value("tag", FhirJson::array()).is_array()) continue;
     // Version and time are this service's own, and would order nothing.
     meta.erase("versionId");

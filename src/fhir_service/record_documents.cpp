@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/emr_import.h"
 #include "client/operation/chart_report.h"
+#include "core/base/bounded_json.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
@@ -25,9 +26,9 @@ std::vector<FhirJson> identifiers_of(const AgentView& view, const Identity& pati
 // Adds identifiers to a Patient that came in a record, whose other members stay as they are written.
 void add_identifiers(ServedResource& patient, const std::vector<FhirJson>& identifiers) {
   const std::string object = "{" + patient.members.substr(std::min<std::size_t>(patient.members.size(), 1)) + "}";
-  const auto said = nlohmann::json::parse(object, nullptr, false);
+  const auto said = parse_json(object);
   FhirJson all =
-      said.contains("identifier") && said["identifier"].is_array() ? FhirJson::parse(said["identifier"].dump()) : FhirJson::array();
+      said.contains("identifier") && said["identifier"].is_array() ? parse_json<FhirJson>(said["identifier"].dump()) : FhirJson::array();
   for (const FhirJson& one : identifiers) {
     const bool is_there = std::ranges::any_of(all, [&](const FhirJson& other) {
       return other.is_object() && other.value("system", FhirJson()) == one["system"] && other.value("value", FhirJson()) == one["value"];

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "core/base/bounded_json.h"
 #include "core/crypto/hash.h"
 #include "fhir_service/fhir_answer.h"
 #include "host/fhir/bundle.h"
@@ -42,7 +43,7 @@ std::string with_references(std::string_view text, const Renamed& renamed) {
     const std::string_view token = text.substr(at, end - at);
     const bool is_name = is_text && end < text.size() && text[end] == ':', is_address = name == R"("url")";
     const bool refers = is_text && !is_name && (is_address || name == R"("reference")");
-    const json said = refers ? json::parse(token, nullptr, false) : json();
+    const json said = refers ? parse_json(token) : json();
     const std::optional<std::string> other = said.is_string() ? renamed(said.get<std::string>(), is_address) : std::nullopt;
     if (other) {
       out += json(*other).dump();
@@ -82,7 +83,7 @@ class RecordBundle {
   // Returns whom a resource is about, as it says so.
   static std::set<std::string> about(const BundleEntry& entry) {
     std::set<std::string> all;
-    const json resource = json::parse(entry.resource, nullptr, false);
+    const json resource = parse_json(entry.resource);
     for (const std::string& path : fhir::patient_paths(entry.type).about) {
       fhir::for_each_at(resource, path + ".reference", [&](const json& reference) {
         if (reference.is_string() && names_patient(reference.get_ref<const std::string&>())) all.insert(reference.get<std::string>());
@@ -155,7 +156,7 @@ std::string origin_of(std::string_view full_url, std::string_view text) {
 std::string text_member(std::string_view object, std::string_view name) {
   const std::string_view value = member_json(object, name);
   if (!value.starts_with('"')) return {};
-  const auto text = nlohmann::json::parse(value, nullptr, false);
+  const auto text = parse_json(value);
   return text.is_string() ? text.get<std::string>() : std::string();
 }
 

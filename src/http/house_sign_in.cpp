@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/words/refusals.h"
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "host/runtime/system.h"
@@ -322,7 +323,7 @@ HttpResponse HouseSignIn::change_passphrase(const HouseAsker& asker, const House
 }
 
 void HouseSignIn::answer_question(const HouseAskerPointer& asker, const std::string& body) {
-  const json input = json::parse(body, nullptr, false);
+  const json input = parse_json(body);
   auto question = take_question(text_in(input, "question"));
   if (!question) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
   asker->name = std::move(question->name);
@@ -342,7 +343,7 @@ void HouseSignIn::answer_question(const HouseAskerPointer& asker, const std::str
 }
 
 void HouseSignIn::add_key(const HouseAskerPointer& asker, const std::string& body) {
-  const json input = json::parse(body, nullptr, false);
+  const json input = parse_json(body);
   const auto question = take_question(text_in(input, "question"));
   if (!question || question->name != asker->name) return asker->answer(problem(403, say(asker->language, Phrase::house_key_late)));
   people_.work_for(asker, [this, asker, input, credentials = question->credentials](const HousePerson& person) {

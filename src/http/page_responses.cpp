@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/operation/report.h"
+#include "core/base/bounded_json.h"
 #include "http/page_service.h"
 
 extern "C" const char caduceus_pages[], caduceus_pages_end[];
@@ -23,7 +24,7 @@ struct Assets {
 Assets read_assets() {
   const std::string_view all(caduceus_pages, static_cast<std::size_t>(caduceus_pages_end - caduceus_pages));
   const std::size_t line = all.find('\n');
-  Assets assets{nlohmann::json::parse(all.substr(0, line)), {}, {}};
+  Assets assets{parse_json(all.substr(0, line)), {}, {}};
   for (const nlohmann::json& one : assets.index) {
     const auto text = [&](const char* key) -> std::string_view { return one.at(key).get_ref<const std::string&>(); };
     const auto bytes = [&](const char* key) { return all.substr(line + 1 + one.at(key)[0].get<std::size_t>(), one.at(key)[1]); };

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/operation/report.h"
+#include "core/base/bounded_json.h"
 #include "core/crypto/hash.h"
 #include "host/store/durable_file.h"
 
@@ -39,7 +40,7 @@ std::string in_base64url(ByteView bytes) {
 }
 
 tl::expected<void, KeyFault> check_answer(const KeyAnswer& answer, std::string_view type, ByteView challenge, const WebSite& site) {
-  const auto client = nlohmann::json::parse(answer.client_data, nullptr, false);
+  const auto client = parse_json(as_text(answer.client_data));
   const auto said = [&](const char* key) {
     const auto found = client.find(key);
     return found != client.end() && found->is_string() ? found->get<std::string>() : "";
@@ -123,8 +124,10 @@ Result<std::vector<SecurityKey>> load_security_keys(const std::filesystem::path&
   std::vector<SecurityKey> keys;
   if (!std::filesystem::exists(path)) return keys;
   TRY(const SecretBytes text, read_whole(path, most_bytes));
+  const json all = parse_json(as_text(text.expose()));
+  if (all.is_discarded()) return failure("{0}: {1}", {path.string(), std::string(explain(Reject::json_structure))});
   try {
-    for (const json& one : json::parse(text.expose())) keys.push_back(parse_key(one));
+    for (const json& one : all) keys.push_back(parse_key(one));
   } catch (const std::exception& error) {
     return failure(path.string() + ": " + error.what());
   }

@@ -55,6 +55,19 @@ async function rights(agent) {
   await agent.refused(401, 'revoked', 'Patient', { token: reads });
 }
 
+// 60 MB of empty objects would be a tree of 2 GB, wherever they stand.
+async function manyValues(agent) {
+  const token = await agent.token('a broken exporter', 'write'), many = `[${'{},'.repeat(20_000_000)}{}]`;
+  const resource = (type) => `{"resourceType":"${type}","x":${many}}`;
+  const bundle = `{"resourceType":"Bundle","type":"transaction","entry":[{"resource":${resource('Patient')}}]}`;
+  for (const [path, body] of [['Observation', resource('Observation')], ['Binary', resource('Binary')], ['', bundle]]) {
+    await agent.must(422, path, { method: 'POST', token, body });
+    const peak = readFileSync(`/proc/${agent.daemon.pid}/status`, 'utf8').match(/VmHWM:\s*(\d+)/)[1] * 1024 / 1e6;
+    console.log(`60 MB to /${path}: the agent's peak is ${Math.round(peak)} MB`);
+    expect(peak < 300 || !net.build.endsWith('release'), 'it takes too much memory'); // sanitizers keep what was freed
+  }
+}
+
 // Returns her id.
 async function write(agent, token, name, count) {
   const bundle = bundleOf(name), post = (body) => ({ method: 'POST', token, body });
@@ -239,6 +252,7 @@ async function main() {
   const writer = await agentOf('dr-lee', net.port + 44), reader = await agentOf('dr-okafor', net.port + 45);
   await step('without a token', () => withoutToken(writer));
   await step('what a token is for', () => rights(writer));
+  await step('too many values', () => manyValues(writer));
   const token = await writer.token('the hospital', 'read,write,ask');
   const ids = {};
   await step('all the records of the demo go in, once', async () => {

@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "core/base/bounded_json.h"
 #include "core/base/bytes.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -41,7 +42,7 @@ void append(std::vector<std::string>& all, const std::vector<std::string>& more)
 
 Result<json> parse_last_line(const std::string& name, std::string said) {
   while (!said.empty() && said.back() == '\n') said.pop_back();
-  auto parsed = json::parse(said.substr(said.rfind('\n') + 1), nullptr, false);
+  auto parsed = parse_json(said.substr(said.rfind('\n') + 1));
   if (!parsed.is_object()) return failure(name + " answered no JSON");
   return parsed;
 }
@@ -320,7 +321,7 @@ Result<std::string> ExampleNetwork::open_pages(const std::string& name, const st
   if (party != "hospital") {
     const std::size_t pages = port_ + first_page + servers_.size();
     TRY(const std::string line, serve(name, {party, "serve", "--every", "2", "--port", std::to_string(pages)}));
-    TRY(PageClient client, PageClient::sign_in(json::parse(line, nullptr, false).value("page", ""), ChildProcess::is_interrupted));
+    TRY(PageClient client, PageClient::sign_in(parse_json(line).value("page", ""), ChildProcess::is_interrupted));
     pages_.emplace(name, std::move(client));
   }
   return link_in(path(name) / "page-link");  // each link works once, and this file has the next

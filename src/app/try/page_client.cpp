@@ -6,6 +6,8 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
+
 namespace caduceus {
 namespace {
 
@@ -50,7 +52,7 @@ Result<nlohmann::json> PageClient::request(const std::string& url, const std::st
   if (const CURLcode code = curl_easy_perform(curl); code != CURLE_OK) return failure("{0}: {1}", {origin_, curl_easy_strerror(code)});
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-  auto answer = nlohmann::json::parse(text, nullptr, false);
+  auto answer = parse_json(text);
   if (!answer.is_object()) answer = nlohmann::json::object();
   if (status >= 400) return failure("{0}: {1}", {origin_, answer.value("detail", "HTTP " + std::to_string(status))});
   return answer;

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "client/words/refusals.h"
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/file.h"
@@ -165,7 +166,7 @@ Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& s
 
 Result<void> EmrFolder::add(const fhir::RefusedResource& refused, const std::filesystem::path& source) {
   const std::string outcome = refused.outcome.to_json();
-  json shown{{"source", source.string()}, {"entry", refused.entry}, {"resource", refused.resource}, {"outcome", json::parse(outcome)}};
+  json shown{{"source", source.string()}, {"entry", refused.entry}, {"resource", refused.resource}, {"outcome", parse_json(outcome)}};
   if (!folder_.empty()) {
     TRY_VOID(make_folder(folder_ / "refused"));
     const std::string name = "refused/" + numbered(refused_.size() + 1) + ".json";

@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_writing.h"
 #include "client/doctor/emr_import.h"
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
 #include "host/store/durable_file.h"
@@ -58,7 +59,7 @@ std::vector<LeftOut> left_out_in(const Session& session, const json& index) {
 Result<Sources> read_import(const Session& session, const std::filesystem::path& emr, const std::vector<std::uint64_t>& only) {
   const auto path = emr / "index.json";
   TRY(const SecretBytes bytes, read_whole(path, std::size_t{64} << 20U));
-  const auto index = json::parse(bytes.expose().begin(), bytes.expose().end(), nullptr, false);
+  const auto index = parse_json(as_text(bytes.expose()), most_record_values);
   const auto wrong = session.fail(Phrase::not_an_import, {path.string()});
   if (!index.is_object() || !index.contains("records") || !index["records"].is_array()) return wrong;
   std::vector<RecordSource> all;
@@ -117,7 +118,7 @@ std::size_t resources_in(const RecordSource& source) {
   if (source.media_type != "application/fhir+json") return 0;
   const auto bytes = read_whole(source.file, fhir::most_records_size);
   if (!bytes) return 0;
-  const json bundle = json::parse(bytes->expose().begin(), bytes->expose().end(), nullptr, false);
+  const json bundle = parse_json(as_text(bytes->expose()), most_record_values);
   return bundle.is_object() && bundle.contains("entry") ? bundle["entry"].size() : 0;
 }
 

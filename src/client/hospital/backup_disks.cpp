@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
 #include "host/store/durable_file.h"
 
 namespace caduceus {
@@ -24,7 +25,7 @@ bool is_above(const fs::path& folder, const fs::path& path) {
 // Returns an empty object where the file is not there, or not of this form: it is only a help.
 nlohmann::json load_disks(const fs::path& file) {
   const auto bytes = fs::exists(file) ? read_whole(file, most_json) : Result<SecretBytes>();
-  auto json = bytes ? nlohmann::json::parse(as_text(bytes->expose()), nullptr, false) : nlohmann::json();
+  auto json = bytes ? parse_json(as_text(bytes->expose())) : nlohmann::json();
   return json.is_object() ? json : nlohmann::json::object();
 }
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/consortium/member.h"
+#include "core/base/bounded_json.h"
 
 namespace caduceus {
 namespace {
@@ -39,7 +40,7 @@ Result<sup::Genesis> HospitalFolder::genesis(Language language) const {
 Result<HospitalConfig> HospitalFolder::config(Language language) const {
   const auto path = folder_ / "hospital.json";
   TRY(const SecretBytes bytes, read_whole(path, 1U << 16));
-  const auto json = nlohmann::json::parse(bytes.expose().begin(), bytes.expose().end(), nullptr, false);
+  const auto json = parse_json(as_text(bytes.expose()));
   HospitalConfig config;
   const auto is_good = [&] {
     if (!json.is_object() || !json.contains("mine") || !json["mine"].is_boolean()) return false;

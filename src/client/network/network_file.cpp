@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
 #include "host/net/address.h"
 #include "host/store/durable_file.h"
 #include "host/store/public_file.h"
@@ -107,9 +108,7 @@ Result<std::string> Network::records_of(const Identity& hospital) const {
   return found->second.records;
 }
 
-Result<Network> parse_network(ByteView text, const sup::Genesis& genesis) {
-  return parse(Json::parse(as_text(text), nullptr, false), genesis);
-}
+Result<Network> parse_network(ByteView text, const sup::Genesis& genesis) { return parse(parse_json(as_text(text)), genesis); }
 
 Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis) {
   TRY(const SecretBytes bytes, read_whole(path, longest_network_file));
@@ -149,7 +148,7 @@ Result<sup::Genesis> NodeFolder::genesis() const {
 Result<NodeConfig> NodeFolder::config() const {
   const auto path = folder_ / (chain_ + ".json");
   TRY(const SecretBytes bytes, read_whole(path, 1U << 20));
-  const auto json = nlohmann::json::parse(as_text(bytes.expose()), nullptr, false);
+  const auto json = parse_json(as_text(bytes.expose()));
   const auto wrong = failure(R"({0} is not of the form {"listen": "HOST:PORT", "nodes": ["h1=HOST:PORT", …]})", {path.string()});
   if (!json.is_object() || !json.contains("listen") || !json.contains("nodes") || !json["listen"].is_string()) return wrong;
   if (!json["nodes"].is_array() || !std::ranges::all_of(json["nodes"], [](const auto& node) { return node.is_string(); })) return wrong;

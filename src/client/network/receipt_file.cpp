@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
+
 namespace caduceus {
 namespace {
 
@@ -170,7 +172,7 @@ std::string receipt_text(const NetworkId& net, const med::Receipt& receipt) {
 }
 
 CheckedReceipt parse_receipt(std::string_view text, const NetworkId& net) {
-  const Json file = Json::parse(text, nullptr, false);
+  const Json file = parse_json(text);
   const bool is_receipt =
       file.is_object() && member_of(file, "caduceus") == Json(kind) &&
       has_only(file, {"caduceus", "version", "epoch", "network", "record", "salt", "proof", "block", "above", "anchor", "epochs"});

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/base/bounded_json.h"
 #include "core/base/secret.h"
 
 namespace caduceus {
@@ -121,7 +122,7 @@ class Value {
 struct Input {
   json object;
 
-  explicit Input(const std::string& body) : object(json::parse(body, nullptr, false)) {}
+  explicit Input(const std::string& body) : object(parse_json(body)) {}
   Input(const Input&) = delete;
   Input& operator=(const Input&) = delete;
   ~Input() {  // NOLINT(bugprone-exception-escape): only iterators that are past their end throw

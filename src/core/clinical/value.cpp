@@ -4,6 +4,7 @@
 #include <ranges>
 #include <utility>
 
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 
 namespace caduceus::clinical {
@@ -33,9 +34,6 @@ class Value::Builder {
   Value finish() && { return std::move(open_.front().children_.front()); }
 
  private:
-  static constexpr std::size_t most_depth = 64;
-  static constexpr std::size_t most_values = 8'000'000;
-
   Value made(Type type, std::string text) {
     Value value;
     value.type_ = type;
@@ -45,11 +43,11 @@ class Value::Builder {
   }
   bool add(Type type, std::string text) {
     open_.back().children_.push_back(made(type, std::move(text)));
-    return ++count_ <= most_values;
+    return true;
   }
   bool open(Type type) {
     open_.push_back(made(type, {}));
-    return open_.size() <= most_depth + 1 && ++count_ <= most_values;
+    return true;
   }
   bool close() {
     Value done = std::move(open_.back());
@@ -60,12 +58,11 @@ class Value::Builder {
 
   std::vector<Value> open_{1};  // the first one receives the result
   std::string key_;
-  std::size_t count_ = 0;
 };
 
 Value Value::parse(std::string_view json) {
   Builder builder;
-  return nlohmann::json::sax_parse(json.data(), json.data() + json.size(), &builder) ? std::move(builder).finish() : Value();
+  return parse_json_events(json, builder, most_record_values) ? std::move(builder).finish() : Value();
 }
 
 const Value& Value::operator[](std::string_view name) const {

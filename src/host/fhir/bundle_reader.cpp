@@ -6,6 +6,7 @@
 #include <optional>
 #include <ranges>
 
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
@@ -66,7 +67,7 @@ std::optional<std::string_view> find_member(const std::vector<Member>& members, 
 // What a JSON text says, if it is a string.
 std::optional<std::string> string_in(std::string_view text) {
   if (!text.starts_with('"')) return {};
-  const auto value = json::parse(text, nullptr, false);
+  const auto value = parse_json(text);
   return value.is_string() ? std::optional(value.get<std::string>()) : std::nullopt;
 }
 
@@ -168,7 +169,7 @@ void BundleReader::look_for_more_pages(std::string_view link, std::string_view t
   std::size_t all = 0;
   std::from_chars(total.data(), total.data() + total.size(), all);
   bool is_page = all > entries;
-  const json links = link.size() <= most_string_size ? json::parse(link, nullptr, false) : json();
+  const json links = link.size() <= most_string_size ? parse_json(link) : json();
   for (const json& one : links.is_array() ? links : json::array()) {
     const std::string relation = text_at(one, "/relation");
     is_page = is_page || relation == "next" || relation == "previous" || relation == "prev";

@@ -4,6 +4,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
@@ -30,7 +31,7 @@ std::array<std::string_view, N> values_of(std::string_view object, const std::ar
 }
 
 std::string as_string(std::string_view value) {
-  const json parsed = json::parse(value, nullptr, false);
+  const json parsed = parse_json(value);
   return parsed.is_string() ? parsed.get<std::string>() : std::string();
 }
 
@@ -290,7 +291,7 @@ ResourceCopies::Record ResourceCopies::read(std::string_view bundle) {
   const auto entries = elements_of(values_of<1>(bundle, {"entry"}).front(), most_entries);
   for (const std::string_view entry : entries ? *entries : std::vector<std::string_view>()) {
     const auto [full_url, resource] = values_of(entry, wanted);
-    const json parsed = json::parse(resource, nullptr, false);
+    const json parsed = parse_json(resource);
     Accepted one{parsed.is_object() ? read_resource(parsed, resource) : Resource(), as_string(full_url), record.resources.size(), false};
     static_cast<void>(record.references.add(one, one.entry));
     record.resources.push_back(std::move(one));

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/json_limits.h"
 #include "core/base/result.h"
 
 namespace caduceus::fhir {
@@ -25,8 +26,6 @@ enum class Encoding : std::uint8_t { utf8, utf16le, utf16be, windows_1252, gb180
 
 // UTF-16 as UTF-8, without a byte order mark; half of a surrogate pair becomes U+FFFD.
 [[nodiscard]] std::string utf8_of_utf16(std::string_view text, Encoding encoding);
-
-inline constexpr std::size_t most_json_depth = 64;
 
 struct Member {
   std::string_view name;  // as written: without its quotes, escapes as they are

@@ -15,6 +15,7 @@
 #include <valijson/schema_parser.hpp>
 #include <valijson/validator.hpp>
 
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
@@ -132,7 +133,7 @@ bool is_about(const std::string& type, std::string_view member) {
 // at all.
 bool is_minor_type(const json& value) {
   if (!value.is_string()) return !value.is_structured();
-  const auto parsed = json::parse(value.get_ref<const std::string&>(), nullptr, false);
+  const auto parsed = parse_json(value.get_ref<const std::string&>());
   return parsed.is_number() || parsed.is_boolean();
 }
 
@@ -233,6 +234,8 @@ class MemberNames : public json::json_sax_t {
  public:
   // The last name that stands twice in one object; nothing when there is none.
   [[nodiscard]] const std::optional<std::string>& twice() const { return twice_; }
+  // The parser's message: no JSON, not UTF-8, a number that no double holds.
+  [[nodiscard]] const std::optional<std::string>& error() const { return error_; }
 
   bool start_object(std::size_t /*members*/) override {
     open_.emplace_back();
@@ -255,29 +258,36 @@ class MemberNames : public json::json_sax_t {
   bool number_float(json::number_float_t /*value*/, const std::string& /*text*/) override { return true; }
   bool string(std::string& /*value*/) override { return true; }
   bool binary(json::binary_t& /*value*/) override { return true; }
-  bool parse_error(std::size_t /*place*/, const std::string& /*token*/, const json::exception& /*error*/) override { return false; }
+  bool parse_error(std::size_t /*place*/, const std::string& /*token*/, const json::exception& error) override {
+    error_ = error.what();
+    return false;
+  }
 
  private:
   std::vector<std::set<std::string>> open_;
-  std::optional<std::string> twice_;
+  std::optional<std::string> twice_, error_;
 };
+
+Examined malformed(std::string_view said) {
+  return unreadable("structure", shown_text(said.substr(said.find("] ") == std::string_view::npos ? 0 : said.find("] ") + 2), 200));
+}
 
 Examined examine(std::string_view text) {
   if (count_values(text) > most_resource_values) {
     return unreadable("too-costly", "more than " + std::to_string(most_resource_values) + " values in one resource");
   }
   try {
-    json resource = json::parse(text);
     MemberNames names;
-    json::sax_parse(text, &names);
+    if (const auto read = parse_json_events(text, names); !read)
+      return malformed(names.error().value_or(std::string(explain(read.error()))));
+    json resource = parse_json(text);
     if (names.twice()) return unreadable("structure", "an object with two members '" + shown_text(*names.twice(), 64) + "'");
     if (!resource.is_object()) return unreadable("structure", "a resource is a JSON object");
     Validation validation;
     validation.resource(resource, "");
     return {std::move(resource), std::move(validation.issues())};
-  } catch (const std::exception& error) {  // of nlohmann's parser: no JSON, not UTF-8, a number that no double holds
-    const std::string_view said = error.what();
-    return unreadable("structure", shown_text(said.substr(said.find("] ") == std::string_view::npos ? 0 : said.find("] ") + 2), 200));
+  } catch (const std::exception& error) {  // of libraries
+    return malformed(error.what());
   }
 }
 
