@@ -100,6 +100,7 @@ bool is_sign_in_name(std::string_view name) {
 HouseServer::HouseServer(HouseSettings settings) : settings_(std::move(settings)) {}
 
 Result<std::unique_ptr<HouseServer>> HouseServer::open(HouseSettings settings) {
+  settings.place.is_https_only = settings.place.certificate.has_value();
   std::unique_ptr<HouseServer> made(new HouseServer(std::move(settings)));
   const HouseSettings& with = made->settings_;
   TRY(made->address_, HouseAddress::open(with.place));
@@ -122,15 +123,10 @@ HouseServer::~HouseServer() {
 void HouseServer::start() { server_->start(); }
 std::string HouseServer::link() const { return address_->link(server_->port()); }
 
-HttpResponse HouseServer::guarded(HttpResponse response) const {
-  if (address_->is_secure()) response.headers.emplace_back("Strict-Transport-Security", "max-age=31536000");
-  return secured(std::move(response));
-}
-
 tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& request) {
   const Language language = asked_language(request, settings_.language);
   const auto refused = [&](unsigned status, Phrase phrase, std::initializer_list<std::string> with = {}) {
-    return tl::unexpected(guarded(problem(status, say(language, phrase, with))));
+    return tl::unexpected(secured(problem(status, say(language, phrase, with))));
   };
   const std::string_view path = request.path;
   if (path.empty()) return refused(400, Phrase::page_malformed);
@@ -138,11 +134,11 @@ tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& reques
   if (HouseSignIn::is_for(request)) return request.method == "POST" ? HouseSignIn::most_input : 0;
   tl::expected<std::uint64_t, HttpResponse> admitted = 0;
   const bool is_in = signed_in_->with_pages(request.header("cookie"), [&](PageService& pages) {
-    admitted = pages.admit(request).map_error([&](HttpResponse response) { return guarded(std::move(response)); });
+    admitted = pages.admit(request).map_error([&](HttpResponse response) { return secured(std::move(response)); });
   });
   if (is_in) return admitted;
   if (path.starts_with("/api/") || path.starts_with("/content/")) {
-    return tl::unexpected(guarded(signed_in_->refusal(request.header("cookie"), language)));
+    return tl::unexpected(secured(signed_in_->refusal(request.header("cookie"), language)));
   }
   if (!request.only_looks()) return refused(405, Phrase::page_wrong_method, {request.path, "GET"});
   return 0;
@@ -150,7 +146,7 @@ tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& reques
 
 void HouseServer::serve(HttpRequest request, Answer answer) {
   const Language language = asked_language(request, settings_.language);
-  const Answer send = [this, answer = std::move(answer)](HttpResponse response) { answer(guarded(std::move(response))); };
+  const Answer send = [answer = std::move(answer)](HttpResponse response) { answer(secured(std::move(response))); };
   if (HouseSignIn::is_for(request)) {
     const auto site = address_->site_of(request);
     if (!site) return send(problem(403, say(language, Phrase::page_foreign)));  // another certificate has come since admit()
@@ -174,11 +170,11 @@ HttpResponse HouseServer::refuse(const HttpRequest& request, unsigned status) {
   if (!HouseSignIn::is_for(request)) {
     signed_in_->with_pages(request.header("cookie"), [&](PageService& pages) { refused = pages.refuse(request, status); });
   }
-  if (refused) return guarded(*std::move(refused));
+  if (refused) return secured(*std::move(refused));
   switch (status) {
-    case 413: return guarded(problem(status, say(language, Phrase::page_too_long, {std::to_string(HouseSignIn::most_input)})));
-    case 431: return guarded(problem(status, say(language, Phrase::page_header_too_long)));
-    default: return guarded(problem(status, say(language, Phrase::page_malformed)));
+    case 413: return secured(problem(status, say(language, Phrase::page_too_long, {std::to_string(HouseSignIn::most_input)})));
+    case 431: return secured(problem(status, say(language, Phrase::page_header_too_long)));
+    default: return secured(problem(status, say(language, Phrase::page_malformed)));
   }
 }
 

@@ -96,8 +96,6 @@ class HouseServer final : private HttpService {
   [[nodiscard]] tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& request) override;
   void serve(HttpRequest request, Answer answer) override;
   [[nodiscard]] HttpResponse refuse(const HttpRequest& request, unsigned status) override;
-  // Adds what keeps a browser from more than is meant.
-  [[nodiscard]] HttpResponse guarded(HttpResponse response) const;
 
   HouseSettings settings_;
   SystemRandom random_;

@@ -21,8 +21,12 @@ using nlohmann::json;
 using std::chrono::milliseconds;
 
 // Asks over TLS, and looks at nobody's certificate but by this name.
-std::string ask_over_tls(std::string at, const std::string& request, const char* name) {
+std::string ask_over_tls(std::string at, const std::string& request, const char* name, const char* tls12_ciphers = nullptr) {
   const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
+  if (tls12_ciphers != nullptr) {
+    SSL_CTX_set_max_proto_version(context.get(), TLS1_2_VERSION);
+    SSL_CTX_set_cipher_list(context.get(), tls12_ciphers);
+  }
   const std::unique_ptr<BIO, decltype(&BIO_free_all)> connection(BIO_new_ssl_connect(context.get()), BIO_free_all);
   BIO_set_conn_hostname(connection.get(), at.data());
   if (BIO_do_connect(connection.get()) != 1) return "no connection";
@@ -355,6 +359,17 @@ TEST_F(HouseServerTest, shows_a_certificate_and_the_next_one) {
   const WebCertificate next(folder_.path(), "DNS:h2.example", 90);
   EXPECT_TRUE(ask("GET / HTTP/1.1\r\nHost: h2.example\r\n", "h2.example").starts_with("HTTP/1.1 200 "));
   EXPECT_EQ(ask("GET / HTTP/1.1\r\nHost: h1.example\r\n", "h1.example"), "another certificate");
+}
+
+TEST_F(HouseServerTest, speaks_tls_1_2_only_with_forward_secrecy_and_aead) {
+  const WebCertificate certificate(folder_.path(), "DNS:h1.example", 90);
+  settings_.place.certificate = HttpCertificate{certificate.chain, certificate.key};
+  start();
+  const auto ask = [&](const char* ciphers) {
+    return ask_over_tls("127.0.0.1:" + std::to_string(port_), "GET / HTTP/1.0\r\nHost: h1.example\r\n\r\n", "h1.example", ciphers);
+  };
+  for (const char* const good : {"ECDHE+AESGCM", "ECDHE+CHACHA20"}) EXPECT_TRUE(ask(good).starts_with("HTTP/1.1 200 ")) << good;
+  EXPECT_EQ(ask("ALL:!ECDHE+AESGCM:!ECDHE+CHACHA20"), "no connection");
 }
 
 }  // namespace

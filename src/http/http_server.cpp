@@ -106,6 +106,7 @@ class HttpServer::Sockets {
       : service_(service), limits_(limits), tls_(std::move(tls)), acceptor_(loop_) {}
 
   Error listen(const HttpPlace& place) {
+    is_https_only_ = place.is_https_only;
     Error error;
     const tcp::endpoint endpoint(asio::ip::make_address(place.address, error), place.port);
     if (error) return error;
@@ -295,6 +296,7 @@ class HttpServer::Sockets {
 
   // Returns false if the reader has left, or does not read.
   asio::awaitable<bool> write(std::shared_ptr<Connection> one, HttpResponse response, bool is_head, bool goes_on) const {
+    if (is_https_only_) response.headers.emplace_back("Strict-Transport-Security", "max-age=31536000");
     const std::string head = head_of(response, goes_on);
     const std::string_view body = is_head ? std::string_view() : response.body;
     std::array parts{asio::buffer(head), asio::buffer(body.substr(0, piece_bytes))};
@@ -345,6 +347,7 @@ class HttpServer::Sockets {
   asio::io_context loop_{1};
   tcp::acceptor acceptor_;
   std::list<std::shared_ptr<Connection>> connections_;
+  bool is_https_only_ = false;
   bool is_stopped_ = false;
   std::thread thread_;
 };

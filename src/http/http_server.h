@@ -26,6 +26,7 @@ struct HttpPlace {
   std::string address = "127.0.0.1";  // an IP address of this computer; "0.0.0.0" and "::" are all of them
   std::uint16_t port = 0;  // 0: any that is free
   std::optional<HttpCertificate> certificate;  // nothing: no TLS, which loopback and a proxy before it do without
+  bool is_https_only = false;  // every response tells browsers never to reach this host without TLS (HSTS)
 };
 
 // HttpService decides what a request gets. All of it runs on the sockets' thread, and may wait neither for the network

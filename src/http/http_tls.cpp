@@ -10,6 +10,9 @@ namespace ssl = boost::asio::ssl;
 Result<std::unique_ptr<ssl::context>> read_certificate(const HttpCertificate& files) {
   auto context = std::make_unique<ssl::context>(ssl::context::tls_server);
   SSL_CTX_set_min_proto_version(context->native_handle(), TLS1_2_VERSION);
+  // TLS 1.2 is limited to what TLS 1.3 always has: forward secrecy and authenticated encryption.
+  if (SSL_CTX_set_cipher_list(context->native_handle(), "ECDHE+AESGCM:ECDHE+CHACHA20") != 1)
+    return failure("OpenSSL has no ECDHE cipher with AEAD");
   // What comes may be a passphrase: OpenSSL's own copy of it is wiped.
   SSL_CTX_set_options(context->native_handle(), SSL_OP_NO_RENEGOTIATION | SSL_OP_CIPHER_SERVER_PREFERENCE | SSL_OP_CLEANSE_PLAINTEXT);
   boost::system::error_code error;

@@ -15,7 +15,8 @@ class TownWithDoor extends Town {
   get door() { return `127.0.0.1:${this.port + 48}`; }
   start(name, more) {
     if (name !== 'h1') return super.start(name, more);
-    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), '--door', this.door, '--json', ...this.words], more);
+    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), '--door', this.door,
+      '--door-url', 'https://h1.example', '--json', ...this.words], more);
   }
 }
 
@@ -171,6 +172,12 @@ async function main() {
       await other.look();
     }
     if (!/\p{Script=Han}/u.test(await other.page.title())) other.note('it is not in Chinese');
+  });
+  await step('browsers are told to insist on TLS', async () => {
+    for (const path of ['/chain', '/wallet/', '/nothing']) {
+      const { headers } = await fetch(`http://${net.door}${path}`, { method: 'HEAD' });
+      expect(headers.has('strict-transport-security'), `${path} has no HSTS`);
+    }
   });
   await step('the button in her own pages', saveInHerPages);
   await step('who asks too often has to wait', holdOff);

@@ -247,6 +247,7 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   if (!options.certificate.empty()) {
     place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
   }
+  place->is_https_only = place->certificate || options.url.starts_with("https://");  // a proxy may do the TLS
   std::unique_ptr<PublicDoor> door(new PublicDoor(source));
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
