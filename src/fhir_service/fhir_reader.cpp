@@ -7,6 +7,7 @@
 #include "fhir_service/record_resources.h"
 #include "host/fhir/ips.h"
 #include "host/fhir/validate.h"
+#include "http/byte_range.h"
 
 namespace caduceus {
 namespace {
@@ -185,6 +186,7 @@ FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirC
   const std::string about = "DocumentReference/" + record.id;
   if (request.wants_bytes) {
     HttpResponse response = HttpResponse::of(200, type, Bytes(bytes.expose().begin(), bytes.expose().end()));
+    offer_ranges(response);
     response.headers.emplace_back("X-Security-Context", about);
     response.headers.emplace_back("X-Record-Status", name_of(record.status));
     return response;

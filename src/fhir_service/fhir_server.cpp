@@ -90,7 +90,8 @@ HttpResponse for_browsers(HttpResponse response, const HttpRequest& request) {
   if (origin.empty()) return response;
   response.headers.emplace_back("Access-Control-Allow-Origin", origin);
   response.headers.emplace_back("Access-Control-Allow-Credentials", "true");
-  response.headers.emplace_back("Access-Control-Expose-Headers", "Content-Location, ETag, Location, Retry-After, X-Progress");
+  response.headers.emplace_back("Access-Control-Expose-Headers",
+                                "Content-Location, Content-Range, ETag, Location, Retry-After, X-Progress");
   response.headers.emplace_back("Vary", "Origin");
   return response;
 }

@@ -18,6 +18,7 @@
 #include <tuple>
 
 #include "core/base/secret.h"
+#include "http/byte_range.h"
 #include "http/http_stream.h"
 #include "http/http_tls.h"
 
@@ -244,6 +245,7 @@ class HttpServer::Sockets {
     }
     if (one->buffer.size() == 0) one->buffer.shrink_to_fit();  // which wipes what was read
     one->response.reset();
+    const ByteRange range(one->request);
     service_.serve(std::move(one->request), [this, one](HttpResponse response) {
       asio::dispatch(loop_, [one, response = std::move(response)]() mutable {
         one->response = std::move(response);
@@ -255,7 +257,7 @@ class HttpServer::Sockets {
       co_await one->wake.async_wait(quietly);
     }
     if (one->is_closed) co_return false;
-    const HttpResponse response = *std::move(one->response);
+    const HttpResponse response = range.of(*std::move(one->response));
     if (!response.is_event_stream) co_return co_await write(one, response, is_head, is_kept) && is_kept;
     // No event is lost between the answer and this: nothing else has run on this thread.
     begin_to_hear(*one, response.channel);

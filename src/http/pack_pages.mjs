@@ -1,5 +1,5 @@
 // node pack_pages.mjs WEB MODULE OUTDIR OUT: builds the pages of WEB into OUTDIR, and writes them to OUT for the program:
-// a line of JSON that says where each asset begins (page_responses.cpp reads it), then the assets, compressed one by one.
+// a line of JSON that says where each asset begins (page_responses.cpp reads it), then the assets, each plain and compressed.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ function pack() {
     const plain = readFileSync(join(made, file));
     const tag = createHash('sha256').update(plain).digest('hex');
     const brotli = face === 'wallet' ? brotliCompressSync(plain) : Buffer.alloc(0); // which phones load from far away
-    index.push({ face, path, type, tag, gzip: put(gzipSync(plain, { level: 9 })), brotli: put(brotli) });
+    index.push({ face, path, type, tag, plain: put(plain), gzip: put(gzipSync(plain, { level: 9 })), brotli: put(brotli) });
   }
   writeFileSync(out, Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...bytes]));
 }

@@ -7,6 +7,7 @@
 
 #include "client/operation/report.h"
 #include "core/base/bounded_json.h"
+#include "http/byte_range.h"
 #include "http/page_service.h"
 
 extern "C" const char caduceus_pages[], caduceus_pages_end[];
@@ -29,7 +30,8 @@ Assets read_assets() {
     const auto text = [&](const char* key) -> std::string_view { return one.at(key).get_ref<const std::string&>(); };
     const auto bytes = [&](const char* key) { return all.substr(line + 1 + one.at(key)[0].get<std::size_t>(), one.at(key)[1]); };
     if (text("type") == "application/wasm") assets.module_hash = text("tag");
-    assets.by_place.emplace(std::pair(text("face"), text("path")), PageAsset{text("type"), text("tag"), bytes("gzip"), bytes("brotli")});
+    assets.by_place.emplace(std::pair(text("face"), text("path")),
+                            PageAsset{text("type"), text("tag"), bytes("plain"), bytes("gzip"), bytes("brotli")});
   }
   return assets;
 }
@@ -66,6 +68,19 @@ std::string bare_media_type(std::string_view media_type) {
   type.erase(std::min(type.size(), type.find_last_not_of(' ') + 1));
   std::ranges::transform(type, type.begin(), [](char one) { return one >= 'A' && one <= 'Z' ? static_cast<char>(one + 32) : one; });
   return type;
+}
+
+// Says whether Accept-Encoding allows a coding or forbids it ("gzip;q=0"). Nothing: the header does not name it.
+std::optional<bool> accepts_coding(std::string_view header, std::string_view coding) {
+  while (!header.empty()) {
+    header.remove_prefix(std::min(header.size(), header.find_first_not_of(", \t")));
+    const std::string_view one = header.substr(0, header.find(','));
+    header.remove_prefix(one.size());
+    if (bare_media_type(one) != coding) continue;
+    const std::size_t weight = one.find('=');
+    return weight == std::string_view::npos || one.find_first_of("123456789", weight) != std::string_view::npos;
+  }
+  return std::nullopt;
 }
 
 // Returns the name for browsers of today, and one in ASCII for others.
@@ -114,13 +129,17 @@ HttpResponse asset_response(std::string_view face, const HttpRequest& request, L
     return response;
   }
   const std::string_view accepted = request.header("accept-encoding");
-  if (!accepted.empty() && accepted.find("gzip") == std::string_view::npos && accepted.find('*') == std::string_view::npos) {
+  const bool is_brotli = !asset->brotli.empty() && accepts_coding(accepted, "br").value_or(false);
+  const std::optional<bool> any = accepts_coding(accepted, "*");
+  if (is_brotli || accepts_coding(accepted, "gzip").value_or(any.value_or(false))) {
+    response.headers.emplace_back("Content-Encoding", is_brotli ? "br" : "gzip");
+    response.body = is_brotli ? asset->brotli : asset->gzip;
+  } else if (accepts_coding(accepted, "identity").value_or(any.value_or(true))) {
+    response.body = asset->plain;
+  } else {
     return problem(406, say(language, Phrase::page_needs_gzip));
   }
   response.headers.emplace_back("Content-Type", asset->type);
-  const bool is_brotli = !asset->brotli.empty() && accepted.find("br") != std::string_view::npos;
-  response.headers.emplace_back("Content-Encoding", is_brotli ? "br" : "gzip");
-  response.body = is_brotli ? asset->brotli : asset->gzip;
   return response;
 }
 
@@ -156,6 +175,7 @@ HttpResponse content_response(RecordContent content, bool is_download) {
   // Older browsers show no PDF in a sandbox. Their viewers are one: nothing of the file runs in the page's name.
   const std::string sandbox = type == "application/pdf" ? "" : "; sandbox";
   HttpResponse response = HttpResponse::of(200, type, std::move(content.bytes));
+  offer_ranges(response);
   response.headers.emplace_back("Content-Disposition",
                                 disposition_of(is_shown && !is_download ? "inline" : "attachment", content.file_name));
   response.headers.emplace_back("Content-Security-Policy",

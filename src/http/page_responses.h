@@ -10,10 +10,11 @@
 
 namespace caduceus {
 
-// The pages that are in the program (assets.S), compressed as they are sent.
+// The pages that are in the program (assets.S), in each encoding in which they are sent.
 struct PageAsset {
   std::string_view type;  // "text/html; charset=utf-8"
   std::string_view tag;  // changes with the bytes
+  std::string_view plain;
   std::string_view gzip;
   std::string_view brotli;  // empty: there is only gzip
 };

@@ -232,10 +232,41 @@ TEST_F(PageServerTest, serves_the_pages_that_are_in_the_program) {
   EXPECT_TRUE(page.body.starts_with("\x1f\x8b"));
   const std::string tag = page.value("ETag");
   EXPECT_EQ(ask("GET", "/", "If-None-Match: " + tag + "\r\n").status, 304);
-  EXPECT_EQ(ask("HEAD", "/").value("Content-Length"), std::to_string(page.body.size()));
-  EXPECT_EQ(ask("GET", "/", "Accept-Encoding: identity\r\n").status, 406);
+  EXPECT_EQ(ask("HEAD", "/", "Accept-Encoding: *\r\n").value("Content-Length"), std::to_string(page.body.size()));
   EXPECT_EQ(ask("GET", "/../page-link").status, 404);
   EXPECT_EQ(ask("GET", "/%zz").status, 400);
+}
+
+TEST_F(PageServerTest, compresses_only_for_clients_that_ask_for_it) {
+  open_link();
+  for (const char* const header :
+       {"", "Accept-Encoding: identity\r\n", "Accept-Encoding: deflate\r\n", "Accept-Encoding: *, gzip;q=0.0\r\n"}) {
+    const TestAnswer page = ask("GET", "/", header);
+    EXPECT_EQ(page.value("Content-Encoding"), "") << header;
+    EXPECT_TRUE(page.body.starts_with("<!doctype html>")) << header;
+  }
+  EXPECT_EQ(ask("GET", "/", "Accept-Encoding: deflate, GZIP ; q=0.5\r\n").value("Content-Encoding"), "gzip");
+  EXPECT_EQ(ask("GET", "/", "Accept-Encoding: identity;q=0\r\n").status, 406);
+}
+
+TEST_F(PageServerTest, serves_a_range_of_a_record) {
+  open_link();
+  const TestAnswer whole = ask("GET", "/content/h1:1.1");
+  ASSERT_GE(whole.body.size(), 3U);
+  const std::string size = std::to_string(whole.body.size());
+  const auto part = [&](const std::string& range) { return ask("GET", "/content/h1:1.1", "Range: bytes=" + range + "\r\n"); };
+  EXPECT_EQ(part("0-1").status, 206);
+  EXPECT_EQ(part("1-2").value("Content-Range"), "bytes 1-2/" + size);
+  EXPECT_EQ(part("0-1").body + part("2-").body, whole.body);
+  EXPECT_EQ(part("-2").body, whole.body.substr(whole.body.size() - 2));
+  EXPECT_EQ(part("1-99999999999999999999999").body, whole.body.substr(1));
+  EXPECT_EQ(part("-99999").body, whole.body);
+  EXPECT_EQ(part(size + "-").status, 416);
+  EXPECT_EQ(part("-0").value("Content-Range"), "bytes */" + size);
+  EXPECT_EQ(part("1-\r\nIf-Range: " + whole.value("ETag")).status, 206);
+  for (const char* const ignored : {"", "-", "2-1", "a-b", "0-0,2-2", "1-\r\nIf-Range: \"other\""})
+    EXPECT_EQ(part(ignored).status, 200) << ignored;
+  EXPECT_EQ(ask("GET", "/content/none", "Range: bytes=0-1\r\n").status, 409);
 }
 
 }  // namespace

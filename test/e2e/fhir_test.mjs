@@ -237,6 +237,8 @@ async function silence(net, writer, reader, token, patient) {
   await net.of(writer.doctor, 'doctor', 'sync');
   expect((await writer.must(200, 'Observation', post)).headers.get('location') === headers.get('location'), 'it was written twice');
   await writer.must(200, `Binary/${granted.id}`, { token });
+  const range = await writer.ask(`Binary/${granted.id}`, { token, accept: 'application/octet-stream', range: 'bytes=0-2' });
+  expect(range.status === 206 && range.text.length === 3, `${range.status}: ${range.text}`);
 }
 
 async function step(title, work) {
