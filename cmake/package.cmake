@@ -7,10 +7,13 @@ install(FILES packaging/systemd/caduceus-backup@.service packaging/systemd/caduc
               packaging/systemd/caduceus-miner@.service packaging/systemd/caduceus-pkg@.service
         DESTINATION lib/systemd/system)
 install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus.conf)
-install(FILES README.md README.zh-CN.md docs/commands.md docs/formats.md docs/operations.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(FILES packaging/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
+file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md docs/*)
+add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
+  COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs
+  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${documents} VERBATIM)
+install(DIRECTORY ${CMAKE_BINARY_DIR}/installed_docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 find_program(GZIP gzip REQUIRED)
-set(texts caduceus.1.gz changelog.gz)
+set(texts caduceus.1.gz changelog.gz installed_docs/copyright)
 foreach(text man/caduceus.1 debian/changelog)
   get_filename_component(name ${text} NAME)
   add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/${name}.gz
