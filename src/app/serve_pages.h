@@ -107,10 +107,10 @@ template <class S>
   TRY_VOID(run_until_stopped([&]() -> Result<void> {
     if (!options.json) show_beginning(*server, session->language(), options.every);
     if (options.json && options.port != 0) show(true, {{"page", "", server->link()}});
-    server->start();
     if (beside) {
       TRY(other, beside(*session, *server));
     }
+    server->start();  // all addresses are printed before the report of the first round
     return {};
   }));
   if (!options.json) std::cerr << session->say(Phrase::page_ends) << '\n';
