@@ -13,6 +13,7 @@
 #include "client/hospital/seat_changes.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
+#include "core/door/x509.h"
 #include "core/sup/state_entries.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -85,6 +86,14 @@ std::optional<std::string> licences(const HospitalState& state, Language languag
   return say(language, Phrase::warn_licences, {names});
 }
 
+std::optional<std::string> member_certificate(const HospitalState& state, Language language) {
+  if (!state.certificate_expires || *state.certificate_expires > state.now + ends_soon) return std::nullopt;
+  return in_words(
+      language,
+      Failure("This hospital's member certificate is valid until {0}. After that, other members refuse its connections: see operations.md",
+              {to_text(*state.certificate_expires)}));
+}
+
 // Finds the licence in force that ends first.
 std::optional<Licence> next_to_end(const KeptLicences& kept, Time now) {
   std::optional<Licence> next;
@@ -135,6 +144,7 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), BackupDisks(desk.folder().path()).last()};
   std::error_code unknown;
   if (const auto space = std::filesystem::space(desk.folder().path(), unknown); !unknown) state.free_bytes = space.available;
+  if (const auto own = door::read_certificate(desk.member().known.certificate.value)) state.certificate_expires = own->until;
   std::vector<std::string> warnings = warnings_of(state, desk.language());
   if (std::filesystem::exists(desk.folder().restored(), unknown)) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
@@ -165,6 +175,7 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
     report.add({"", label(Phrase::next_licence), plain_name(licence->doctor)});
     report.add({"next_licence_expires", label(Phrase::next_licence_ends), licence->expires});
   }
+  report.add({"certificate_expires", "", state.certificate_expires});
   report.add({"warnings", "", warnings});
   for (const std::string& one : warnings) report.say("! " + one);
   add_contradictions(desk, contradictions_by(desk, node.sup), report);
@@ -233,6 +244,7 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
   }
   add(waiting(state.node, language));
   add(backup(state, language));
+  add(member_certificate(state, language));
   add(licences(state, language));
   return all;
 }

@@ -50,6 +50,7 @@ struct HospitalState {
   KeptLicences licences;
   std::optional<BackupDisks::Last> backup;
   std::uint64_t free_bytes = ~std::uint64_t{0};  // of the disk with the hospital's folder
+  std::optional<Time> certificate_expires{};  // of the certificate by which the other members know the hospital
 };
 
 // Returns one sentence for each thing: what is wrong, and what to do. The most urgent comes first.

@@ -128,6 +128,15 @@ TEST_F(warnings, speak_of_disk_and_backup) {
   expect("No backup");
 }
 
+TEST_F(warnings, begin_30_days_before_the_member_certificate_expires) {
+  state.certificate_expires = state.now + 31 * whole_day;
+  EXPECT_TRUE(warnings_of(state, Language::english).empty());
+  state.certificate_expires = state.now + 30 * whole_day;
+  EXPECT_NE(warnings_of(state, Language::english).at(0).find("valid until 2026-12-31"), std::string::npos);
+  state.certificate_expires = Time(state.now.value() - whole_day);
+  EXPECT_NE(warnings_of(state, Language::chinese).at(0).find("有效期至 2026-11-30"), std::string::npos);
+}
+
 TEST_F(warnings, put_an_alarm_first) {
   state.backup.reset();
   state.node.votes_again = state.now + 20 * minute;
