@@ -1,8 +1,10 @@
 // The seeds of SUP: docs/protocol.md §8.
 #include "core/chain/med_body.h"
 #include "core/med/message.h"
+#include "core/sup/clock_guard.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
+#include "core/sup/resumption.h"
 #include "host/sup/sup_service.h"
 #include "test/fuzz/chains.h"
 #include "test/fuzz/corpus.h"
@@ -190,6 +192,9 @@ void add_sup(const Corpus& corpus) {
   for (const sup::Message& message : chain.messages) {
     corpus.add_value("sup_message", message, std::string("valid_").append(std::to_string(message.index())));
   }
+  corpus.add_value("resumption", sup::Resumption{View(7), {{0, 3}}});
+  corpus.add_value("resumption", sup::Resumption{View(7), {}}, "no_survivor");
+  corpus.add_value("clock_jump", sup::ClockJump{Time(1'800'000'000'000), 86'400'000});
   corpus.add_value("safety_state", chain.safety);
   corpus.add_value("safety_state", sup::initial_safety(genesis_certificate(chain.net, 4)), "valid_initial");
   const Bytes part = sup::snapshot_part(*chain.steps.state, {})->content.value;

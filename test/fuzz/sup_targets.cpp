@@ -6,9 +6,11 @@
 #include "core/chain/revocation.h"
 #include "core/chain/sup_block.h"
 #include "core/chain/sup_transaction.h"
+#include "core/sup/clock_guard.h"
 #include "core/sup/genesis.h"
 #include "core/sup/message.h"
 #include "core/sup/query.h"
+#include "core/sup/resumption.h"
 #include "core/sup/rules.h"
 #include "core/sup/state.h"
 #include "core/sup/state_entries.h"
@@ -26,6 +28,13 @@ FUZZ_DECODER(genesis, sup::Genesis) {
   CHECK(value.place_of(value.hospitals.items.back().identity) == value.hospitals.items.size() - 1);
   CHECK(value.rules(value.committees().newest()).commit_depth == value.commit_depth);
   CHECK(value.first_mblock().previous == value.network());
+}
+
+FUZZ_DECODER(resumption, sup::Resumption) { CHECK(!value.survivors.items.empty()); }
+
+FUZZ_DECODER(clock_jump, sup::ClockJump) {
+  const Time system(1'800'000'000'000);
+  CHECK(sup::ClockGuard(value).read(Tick(), system, Time()) <= system);
 }
 
 FUZZ_DECODER(sup_transaction, SupTransaction) {

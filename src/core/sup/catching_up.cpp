@@ -35,7 +35,8 @@ std::optional<Fetch::Ask> Fetch::due(Tick now, Height committed) {
   std::vector<Place> others;
   for (Place place = 0; place < wanted_->signers.size(); ++place) {
     // Nobody has signed QC0, so everybody is asked for its block.
-    if (place != self_ && (wanted_->signers.contains(place) || is_first_of_epoch(wanted_->view))) others.push_back(place);
+    if (place != self_ && (asks_everybody_ || wanted_->signers.contains(place) || is_first_of_epoch(wanted_->view)))
+      others.push_back(place);
   }
   if (others.empty()) return std::nullopt;
   // If nobody answers, the reason may be what this replica claims to hold: then it asks from its newest committed

@@ -27,6 +27,8 @@ class Fetch {
   void advance(Height held);
   // Notes that the asked replica has no blocks. The next one is asked at once.
   void ask_next() { next_ = Tick(0); }
+  // Asks all replicas from now on, because the signers may have lost their disks.
+  void ask_everybody() { asks_everybody_ = true; }
   void done() {
     wanted_.reset();
     asked_.clear();
@@ -49,6 +51,7 @@ class Fetch {
   Tick next_;
   std::size_t turn_ = 0;  // counts requests; each goes to the next signer
   std::size_t silent_ = 0;  // counts requests in a row that had no answer
+  bool asks_everybody_ = false;
   std::set<Place> asked_;  // replicas that have not answered yet, for the wanted block or one before it
 };
 

@@ -49,8 +49,9 @@ Replica::Replica(const Membership& membership, Ledger& ledger, const Archive& ar
 
 // NOLINTNEXTLINE(cppcoreguidelines-rvalue-reference-param-not-moved): its tree is moved, the rest is copied
 Replica::Replica(Membership membership, Replica&& before)
-    : Replica(std::move(membership), before.ledger_, before.archive_, {before.safety_, before.proof_, {}, before.abstention_},
-              std::move(before.tree_), before.now_, before.wall_) {}
+    : Replica(std::move(membership), before.ledger_, before.archive_,
+              {before.safety_, before.proof_, {}, before.abstention_, before.resumption_}, std::move(before.tree_), before.now_,
+              before.wall_) {}
 
 Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, Recovered recovered, BlockTree tree, Tick now, Time wall)
     : me_(std::move(membership)),
@@ -60,6 +61,7 @@ Replica::Replica(Membership membership, Ledger& ledger, const Archive& archive, 
       wall_(wall),
       safety_(safety_in(me_, recovered.safety)),
       abstention_(recovered.abstention),
+      resumption_(std::move(recovered.resumption)),
       tree_(std::move(tree)),
       pacemaker_(safety_.first_view(), now),
       votes_(me_.committee),
@@ -111,6 +113,7 @@ void Replica::tick(Tick now, Time wall) {
   state_sync_.release(now);
   if (now_ >= gives_up()) {
     pacemaker_.fired(now_, me_.timing.idle + patience());
+    if (is_resuming()) repeat_to_survivors();
     time_out();
   }
   act();
@@ -212,6 +215,7 @@ void Replica::receive(const Order& order) {
 
 // Takes votes and QCs before the time-out and the TC.
 void Replica::receive(const Timeout& timeout) {
+  if (abstention_) note_timeout(timeout);
   if (timeout.vote) receive(*timeout.vote);
   learn(timeout.high_qc);
   if (timeout.tc) learn(*timeout.tc);
@@ -236,6 +240,7 @@ void Replica::enter(View view) {
 }
 
 void Replica::act() {
+  if (is_resuming()) follow_survivors();
   while (const auto tc = timeouts_.certificate()) learn(*tc);
   if (const auto& wanted = fetch_.wanted(); wanted && is_first_of_epoch(wanted->view) && tree_.find(wanted->block) != nullptr) {
     fetch_.done();
@@ -254,7 +259,7 @@ void Replica::act() {
 
 bool Replica::is_my_turn() const {
   const HeldBlock* parent = tree_.find(safety_.high_qc.block);
-  if (is_silent() || parent == nullptr || std::max(safety_.proposed(), fence_) >= view()) return false;
+  if (is_silent() || is_forgotten(view()) || parent == nullptr || std::max(safety_.proposed(), fence_) >= view()) return false;
   if (safety_.high_qc.view + 1 == view()) return leader(view(), parent) == me_.self;
   if (!safety_.tc || safety_.tc->view + 1 != view() || leader(view(), nullptr) != me_.self) return false;
   return std::ranges::all_of(safety_.tc->high_views.items, [&](View high) { return high <= safety_.high_qc.view; });
@@ -305,7 +310,7 @@ void Replica::propose() {
 }
 
 void Replica::vote() {
-  if (is_silent()) return;
+  if (is_silent() || is_forgotten(view())) return;
   for (Candidate& candidate : proposed_) {
     const HeldBlock* block = candidate.has_vote ? nullptr : tree_.find(candidate.hash);
     if (block == nullptr || block->block.header.time > wall_ + me_.timing.ahead) continue;
@@ -328,11 +333,15 @@ void Replica::vote() {
   }
 }
 
+Timeout Replica::signed_timeout(View view) const {
+  const View high = safety_.high_qc.view;
+  return {view, me_.self, high, me_.key.sign(timeout_statement(me_.net, view, high)), safety_.high_qc, {}, {}};
+}
+
 void Replica::time_out() {
   if (is_silent()) return;
   if (safety_.timed_out() < view()) {
-    const View high = safety_.high_qc.view;
-    Timeout timeout{view(), me_.self, high, me_.key.sign(timeout_statement(me_.net, view(), high)), safety_.high_qc, {}, {}};
+    Timeout timeout = signed_timeout(view());
     if (safety_.tc && safety_.tc->view + 1 == view()) timeout.tc = safety_.tc;
     if (safety_.voted() == view()) timeout.vote = safety_.last_vote;
     change_safety().last_timeout = timeout;

@@ -18,6 +18,7 @@
 #include "core/sup/catching_up.h"
 #include "core/sup/pacemaker.h"
 #include "core/sup/quorum.h"
+#include "core/sup/resumption.h"
 #include "core/sup/rules.h"
 
 namespace caduceus::sup {
@@ -40,6 +41,7 @@ struct Recovered {
   std::optional<CommitProof> committed;  // proves the newest committed block; none for genesis
   std::vector<SupBlock> uncommitted;   // blocks held on top of `committed`, by height
   std::optional<Abstention> abstention;
+  std::optional<Resumption> resumption{};
 };
 
 struct Send {
@@ -107,6 +109,9 @@ class Replica {
   void tick(Tick now, Time wall);
   // Tells the replica that the ledger's pool has something new.
   void pool_changed();
+  // Lets a replica that abstains follow the survivors' time-outs until it can vote again. REQUIRES: the instruction is
+  // durable, and is in Recovered from now on.
+  void resume(Resumption resumption);
   [[nodiscard]] Output take_output();
   // Tells the replica that an output is on disk. From then on it counts its own vote and Order, as it does the others'.
   void written(const Output& output);
@@ -156,6 +161,7 @@ class Replica {
   void commit(const HeldBlock& block, CommitProof proof);
   // Ends the abstention if, after this block, nothing that the replica has forgotten can be contradicted any more.
   void reconsider_abstention(const QuorumCertificate& qc, const HeldBlock& block);
+  void end_abstention();
   // Keeps a block whose parent is held, and the orphans that waited for it. Errors: why the block is invalid.
   Checked<void> keep(const SupBlock& block, const BlockHash& hash);
   // Keeps a proposal of the current view, if it is its leader's, to vote for it. REQUIRES: its parent is held.
@@ -168,6 +174,17 @@ class Replica {
   void propose();
   void vote();
   void time_out();
+  [[nodiscard]] Timeout signed_timeout(View view) const;  // without attachments
+
+  [[nodiscard]] bool is_resuming() const;
+  // Returns true if the machine that a resumed replica replaces may have signed in this view.
+  [[nodiscard]] bool is_forgotten(View view) const;
+  void note_timeout(const Timeout& timeout);
+  // Returns the view up to which all survivors have timed out, or 0 while this replica lacks one of their high QCs.
+  [[nodiscard]] View given_up_by_survivors() const;
+  // Times out where all survivors have, and ends the abstention when no forgotten view is left.
+  void follow_survivors();
+  void repeat_to_survivors();
 
   [[nodiscard]] bool is_silent() const { return abstention_ || has_ended_ || me_.self >= me_.committee.size(); }
   [[nodiscard]] bool is_my_turn() const;  // true if this replica is to propose in this view, sooner or later
@@ -193,6 +210,10 @@ class Replica {
     BlockHash hash{};
   };
 
+  struct TimedOut {
+    View view, high_view;
+  };
+
   Membership me_;
   Ledger& ledger_;
   const Archive& archive_;
@@ -201,6 +222,8 @@ class Replica {
 
   SafetyState safety_;
   std::optional<Abstention> abstention_;
+  std::optional<Resumption> resumption_;
+  std::map<Place, TimedOut> timed_out_;  // each replica's highest TIMEOUT, while this one abstains
   BlockTree tree_;
   Pacemaker pacemaker_;
   Votes votes_;

@@ -31,7 +31,7 @@ void Replica::learn(const TimeoutCertificate& tc) {
 }
 
 void Replica::order(const QuorumCertificate& qc) {
-  if (!me_.rules.orders || is_silent() || qc.view + 1 < view() || !me_.rules.may_order(safety_, qc.view)) return;
+  if (!me_.rules.orders || is_silent() || is_forgotten(qc.view) || qc.view + 1 < view() || !me_.rules.may_order(safety_, qc.view)) return;
   const Order order{{qc.view, qc.block, me_.self, me_.key.sign(order_statement(me_.net, qc.view, qc.block))}};
   output_.own.emplace_back(order);
   send(std::nullopt, order);
@@ -96,10 +96,14 @@ void Replica::reconsider_abstention(const QuorumCertificate& qc, const HeldBlock
     output_.abstention = waits;
   } else if (time >= waits.until) {
     change_safety().lock = safety_.high_qc;
-    abstention_.reset();
-    output_.abstention.reset();
-    output_.is_back = true;
+    end_abstention();
   }
+}
+
+void Replica::end_abstention() {
+  abstention_.reset();
+  output_.abstention.reset();
+  output_.is_back = true;
 }
 
 void Replica::commit(const HeldBlock& block, const HeldBlock& certified, const QuorumCertificate& qc) {
