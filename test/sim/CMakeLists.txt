@@ -3,7 +3,7 @@ caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp m
   roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp setup.cpp sim_ledger.cpp stand_in_committee.cpp sup_checker.cpp sup_cluster.cpp
-  sup_members.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
+  sup_members.cpp sup_mishaps.cpp sup_node.cpp sup_node_lies.cpp sup_scenarios.cpp)
 add_library(sim STATIC ${simulators})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish sup_world caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
@@ -25,7 +25,8 @@ caduceus_check(sim.selfish.without_sup
 # Everybody who could give a snapshot had started again since the last commit: docs/protocol.md §8.
 caduceus_check(sim.sup.snapshot_after_restarts COMMAND ${lab} sim sup --seed 7007750 --members off)
 # Large blocks came two in a round, and then it was the turn of a hospital that had left: fetching began again, for ever.
-caduceus_check(sim.sup.fetches_large_blocks_though_one_is_off COMMAND ${lab} sim sup --seed 1018936 --members off)
+caduceus_check(sim.sup.fetches_large_blocks_though_one_is_off
+  COMMAND ${lab} sim sup --seed 1018936 --faults loss,delay,crash,torn,prune,twins,down,lying,leaving,large)
 # A hospital, started anew, forgot what stands above the anchor, and the three that were left never voted together.
 caduceus_check(sim.both.restart_keeps_what_is_above_the_anchor COMMAND ${lab} sim both --seed 22 --faults crash,partition)
 # A write of its shares was torn, the hospital was expelled, and the copy that the write had left stayed for ever.
@@ -38,6 +39,7 @@ endfunction()
 many_seeds(sup.seeds sup --seeds 300)
 many_seeds(sup.lists_of_signatures sup --seeds 20 --steps 1000 --format 3 --signatures list)
 many_seeds(sup.real_ledger sup --seeds 60 --ledger real)
+many_seeds(sup.disasters sup --seeds 100 --faults loss,delay,partition,crash,torn,lying,disaster,clocks)
 many_seeds(med.seeds med --seeds 200)
 many_seeds(both.seeds both --seeds 60)
 many_seeds(both.comes_back_from_a_thousand_blocks both --cut-off 1000 --faults none --seeds 2)
@@ -76,9 +78,9 @@ set_tests_properties(sim.twins.finds.double-vote
 
 injected_bug(sup double-vote 1)
 injected_bug(sup vote-after-timeout 1)
-injected_bug(sup forget-vote-on-crash 6)
+injected_bug(sup forget-vote-on-crash 25)
 injected_bug(sup forget-block-on-crash 1)
-injected_bug(sup skip-leader-check 7)
+injected_bug(sup skip-leader-check 14)
 injected_bug(sup timeout-without-vote 5)
 injected_bug(sup no-timeout-repeat 1)
 injected_bug(sup fake-high-view 1)
@@ -87,12 +89,16 @@ injected_bug(sup repeat-without-tc 1)
 injected_bug(sup order-after-timeout 1)
 injected_bug(sup order-before-disk 144)
 injected_bug(sup commit-by-few-orders 1)
-injected_bug(sup propose-below-fence 33)
+injected_bug(sup propose-below-fence 6)
 injected_bug(sup restore-without-wait 1 --faults loss,delay,crash,restored)
 injected_bug(sup timeout-without-entry 80 --replicas 4 --steps 1000 --faults loss,delay,partition,leaving)
 injected_bug(sup blocks-without-certificate 5 --replicas 4 --steps 1000 --faults loss,partition,large)
 # It takes two certificates that only some know of: once in a hundred of these, hardly ever elsewhere.
 injected_bug(sup commit-non-consecutive 302 --replicas 4 --depth 2 --format 2 --faults loss,delay,partition,crash,torn,twins,lying)
+injected_bug(sup resume-from-old-view 1 --replicas 4 --faults loss,delay,partition,disaster)
+injected_bug(sup resume-on-one-survivor 11 --replicas 4 --faults loss,delay,partition,disaster)
+injected_bug(sup follow-clock-jump 1 --faults delay,clocks)
+injected_bug(sup forget-clock-jump 1 --faults delay,power,clocks)
 set(epochs --replicas 4 --ledger counting --signatures stand-in --faults delay,crash,down,lying,members)
 injected_bug(sup suffix-with-body 126 ${epochs})
 injected_bug(sup commit-past-the-end 1 ${epochs})

@@ -44,12 +44,13 @@ std::string list_of(std::span<const FaultName<Faults>> names, const Faults& faul
 }
 
 using Field = FaultName<SupFaults>;
-constexpr std::array<Field, 14> sup_words{
+constexpr std::array<Field, 16> sup_words{
     Field{"loss", &SupFaults::loss},         Field{"delay", &SupFaults::delay},     Field{"partition", &SupFaults::partition},
     Field{"crash", &SupFaults::crash},       Field{"torn", &SupFaults::torn},       Field{"prune", &SupFaults::prune},
     Field{"twins", &SupFaults::twins},       Field{"down", &SupFaults::down},       Field{"lying", &SupFaults::lying},
     Field{"restored", &SupFaults::restored}, Field{"leaving", &SupFaults::leaving}, Field{"large", &SupFaults::large},
-    Field{"power", &SupFaults::power},       Field{"members", &SupFaults::members}};
+    Field{"power", &SupFaults::power},       Field{"members", &SupFaults::members}, Field{"disaster", &SupFaults::disaster},
+    Field{"clocks", &SupFaults::clocks}};
 
 constexpr std::array<FaultName<MedFaults>, 6> med_words{{{"loss", &MedFaults::loss},
                                                          {"delay", &MedFaults::delay},
@@ -89,7 +90,8 @@ SupSetup draw_setup(std::uint64_t seed) {
   setup.replicas = rng.below(3) == 0 ? 7 : 4;
   setup.depth = rng.below(2) == 0 ? 2 : 3;
   for (const auto& [name, field] : sup_words) {
-    if (field != &SupFaults::large && field != &SupFaults::power && field != &SupFaults::members) setup.faults.*field = rng.below(3) != 0;
+    if (field == &SupFaults::large) break;  // the faults from here on are rarer
+    setup.faults.*field = rng.below(3) != 0;
   }
   setup.faults.large = rng.below(64) == 0;
   setup.format = rng.below(3) == 0 ? 1 : 2;
@@ -100,6 +102,8 @@ SupSetup draw_setup(std::uint64_t seed) {
   setup.faults.power = rng.below(3) == 0;
   setup.lists = setup.format == 3 && rng.below(3) != 0;
   setup.faults.members = rng.below(3) == 0 && !setup.real_ledger;
+  setup.faults.disaster = rng.below(2) == 0 && !setup.faults.prune;
+  setup.faults.clocks = rng.below(4) == 0;
   return setup;
 }
 

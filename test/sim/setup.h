@@ -42,9 +42,13 @@ enum class Plant : std::uint8_t {
   vote_in_the_old_epoch,
   join_without_ready,
   begin_before_the_end_is_durable,
+  resume_from_old_view,
+  resume_on_one_survivor,
+  follow_clock_jump,
+  forget_clock_jump,
 };
 
-constexpr std::array<std::string_view, 23> plant_names{"double-vote",
+constexpr std::array<std::string_view, 27> plant_names{"double-vote",
                                                        "commit-non-consecutive",
                                                        "vote-after-timeout",
                                                        "forget-vote-on-crash",
@@ -66,7 +70,11 @@ constexpr std::array<std::string_view, 23> plant_names{"double-vote",
                                                        "commit-past-the-end",
                                                        "vote-in-the-old-epoch",
                                                        "join-without-ready",
-                                                       "begin-before-the-end-is-durable"};
+                                                       "begin-before-the-end-is-durable",
+                                                       "resume-from-old-view",
+                                                       "resume-on-one-survivor",
+                                                       "follow-clock-jump",
+                                                       "forget-clock-jump"};
 
 constexpr std::optional<Plant> plant_named(std::string_view name) {
   for (std::size_t i = 0; i < plant_names.size(); ++i) {
@@ -94,6 +102,10 @@ struct SupFaults {
   bool power = false;
   // Hospitals join, rotate their keys, leave and are expelled. This needs the counting ledger.
   bool members = false;
+  // Several replicas lose their disks at once, up to all but f + 1 honest ones, and their operators resume SUP. This has no
+  // effect together with `prune`, where too few may be left to offer a snapshot.
+  bool disaster = false;
+  bool clocks = false;  // the clocks of some or all running replicas jump days ahead, and are corrected later
 };
 // If several of twins, down, lying and leaving are set, they share the f places.
 

@@ -11,13 +11,14 @@ void SupChecker::says(std::size_t node, bool has_seat, const sup::Message& messa
     if (!has_seat) fail("signed without a seat");
     if (sup::epoch_shown(message) < entered_[node]) fail("signed in an epoch whose end it had made durable");
   }
+  View& timed_out = timed_out_[{node, sup::epoch_shown(message).value_or(0)}];
   const auto once = [&](auto& said, View view, const auto& what, const char* did) {
     const auto [at, is_new] = said.try_emplace({node, view}, what);
     if (!is_new && at->second != what) fail(std::string(did) + " in view " + std::to_string(view.value()));
     return is_new;
   };
   const auto votes = [&](const sup::Vote& vote) {
-    if (once(votes_, vote.view, vote.block, "voted twice") && vote.view <= timed_out_[node]) {
+    if (once(votes_, vote.view, vote.block, "voted twice") && vote.view <= timed_out) {
       fail("voted at or below its last time-out, in view " + std::to_string(vote.view.value()));
     }
   };
@@ -26,15 +27,21 @@ void SupChecker::says(std::size_t node, bool has_seat, const sup::Message& messa
   } else if (const auto* vote = std::get_if<sup::Vote>(&message)) {
     votes(*vote);
   } else if (const auto* order = std::get_if<sup::Order>(&message)) {
-    if (order->said.view <= timed_out_[node]) fail("ordered a view that it had given up, " + std::to_string(order->said.view.value()));
+    if (order->said.view <= timed_out) fail("ordered a view that it had given up, " + std::to_string(order->said.view.value()));
     ordered_[node] = std::max(ordered_[node], order->said.view);
   } else if (const auto* timeout = std::get_if<sup::Timeout>(&message)) {
     if (timeout->vote) votes(*timeout->vote);
     if (timeout->high_view < ordered_[node])
       fail("forgot the certificate of a view that it ordered, " + std::to_string(ordered_[node].value()));
     once(timeouts_, timeout->view, *timeout, "repeated a time-out with other bytes");
-    timed_out_[node] = std::max(timed_out_[node], timeout->view);
+    timed_out = std::max(timed_out, timeout->view);
   }
+}
+
+void SupChecker::resumes(std::size_t node) {
+  std::erase_if(timeouts_, [&](const auto& entry) { return entry.first.first == node; });
+  ordered_[node] = View(0);
+  entered_[node] = 0;
 }
 
 void SupChecker::proposed(const SupHeader& block, sup::Place by) {

@@ -11,7 +11,7 @@ namespace caduceus::sim {
 
 class SupChecker {
  public:
-  explicit SupChecker(std::size_t nodes) : committed_(nodes), timed_out_(nodes), ordered_(nodes), entered_(nodes) {}
+  explicit SupChecker(std::size_t nodes) : committed_(nodes), ordered_(nodes), entered_(nodes) {}
 
   // Takes what a node that follows the protocol says, before it is on its way.
   void says(std::size_t node, bool has_seat, const sup::Message& message);
@@ -33,6 +33,8 @@ class SupChecker {
   void joins(std::size_t node, const SupHeader& block);
   // A node finds that what a quorum certified is invalid.
   void halts(Reject reason) { fail("a certified block is invalid: " + std::string(name(reason))); }
+  // A restored node is told to resume. It may time out again where it has forgotten doing so, with another high QC.
+  void resumes(std::size_t node);
   // A node goes on from its disk.
   void restarts(std::size_t node, std::size_t heights) { committed_[node] = heights; }
 
@@ -54,7 +56,7 @@ class SupChecker {
 
   std::map<std::size_t, BlockHash> chain_;  // by height; who commits a block first says which it is
   std::vector<std::size_t> committed_;   // by node
-  std::vector<View> timed_out_;          // the highest TIMEOUT that each node sent
+  std::map<std::pair<std::size_t, EpochNumber>, View> timed_out_;  // the highest TIMEOUT that each node sent in each epoch
   std::vector<View> ordered_;            // the highest Order that each node sent
   std::vector<EpochNumber> entered_;  // the newest epoch that each node has entered
   std::vector<Closing> closings_;

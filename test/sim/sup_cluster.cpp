@@ -206,6 +206,11 @@ void SupCluster::disturb() {
       if (node->kind() == SupNode::Kind::leaving && kernel_.happens(40)) node->leave();
     }
     if (faults.members) change_members();
+    if (faults.disaster && !faults.prune && kernel_.happens(12)) destroy_disks();
+    if (faults.clocks) move_clocks();
+  }
+  for (auto& node : nodes_) {
+    if (had_disaster_ && node->is_running() && node->replica().abstention() && kernel_.happens(2)) resume(*node);
   }
   for (auto& node : nodes_) node->lie();
   kernel_.after(kernel_.between(1, 2 * disturbance), [this] { disturb(); });
@@ -215,6 +220,7 @@ void SupCluster::heal() {
   is_healed_ = true;
   network_.heal();
   network_.set({});
+  for (auto& node : nodes_) node->set_clock_ahead(0);
   for (auto& node : nodes_) node->kind() == SupNode::Kind::leaving ? node->leave() : node->start();
   pool();
   goal_ = checker_.height() + new_heights;

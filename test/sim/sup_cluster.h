@@ -101,6 +101,11 @@ class SupCluster {
   // Returns true if a replica may lose its disk: those that wait are no more than f, with those that are faulty anyhow,
   // in every epoch.
   [[nodiscard]] bool may_lose_disk() const;
+  // Returns the indices of the honest members that have their disks, and are not `without`.
+  [[nodiscard]] std::vector<sup::Place> survivors_among(std::span<const Seat> seats, const SupNode& without) const;
+  void destroy_disks();
+  void resume(SupNode& restored);  // as its operator does
+  void move_clocks();
   void disturb();  // brings faults every now and then, while they last
   void heal();
   void pool();     // brings a new transaction to some replicas
@@ -127,6 +132,7 @@ class SupCluster {
   Network network_;
   SupChecker checker_;
   bool is_healed_ = false;
+  bool had_disaster_ = false;
   bool splits_views_ = false;  // partitions change with the view
   std::uint64_t change_one_in_ = 0;  // so many disturbances ask for a change of the committee
   std::uint64_t next_transaction_ = 1;

@@ -54,7 +54,7 @@ std::optional<SupBlock> SupDisk::at(Height height) const {
 }
 
 sup::Recovered SupDisk::recover() const {
-  sup::Recovered recovered{safety, newest, {}, abstention};
+  sup::Recovered recovered{safety, newest, {}, abstention, resumption};
   for (const auto& [hash, block] : held) recovered.uncommitted.push_back(block);
   std::ranges::sort(recovered.uncommitted, {}, [](const SupBlock& block) { return block.header.height; });
   return recovered;
@@ -86,6 +86,7 @@ void SupNode::start() {
   if (kind_ == Kind::down || has_left_ || is_running()) return;
   if (epoch_of(disk_.safety.high_qc.view) > disk_.committees.epoch()) return cluster_.checker_.lacks_an_end();
   ++life_;
+  clock_guard_ = sup::ClockGuard(has(Plant::forget_clock_jump) ? std::nullopt : disk_.clock_jump);
   sup::Membership me = take_seat(disk_.committees);
   ledger_ = make_ledger();
   replica_ = std::make_unique<sup::Replica>(me, ledger_->ledger(), disk_, disk_.recover(), cluster_.kernel_.now(), wall());
@@ -120,7 +121,28 @@ void SupNode::lose_disk() {
   // Ms, for a cluster whose clocks are 1.5 s apart, and whose blocks are 2 s ahead at most.
   constexpr std::uint64_t margin = 4000;
   clear_disk();
+  clock_ahead_ = 0;  // of the new machine
   if (!has(Plant::restore_without_wait)) disk_.abstention = sup::abstain_from(wall(), margin);
+}
+
+void SupNode::resume(const sup::Resumption& resumption) {
+  cluster_.checker_.resumes(number_);
+  disk_.resumption = resumption;
+  replica_->resume(resumption);
+  tick();
+}
+
+Time SupNode::wall() {
+  const Tick now = cluster_.kernel_.now();
+  const Time system(1'000'000 + now.value() + skew_ + clock_ahead_);
+  if (has(Plant::follow_clock_jump)) return system;
+  const Time time = clock_guard_.read(now, system, disk_.newest ? disk_.newest->block.time : Time());
+  disk_.clock_jump = clock_guard_.jump();
+  return time;
+}
+
+void SupNode::set_clock_ahead(std::uint64_t milliseconds) {
+  if (std::exchange(clock_ahead_, milliseconds) != milliseconds && is_running()) tick();
 }
 
 void SupNode::receive(const sup::Verified<sup::Message>& message) {

@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "core/sup/catching_up.h"
+#include "core/sup/clock_guard.h"
 #include "core/sup/quorum.h"
 #include "test/sim/sup_cluster.h"
 
@@ -16,6 +17,8 @@ struct SupDisk final : sup::Archive {
   std::map<BlockHash, SupBlock> held;  // blocks above the newest committed one
   std::optional<CommitProof> newest;   // proves the newest committed block
   std::optional<sup::Abstention> abstention;
+  std::optional<sup::Resumption> resumption;
+  std::optional<sup::ClockJump> clock_jump;
   std::deque<SupBlock> committed;      // heights first, first + 1, …
   Height first_kept{1};
   std::size_t kept = ~std::size_t{0};  // committed blocks that are kept; older ones are pruned
@@ -39,6 +42,10 @@ class SupNode {
   void start();
   void crash();
   void leave();  // leaves for ever
+  void lose_disk();  // REQUIRES: the node is not running
+  void resume(const sup::Resumption& resumption);
+  [[nodiscard]] const std::optional<sup::Resumption>& resumption() const { return disk_.resumption; }
+  void set_clock_ahead(std::uint64_t milliseconds);
   [[nodiscard]] bool is_running() const { return replica_ != nullptr; }
   [[nodiscard]] bool is_honest() const { return kind_ == Kind::honest; }
   // Returns true if the node has lost its disk, and has to wait.
@@ -63,7 +70,6 @@ class SupNode {
  private:
   void tick();
   void clear_disk();
-  void lose_disk();
   // Takes this hospital's place and key in the newest epoch.
   [[nodiscard]] sup::Membership take_seat(CommitteeChain committees);
   void enter(const CommitteeChain& longer);  // makes the ends durable, and begins
@@ -78,7 +84,7 @@ class SupNode {
   void time_out(View view, View high_view, const QuorumCertificate& high_qc);
   void say(const sup::Send& send);
   void say_lying(const sup::Send& send);
-  [[nodiscard]] Time wall() const { return Time(1'000'000 + cluster_.kernel_.now().value() + skew_); }
+  [[nodiscard]] Time wall();
   [[nodiscard]] bool has(Plant plant) const { return cluster_.setup_.plant == plant; }
   [[nodiscard]] const CommitteeKey& key() const { return *key_; }
   [[nodiscard]] const Roster& roster() const { return sitting_->committees.newest(); }
@@ -95,6 +101,8 @@ class SupNode {
   std::size_t hospital_;
   Kind kind_;
   std::uint64_t skew_;
+  std::uint64_t clock_ahead_ = 0;  // ms
+  sup::ClockGuard clock_guard_;
   SupDisk disk_;
   std::uint64_t sync_time_;  // ms
   SimStates states_;  // on disk
