@@ -62,9 +62,9 @@ caduceus_test(net
 
 caduceus_library(runtime
   HEADERS runtime/channel.h runtime/door_sessions.h runtime/epoch_files.h runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h
-          runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h
+          runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h runtime/guarded_clock.h
   SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp
-          runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/wall_clock.cpp
+          runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/guarded_clock.cpp runtime/wall_clock.cpp
   USES roles door net store Boost::headers)
 
 caduceus_test(runtime
@@ -74,7 +74,7 @@ caduceus_test(runtime
 
 caduceus_library(sup_node
   HEADERS sup/remembering_committee.h sup/sup_check.h sup/sup_node.h sup/sup_replay.h sup/sup_server.h sup/sup_service.h sup/sup_store.h
-          sup/verification_queue.h
+          sup/verification_queue.h sup/resumption_file.h
   SOURCES sup/remembering_committee.cpp sup/sup_check.cpp sup/sup_node.cpp sup/sup_node_epochs.cpp sup/sup_replay.cpp sup/sup_server.cpp
           sup/sup_service.cpp sup/sup_store.cpp sup/verification_queue.cpp
   USES runtime Boost::headers)

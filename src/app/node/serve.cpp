@@ -82,6 +82,7 @@ SupMember sup_member(const std::filesystem::path& folder, const MemberSecrets& s
                    {},
                    [files] { return files->keys(); },
                    [files](const CommitteeChain& longer) { files->keep(longer); }};
+  member.store_folder = folder / "sup";
   for (const PeerAddress& peer : peers) member.peers.push_back(peer.identity);
   return member;
 }

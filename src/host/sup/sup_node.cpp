@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "host/runtime/system.h"
+#include "host/sup/resumption_file.h"
 #include "host/sup/verification_queue.h"
 
 namespace caduceus {
@@ -34,10 +35,11 @@ SupNode::SupNode(NodeParts parts, Service& service)
       places_(committees().newest(), parts_.peers),
       gossip_(parts_.genesis.timing.base),
       disk_(parts_.loop, parts_.store),
+      wall_(parts_.store_folder),
       clock_(
           parts_.loop,
           [this] {
-            replica_->tick(clock_.now(), NodeClock::wall());
+            tick();
             flush();
           },
           [this] { flush(); }),
@@ -46,8 +48,9 @@ SupNode::SupNode(NodeParts parts, Service& service)
       unverified_(most_unverified),
       questions_(parts_.loop) {
   const Roster& first = committees().at(0);
-  const auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(first.name, first.committee->size())));
-  replica_ = std::make_unique<sup::Replica>(membership(), parts_.ledger, parts_.sup_store, recovered, clock_.now(), NodeClock::wall());
+  auto recovered = parts_.sup_store.recover(sup::initial_safety(genesis_certificate(first.name, first.committee->size())));
+  recovered.resumption = must_read(stored_resumption(parts_.store_folder));
+  replica_ = std::make_unique<sup::Replica>(membership(), parts_.ledger, parts_.sup_store, recovered, clock_.now(), wall_.read(Time()));
 }
 
 SupNode::~SupNode() { *lives_ = false; }
@@ -157,7 +160,10 @@ void SupNode::receive(PeerId from, Bytes frame) {
 // if its block is still missing.
 bool SupNode::is_known(PeerId from, const VerificationQueue::Message& message) const {
   if (message.view) {
-    return is_outdated(*message.view, replica_->view(), replica_->safety().high_qc.view) || message.frame == timeouts_[from.value()];
+    if (message.frame == timeouts_[from.value()]) return true;
+    // A replica that resumes follows the survivors' time-outs, also of views that it has left.
+    if (replica_->abstention() && message.kind == kind_of<sup::Timeout>) return false;
+    return is_outdated(*message.view, replica_->view(), replica_->safety().high_qc.view);
   }
   const bool is_answer = message.kind == kind_of<sup::FetchResponse> || message.kind == kind_of<sup::SnapshotOffer> ||
                          message.kind == kind_of<sup::SnapshotPart>;
@@ -245,7 +251,7 @@ void SupNode::certify(Ballot& ballot, const sup::Votes& verified, Make make, Sai
             return [this, &ballot, certificate = *std::move(certificate), sitting, lives] {
               if (!*lives || sitting != sitting_) return;
               ballot.certified = std::max(ballot.certified, certificate.value().view);
-              replica_->tick(clock_.now(), NodeClock::wall());
+              tick();
               replica_->step(certificate);
               clock_.flush_soon();
             };
@@ -273,15 +279,29 @@ void SupNode::step(sup::Place sender, const Result& message) {
     return;
   }
   if (!may_ask(sender, message->value())) return;
-  replica_->tick(clock_.now(), NodeClock::wall());
+  tick();
   replica_->step(*message);
   clock_.flush_soon();
 }
 
 void SupNode::pool_changed() {
-  replica_->tick(clock_.now(), NodeClock::wall());
+  tick();
   replica_->pool_changed();
   clock_.flush_soon();
+}
+
+void SupNode::tick() {
+  replica_->tick(clock_.now(), wall_.read(replica_->committed().block.header.time));
+  look_for_resumption();
+}
+
+void SupNode::look_for_resumption() {
+  constexpr std::uint64_t pause = 1000;  // ms
+  if (!replica_->abstention() || now() < next_look_) return;
+  next_look_ = now() + pause;
+  const auto found = stored_resumption(parts_.store_folder);
+  if (!found) return on_trouble(found.error().message);
+  if (*found) replica_->resume(**found);
 }
 
 void SupNode::flush() {

@@ -12,6 +12,7 @@
 #include "host/net/transport.h"
 #include "host/runtime/channel.h"
 #include "host/runtime/flow_control.h"
+#include "host/runtime/guarded_clock.h"
 #include "host/runtime/member_peers.h"
 #include "host/runtime/node_clock.h"
 #include "host/runtime/runtime.h"
@@ -86,6 +87,7 @@ struct NodeParts {
   std::size_t threads = 1;  // of the pool
   // Returns a thread's check of bodies for an epoch. Both arguments outlive the check.
   std::function<sup::BodyCheck(std::size_t thread, const Roster&, const sup::Rules&)> body_check;
+  std::filesystem::path store_folder;  // for files that an operator's commands share with the node; may be empty
 };
 
 class SupNode final : public TransportEvents {
@@ -182,6 +184,9 @@ class SupNode final : public TransportEvents {
   // Returns true if this sender may ask now. An honest replica asks again only when it has what it asked for, or has
   // waited in vain, because an answer may have megabytes.
   [[nodiscard]] bool may_ask(sup::Place sender, const sup::Message& message);
+  void tick();
+  // Passes on an operator's instruction to resume, if the replica abstains.
+  void look_for_resumption();
   void flush();
   void send(const std::vector<sup::Send>& messages);
   // Sends a message to these peers, each in the form that its program reads.
@@ -197,6 +202,8 @@ class SupNode final : public TransportEvents {
   DiskWriter disk_;
   Transport* transport_ = nullptr;
 
+  GuardedClock wall_;
+  Tick next_look_;  // for an instruction to resume
   NodeClock clock_;  // takes the output at the end of a turn: one write for many messages
   std::vector<bool> connected_;  // by the PeerId of replicas
   Asked asked_;  // since the last output was taken

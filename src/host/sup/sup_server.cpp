@@ -76,7 +76,7 @@ SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis,
     return service_->body_check(thread, roster, rules);
   };
   node_ = std::make_unique<SupNode>(NodeParts{loop, genesis_, member_.committees, member_.peers, seat, member_.keep, store, *store_,
-                                              ledger_, *pool_, options.threads, check},
+                                              ledger_, *pool_, options.threads, check, member_.store_folder},
                                     *service_);
   service_->serve(*node_);
 }

@@ -27,6 +27,7 @@ struct SupMember {
   std::function<std::vector<HeldKey>()> keys;
   // Makes the ends of a longer chain durable, or halts.
   std::function<void(const CommitteeChain&)> keep = [](const CommitteeChain& /*longer*/) {};
+  std::filesystem::path store_folder{};  // as in NodeParts
 
   // Makes a hospital of genesis that has this key alone, keeps no epochs, and has all other founders as its peers.
   [[nodiscard]] static SupMember founder(const sup::Genesis& genesis, sup::Place place, BlsKey key);
