@@ -13,7 +13,18 @@ namespace {
 constexpr std::chrono::milliseconds shares_look_every{100};
 constexpr std::uint64_t word_patience = 5'000;  // ms, after which a word that SUP has not taken is made anew
 
+SecretKey key_of_shares(const SecretKey& table_key) { return derive_key(KeyHash::hsk, "shares", {table_key.expose()}); }
+
 }  // namespace
+
+Bytes encrypt_shares(const SecretKey& table_key, const roles::OwnShares& shares, Rng& rng) {
+  return seal(key_of_shares(table_key), {}, encode_secret(shares).expose(), rng);
+}
+
+Checked<roles::OwnShares> decrypt_shares(const SecretKey& table_key, ByteView stored) {
+  TRY(const auto plain, open(key_of_shares(table_key), {}, stored));
+  return decode<roles::OwnShares>(plain.expose());
+}
 
 Result<Bytes> ShareFile::read() {
   constexpr std::size_t most_bytes = 65'536;
@@ -46,7 +57,6 @@ struct ShareKeeper::Tended {
 ShareKeeper::ShareKeeper(RecordContext& context, ShareStore* store)
     : context_(context),
       store_(store),
-      sealing_(derive_key(KeyHash::hsk, "shares", {context.keys().tables.expose()})),
       rules_(std::make_unique<sup::SeatRules>(context.genesis().seat_rules())),
       own_(std::make_unique<roles::OwnShares>()) {}
 
@@ -56,8 +66,7 @@ void ShareKeeper::start() {
   if (store_ == nullptr) return;
   const Result<Bytes> sealed = store_->read();
   if (!sealed) halt(sealed.error().message);
-  const auto plain = open(sealing_, {}, *sealed);
-  if (auto own = plain ? decode<roles::OwnShares>(plain->expose()) : reject(plain.error())) {
+  if (auto own = decrypt_shares(context_.keys().tables, *sealed)) {
     *own_ = *std::move(own);
   } else if (!sealed->empty()) {
     if (const auto kept = store_->set_aside(*sealed); !kept) halt(kept.error().message);
@@ -94,7 +103,7 @@ void ShareKeeper::tend() {
       [this, view = std::move(seen)](RecordContext::Worker& worker) {
         const roles::SharesStep step = roles::tend_shares(*own_, view, context_.self(), worker.random);
         Tended tended;
-        if (step.is_changed || is_unsaved_) tended.saved = store_->write(seal(sealing_, {}, encode_secret(*own_).expose(), worker.random));
+        if (step.is_changed || is_unsaved_) tended.saved = store_->write(encrypt_shares(context_.keys().tables, *own_, worker.random));
         if (step.word) tended.word = encode(*step.word);
         if (auto held = roles::held_shares(*own_, view)) tended.held = std::make_shared<const roles::HeldShares>(*std::move(held));
         // A hospital that has gone will never hold shares again, and a copy may have its old ones.

@@ -11,6 +11,10 @@ namespace roles {
 struct OwnShares;
 }
 
+// Convert between a hospital's shares and the content of their file. Errors: Reject::sealed_invalid; as decode().
+[[nodiscard]] Bytes encrypt_shares(const SecretKey& table_key, const roles::OwnShares& shares, Rng& rng);
+[[nodiscard]] Checked<roles::OwnShares> decrypt_shares(const SecretKey& table_key, ByteView stored);
+
 // ShareStore keeps a hospital's sealed shares apart from its tables, of which backups and old files of the store have
 // copies.
 class ShareStore {
@@ -65,7 +69,6 @@ class ShareKeeper {
 
   RecordContext& context_;
   ShareStore* store_;
-  SecretKey sealing_;
   std::unique_ptr<const sup::SeatRules> rules_;
   std::unique_ptr<roles::OwnShares> own_;  // a worker's, while is_tending_
   bool is_tending_ = false;
