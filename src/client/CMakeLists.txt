@@ -4,7 +4,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
   HEADERS words/chart_phrases.h words/columns.h words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
-          words/patient_phrases.h words/phrases.h words/refusals.h
+          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h
   SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
@@ -58,11 +58,11 @@ caduceus_library(doctor_client
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/peer_versions.h
-          hospital/record_search.h hospital/seat_changes.h
+          hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
-          hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp
+          hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation network_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 

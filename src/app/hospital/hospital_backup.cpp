@@ -5,6 +5,7 @@
 
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/share_backup.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
@@ -21,9 +22,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// What `hospital init` and `enrol` write into the folder itself. Other files there are not ours.
-constexpr std::array<std::string_view, 7> small_files{"member",   "member.keystore", "genesis",      "sup.json",
-                                                      "med.json", "network.json",    "hospital.json"};
+// What `hospital init` and `enrol` write into the folder itself, and the copy of the shares.
+// Other files there are not ours.
+constexpr std::array<std::string_view, 9> small_files{"member",       "member.keystore", "genesis",       "sup.json",        "med.json",
+                                                      "network.json", "hospital.json",   backup_key_file, backup_shares_file};
 
 struct BackupOptions : MemberOptions {
   fs::path out;
@@ -271,6 +273,10 @@ Result<void> back_up_hospital(const BackupOptions& options) {
   TRY_VOID(disks.check(options.out, options.spoken()));
   TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
   TRY(const FileDescriptor lock, folder.lock(options.spoken()));
+  // Trouble with the shares must not keep the records out of the backup.
+  const Result<bool> shares = refresh_share_backup(options.directory, member);
+  const bool has_shares = shares.value_or(false);
+  const Phrase no_shares = fs::exists(options.directory / backup_key_file) ? Phrase::it_is_not : Phrase::shares_need_key;
   Backup backup(options, genesis, network, member);
   TRY_VOID(backup.run());
   TRY_VOID(disks.remember(options.out, backup.manifest().time));
@@ -280,7 +286,10 @@ Result<void> back_up_hospital(const BackupOptions& options) {
                       {"blobs", options.say(Phrase::bodies_in_backup), backup.blobs()},
                       {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
                       {"copied", options.say(Phrase::copied_bytes), backup.copied()},
+                      {"shares", "", has_shares},
+                      {"", options.say(Phrase::shares_in_backup), options.say(has_shares ? Phrase::it_is : no_shares)},
                       {"left_out", backup.left_out().empty() ? "" : options.say(Phrase::unreadable_bodies), backup.left_out()}});
+  TRY_VOID(shares);
   if (backup.left_out().empty()) return {};
   return options.fail(Phrase::backup_lacks_bodies, {std::to_string(backup.left_out().size()), backup.left_out().front()});
 }

@@ -138,6 +138,9 @@ void add_hospital(const Command& app) {
   add_hospital_invite(hospital);
   add_hospital_backup(hospital);
   add_hospital_restore(hospital);
+  add_hospital_resume(hospital);
+  add_hospital_accept_clock(hospital);
+  add_hospital_share_backup(hospital);
   add_hospital_people(hospital);
   // A command that is there already does more than the page's operation of this name.
   std::vector<Operation<Desk>> table = desk_operations();

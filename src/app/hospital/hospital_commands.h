@@ -10,6 +10,9 @@ void add_hospital_serve(const Command& hospital);
 void add_hospital_invite(const Command& hospital);
 void add_hospital_backup(const Command& hospital);
 void add_hospital_restore(const Command& hospital);
+void add_hospital_resume(const Command& hospital);
+void add_hospital_accept_clock(const Command& hospital);
+void add_hospital_share_backup(const Command& hospital);  // backup-key, restore-shares
 void add_hospital_people(const Command& hospital);  // clerk, lost-key
 
 }  // namespace caduceus

@@ -9,12 +9,14 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/peer_progress.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
 #include "core/door/x509.h"
 #include "core/sup/state_entries.h"
+#include "host/runtime/guarded_clock.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 
@@ -58,6 +60,7 @@ std::optional<std::string> waiting(const roles::RecordStatus& node, Language lan
 }
 
 std::optional<std::string> clock(const HospitalState& state, Language language) {
+  if (state.clock_jump > 0) return say(language, Phrase::warn_clock_jump, {std::to_string(state.clock_jump / 1000), to_text(state.now)});
   const Time sup = state.node.sup_time;
   if (state.node.sup == Height(0)) return std::nullopt;
   if (sup > state.now + most_ahead) return say(language, Phrase::warn_clock, {std::to_string(distance(sup, state.now) / 1000)});
@@ -145,11 +148,13 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   std::error_code unknown;
   if (const auto space = std::filesystem::space(desk.folder().path(), unknown); !unknown) state.free_bytes = space.available;
   if (const auto own = door::read_certificate(desk.member().known.certificate.value)) state.certificate_expires = own->until;
+  TRY(const CommitteeChain committees, desk.committees());
+  if (const auto jump = stored_clock_jump(desk.folder().sup().store())) state.clock_jump = jump->ahead;
+  state.needs_resume = node.votes_again != Time{} && state.clock_jump == 0 && has_sup_stopped(desk, committees, state.now);
   std::vector<std::string> warnings = warnings_of(state, desk.language());
   if (std::filesystem::exists(desk.folder().restored(), unknown)) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
   }
-  TRY(const CommitteeChain committees, desk.committees());
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
 
@@ -166,6 +171,8 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
                 {"med_final", label(Phrase::newest_final_mblock), node.med_final.value()}};
   add_wait(desk, "publishes_again", Phrase::publishes_again, node.publishes_again, report);
   add_wait(desk, "votes_again", Phrase::votes_again, node.votes_again, report);
+  report.add({"needs_resume", "", state.needs_resume});
+  report.add({"clock_jump", "", state.clock_jump});
   report.add({"another_votes", "", node.is_another_seen});
   report.add({"blobs", label(Phrase::bytes_are_in), to_string(config.blobs, desk.folder().blobs())});
   const std::optional<Time> made = state.backup ? state.backup->made : std::nullopt;
@@ -237,12 +244,13 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
     if (one) all.push_back(*std::move(one));
   };
   if (state.node.is_another_seen) all.push_back(say(language, Phrase::warn_another));
+  if (state.needs_resume) all.push_back(say(language, Phrase::warn_needs_resume));
   add(clock(state, language));
   if (state.free_bytes < little_space) {
     const std::uint64_t tenths = state.free_bytes * 10 / gibibyte;
     all.push_back(say(language, Phrase::warn_disk, {std::to_string(tenths / 10) + "." + std::to_string(tenths % 10)}));
   }
-  add(waiting(state.node, language));
+  if (!state.needs_resume) add(waiting(state.node, language));
   add(backup(state, language));
   add(member_certificate(state, language));
   add(licences(state, language));

@@ -51,6 +51,8 @@ struct HospitalState {
   std::optional<BackupDisks::Last> backup;
   std::uint64_t free_bytes = ~std::uint64_t{0};  // of the disk with the hospital's folder
   std::optional<Time> certificate_expires{};  // of the certificate by which the other members know the hospital
+  bool needs_resume = false;  // the hospital waits to vote, and SUP has stopped
+  std::uint64_t clock_jump = 0;  // ms by which the clock jumped ahead, while SUP does not follow it
 };
 
 // Returns one sentence for each thing: what is wrong, and what to do. The most urgent comes first.

@@ -34,6 +34,7 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"{0} is not an enrolment token: {1}", "{0} 不是注册码文件：{1}"},
     {"a bundle, call or evidence of MED", "可提交给 MED 的文件"},
     {"a genesis", "创世配置文件"},
+    {"a public key", "公钥"},
     {"a licence", "工作证文件"},
     {"a member's public file", "成员的公开文件"},
     {"a note of the last backup", "上次备份的记录"},

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "client/words/chart_phrases.h"
+#include "client/words/continuity_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
 #include "client/words/office_phrases.h"
@@ -53,6 +54,7 @@ namespace caduceus {
   CADUCEUS_COMMON_PHRASES(X)     \
   CADUCEUS_CHAIN_PHRASES(X)      \
   CADUCEUS_CHART_PHRASES(X)      \
+  CADUCEUS_CONTINUITY_PHRASES(X) \
   CADUCEUS_OFFICE_PHRASES(X)     \
   CADUCEUS_DESK_PHRASES(X)       \
   CADUCEUS_DOCTOR_PHRASES(X)     \

@@ -1,0 +1,33 @@
+// Runs `caduceus hospital accept-clock`, by which an operator confirms that the system clock is right after a jump.
+#include "app/hospital/hospital_commands.h"
+#include "app/node/member_options.h"
+#include "client/hospital/hospital_folder.h"
+#include "host/runtime/guarded_clock.h"
+
+namespace caduceus {
+namespace {
+
+struct AcceptClockOptions : MemberOptions {
+  void declare(const Command& command) { MemberOptions::declare(command, "the hospital's folder"); }
+};
+
+Result<void> accept_clock(const AcceptClockOptions& options) {
+  TRY_VOID(options.open_member(Phrase::hospitals_passphrase));
+  const std::filesystem::path file = clock_jump_file(HospitalFolder(options.directory).sup().store());
+  std::error_code error;
+  const bool had_jumped = std::filesystem::remove(file, error);
+  if (error) return failure("{0}: {1}", {file.string(), Failure(error.message())});
+  Report report;
+  report.add({"accepted", "", had_jumped});
+  report.say(options.say(Phrase::clock_is_followed, {to_text(wall_clock())}));
+  return show_report(options.json, report);
+}
+
+}  // namespace
+
+void add_hospital_accept_clock(const Command& hospital) {
+  add_command<AcceptClockOptions>(hospital, "accept-clock", "confirm that the system clock is right after it jumped ahead",
+                                  "hospital accept-clock --dir h1", accept_clock);
+}
+
+}  // namespace caduceus

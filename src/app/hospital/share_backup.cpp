@@ -1,0 +1,121 @@
+#include "app/hospital/share_backup.h"
+
+#include "app/hospital/hospital_commands.h"
+#include "app/node/member_options.h"
+#include "client/hospital/hospital_folder.h"
+#include "core/roles/hospital/hospital_shares.h"
+#include "host/records/share_keeper.h"
+#include "host/store/rocks_store.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::string_view share_backup_use = "backup shares";
+
+// Returns no shares for a file that is missing or damaged, as the node does.
+Result<roles::OwnShares> shares_on_disk(const std::filesystem::path& folder, const MemberSecrets& member) {
+  TRY(const Bytes stored, ShareFile(folder / "shares").read());
+  auto shares = decrypt_shares(member.table_key(), stored);
+  return shares ? *std::move(shares) : roles::OwnShares();
+}
+
+struct BackupKeyOptions : MemberOptions {
+  bool replaces = false;
+
+  void declare(const Command& command) {
+    MemberOptions::declare(command, "the hospital's folder");
+    command.add_flag("--replace", replaces, "replace the offline key; earlier backups still need the old one");
+  }
+};
+
+Result<void> make_backup_key(const BackupKeyOptions& options) {
+  TRY_VOID(HospitalFolder(options.directory).genesis(options.spoken()));
+  TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
+  const std::filesystem::path file = options.directory / backup_key_file;
+  if (std::filesystem::exists(file) && !options.replaces) return options.fail(Phrase::offline_key_exists);
+  SystemRandom random;
+  const SealingKey key = SealingKey::random(member.known.identity, random);
+  TRY_VOID(write_durably(file, encode(key.public_key), IfExists::replace));
+  Report report;
+  report.add({"key", options.say(Phrase::offline_key), in_groups(to_hex(encode_secret(key.secret).expose()))});
+  report.say(options.say(Phrase::offline_key_advice));
+  return show_report(options.json, report);
+}
+
+struct RestoreSharesOptions : MemberOptions {
+  std::filesystem::path key_file;
+
+  void declare(const Command& command) {
+    MemberOptions::declare(command, "the hospital's folder");
+    command.add_option("--key-file", key_file, "a file with the offline key; without it, the key is asked for on the terminal");
+  }
+};
+
+Result<SealingKey> read_offline_key(const RestoreSharesOptions& options, const Identity& hospital) {
+  constexpr std::size_t most_typed = 1024;
+  TRY(const SecretBytes typed, options.key_file.empty() ? PassphraseOptions().read(options.say(Phrase::offline_key_prompt))
+                                                        : read_private_file(options.key_file, most_typed));
+  std::string digits;
+  for (const Byte character : typed.expose()) {
+    if (std::isspace(character) == 0 && character != '-') digits.push_back(static_cast<char>(std::tolower(character)));
+  }
+  auto secret = decode<Secret<Scalar>>(from_hex(digits).value_or(Bytes()));
+  if (!secret) return options.fail(Phrase::offline_key_wrong);
+  const G1 public_key = secret->expose() * G1::generator();
+  return SealingKey{hospital, *std::move(secret), public_key};
+}
+
+Result<roles::OwnShares> shares_in_backup(const RestoreSharesOptions& options, const MemberSecrets& member) {
+  const std::filesystem::path file = options.directory / backup_shares_file;
+  if (!std::filesystem::exists(file)) return options.fail(Phrase::backup_has_no_shares);
+  TRY(const auto encrypted, load<SealedTo>(file, options.say(Phrase::shares_in_backup)));
+  TRY(const SealingKey key, read_offline_key(options, member.known.identity));
+  const auto stored = open_sealed(key, share_backup_use, encrypted);
+  if (!stored) return options.fail(Phrase::offline_key_wrong);
+  auto shares = decrypt_shares(member.table_key(), stored->expose());
+  if (!shares) return options.refuse(Phrase::shares_in_backup, shares.error());
+  return *std::move(shares);
+}
+
+Result<void> restore_shares(const RestoreSharesOptions& options) {
+  const HospitalFolder folder(options.directory);
+  TRY_VOID(folder.genesis(options.spoken()));
+  TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
+  // The store's lock keeps the node out, which would overwrite the file of shares.
+  const auto lock = store::open_rocks_store(folder.records(), RecordContext::columns);
+  if (!lock) return options.fail(Phrase::stop_node_for_shares, {options.say(lock.error())});
+  TRY(roles::OwnShares backed_up, shares_in_backup(options, member));
+  TRY(roles::OwnShares own, shares_on_disk(options.directory, member));
+  Report report;
+  report.add({"restored", "", own.held.items.empty()});
+  report.say(options.say(own.held.items.empty() ? Phrase::shares_restored : Phrase::shares_not_replaced));
+  if (own.held.items.empty()) {
+    own.held = std::move(backed_up.held);
+    SystemRandom random;
+    TRY_VOID(ShareFile(options.directory / "shares").write(encrypt_shares(member.table_key(), own, random)));
+  }
+  return show_report(options.json, report);
+}
+
+}  // namespace
+
+Result<bool> refresh_share_backup(const std::filesystem::path& folder, const MemberSecrets& member) {
+  if (!std::filesystem::exists(folder / backup_key_file)) return false;
+  TRY(const G1 key, load<G1>(folder / backup_key_file, "a public key"));
+  TRY(roles::OwnShares own, shares_on_disk(folder, member));
+  if (own.held.items.empty()) return std::filesystem::exists(folder / backup_shares_file);
+  own.round_key.reset();
+  SystemRandom random;
+  const SealedTo copy = seal_to(member.known.identity, key, share_backup_use, encrypt_shares(member.table_key(), own, random), random);
+  TRY_VOID(write_durably(folder / backup_shares_file, encode(copy), IfExists::replace));
+  return true;
+}
+
+void add_hospital_share_backup(const Command& hospital) {
+  add_command<BackupKeyOptions>(hospital, "backup-key", "create the offline key to which backups encrypt the hospital's shares",
+                                "hospital backup-key --dir h1", make_backup_key);
+  add_command<RestoreSharesOptions>(hospital, "restore-shares", "decrypt a restored hospital's shares with its offline key",
+                                    "hospital restore-shares --dir h1", restore_shares);
+}
+
+}  // namespace caduceus

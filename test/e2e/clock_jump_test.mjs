@@ -1,0 +1,62 @@
+// The clocks of all running hospitals jump a day ahead. SUP keeps the right time, also across restarts, and records are shared
+// as soon as the clocks are corrected. A jump that the operators accept is followed. libfaketime moves the clocks.
+//   node clock_jump_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { renameSync, writeFileSync } from 'node:fs';
+import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+const net = new Devnet(forTest('clock-jump'));
+const status = (hospital) => net.of(hospital, 'hospital', 'status');
+const day = 86_400_000;
+const env = {
+  LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
+  FAKETIME_TIMESTAMP_FILE: net.path('clock'),
+  FAKETIME_CACHE_DURATION: '1',
+  FAKETIME_DONT_FAKE_MONOTONIC: '1',
+};
+
+async function setClocksAhead(days) {
+  writeFileSync(net.path('clock.next'), `+${days}d\n`);
+  renameSync(net.path('clock.next'), net.path('clock'));
+  for (const name of hospitals) await until(`${name} notices`, async () => Math.round((await status(name)).clock_jump / day) === days);
+}
+
+async function restartHospitals() {
+  await Promise.all(hospitals.map((name) => net.daemon(name).stop()));
+  await Promise.all(hospitals.map((name) => net.start(name, { env })));
+}
+
+async function expectBlocksOnTime() {
+  await net.waitForSup(Date.now());
+  assert.ok((await status('h1')).sup_time < Date.now() + 2000);
+}
+
+async function main() {
+  await net.up();
+  await net.of('pat-a', 'patient', 'visit', '--hospital', 'h1');
+  await setClocksAhead(0);
+  await restartHospitals();
+
+  await setClocksAhead(1);
+  assert.match((await status('h1')).warnings[0], /accept-clock/);
+  await expectBlocksOnTime();
+  await restartHospitals();
+  await expectBlocksOnTime();
+
+  await setClocksAhead(0);
+  await expectBlocksOnTime();
+  writeFileSync(net.path('note.txt'), 'after the jump');
+  const { records } = await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), net.path('note.txt'));
+  await until('the record is final', async () => (await status('h1')).unpublished === 0);
+  verified(await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h1', records: [records[0].place] })), 1);
+
+  await setClocksAhead(1);
+  for (const name of ['h1', 'h2', 'h3']) assert.ok((await net.of(name, 'hospital', 'accept-clock')).accepted);
+  await net.waitForSup(Date.now() + day);
+  await until('h4 follows the quorum', async () => (await status('h4')).clock_jump === 0);
+  await net.down();
+}
+
+await runAndReset(net, main);
