@@ -156,7 +156,8 @@ void Cluster::run(std::size_t place) const {
   OrderLedger ledger(8192);
   OrderService service(ledger);
   WorkerPool pool(loop, 1);
-  SupNode node({loop, genesis, member.committees, member.peers, seat, member.keep, store, *sup_store, ledger, pool, 1, any_body}, service);
+  SupNode node({loop, genesis, member.committees, member.peers, seat, member.keep, store, *sup_store, ledger, pool, 1, any_body, {}},
+               service);
   service.serve(node);
   const auto transport = or_exit(start_tls_transport(loop, std::move(options), node, random));
   node.start(*transport);

@@ -133,6 +133,7 @@
   X(agreement_unknown, "no agreement with this peer yet")                                         \
   X(request_unknown, "no such request")                                                           \
   X(note_records, "words of a record that is not this patient's, or not of who writes them")      \
+  X(name_replaced, "a patient's name whose keys were replaced")                                   \
   X(readmission, "re-admits who is no patient, or whose records are not here")                    \
   X(patient_name, "a name of nobody who is a patient, or a date of birth that is none")           \
   X(record_not_on_chain, "no block of MED has this record")                                       \
@@ -272,6 +273,8 @@
   X(custody_none, "the hospitals hold no shares: the authority has not handed over")              \
   X(custody_held, "the authority has handed its secrets over already")                            \
   X(custody_round, "a word for another round or phase of dealing, or a second one")               \
+  X(level_known, "a protocol level that is not above the one the member has announced")           \
+  X(level_missing, "a rule that starts only when all members have announced its level")           \
   X(share_missing, "this hospital has no share of the sharing in force")                          \
   X(admission_taken, "an identity that has keys already, or is admitted for somebody else")       \
   X(admission_unknown, "SUP has no admission of this identity for this newcomer")                 \

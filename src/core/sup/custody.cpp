@@ -290,6 +290,9 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   TRY(const CustodyWord word, decode<CustodyWord>(terms.word.value));
   if (is_authority) return apply_authority_word(state, rules, word, now);
   if (const auto* admission = std::get_if<Admit>(&word)) return admit(state, seated, terms.hospital, *admission, now);
+  if (const auto* level = std::get_if<AnnounceLevel>(&word)) return announce(state, seated, terms.hospital, *level);
+  if (const auto* endings = std::get_if<AppendEndings>(&word)) return append_endings(state, terms.hospital, *endings);
+  if (const auto* key = std::get_if<RegisterTlsKey>(&word)) return register_tls_key(state, terms.hospital, *key);
   Dealing dealing(state, rules, now);
   if (const auto* join = std::get_if<JoinRound>(&word)) return dealing.join(terms.hospital, *join);
   if (const auto* deals = std::get_if<Deals>(&word)) return dealing.deal(&terms.hospital, *deals);
@@ -298,7 +301,7 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   return reject(Reject::seat_signer);
 }
 
-bool is_admission(const CustodyTerms& terms) { return terms.word.value.front() == CustodyWord(Admit()).index(); }
+bool is_quick_to_judge(const CustodyTerms& terms) { return terms.word.value.front() >= CustodyWord(Admit()).index(); }
 
 void break_off_round(TrieDraft& state, Time now) {
   if (!state.contains(StateKey::phase_end())) return;

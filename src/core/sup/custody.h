@@ -8,8 +8,10 @@
 #include <algorithm>
 #include <map>
 
+#include "core/sup/endings.h"
 #include "core/sup/seating.h"
 #include "core/sup/state_entries.h"
+#include "core/sup/tls_keys.h"
 #include "core/threshold/dealing.h"
 #include "core/threshold/shared_secret.h"
 #include "core/trie/trie_update.h"
@@ -113,7 +115,8 @@ struct Admit {
 };
 
 // CustodyWord is what a tx_custody can say.
-using CustodyWord = std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit>;
+using CustodyWord =
+    std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings, RegisterTlsKey>;
 
 enum class RoundPhase : Byte { keys, deals, verdicts, receipts, over };
 constexpr bool is_known(RoundPhase phase) { return phase <= RoundPhase::over; }
@@ -179,11 +182,12 @@ constexpr std::uint32_t most_admissions = 1000;
 [[nodiscard]] Checked<void> admit(TrieDraft& state, const Seated& seated, const Identity& member, const Admit& word, Time now);
 
 // Applies a tx_custody. A refused one leaves no trace. REQUIRES: its signature was verified. Errors: as decode();
-// Reject::seat_signer, seat_too_few, custody_none, custody_held, custody_round; as threshold::DealRound; as admit().
+// Reject::seat_signer, seat_too_few, custody_none, custody_held, custody_round; as threshold::DealRound; as admit(),
+// announce(), append_endings() and register_tls_key().
 [[nodiscard]] Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const CustodyTerms& terms, Time now);
 
-// Tells whether a word is an admission, without decoding it. All other words have points, and take long to judge.
-[[nodiscard]] bool is_admission(const CustodyTerms& terms);
+// Tells whether a word is quick to judge, without decoding it. The words of a round have points, and take long.
+[[nodiscard]] bool is_quick_to_judge(const CustodyTerms& terms);
 
 // Ends the phase of a round if its time is over. That may take long, so it is a block's last step, which nobody takes who
 // only tries a transaction out.

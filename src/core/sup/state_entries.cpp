@@ -48,6 +48,10 @@ Bytes StateKey::phase_end() { return key(Table::custody, Byte{2}); }
 Bytes StateKey::deals(std::uint16_t from) { return key(Table::custody, Byte{3}, from); }
 Bytes StateKey::admission(const Identity& subject) { return key(Table::admission, hashed(subject)); }
 Bytes StateKey::admitted_today(const Identity& hospital) { return key(Table::admitted_today, hashed(hospital)); }
+Bytes StateKey::level(const Identity& member) { return key(Table::level, hashed(member)); }
+Bytes StateKey::endings(const Identity& hospital) { return key(Table::ending, hashed(hospital)); }
+Bytes StateKey::ending(const Identity& hospital, std::uint64_t number) { return key(Table::ending, hashed(hospital), number); }
+Bytes StateKey::tls_key(const Identity& hospital) { return key(Table::tls_key, hashed(hospital)); }
 
 Checked<void> check_named(const std::optional<SblockRecord>& named, const MblockHeader& header) {
   if (!named || named->hash != header.sblock) return reject(Reject::observed_sblock);

@@ -129,6 +129,9 @@ enum class Table : Byte {
   custody = 16,
   admission = 17,
   admitted_today = 18,
+  level = 19,
+  ending = 20,
+  tls_key = 21,
 };
 
 // StateKey makes keys of up to 63 bytes, so that a snapshot's cursor has room for one more.
@@ -161,6 +164,13 @@ struct StateKey {
   // Makes the key of an AdmissionRecord. The subject is a member's identity, or a patient's account on MED.
   static Bytes admission(const Identity& subject);
   static Bytes admitted_today(const Identity& hospital);
+  // The next keys are those of the network's protocol level and of a member's (levels.h).
+  static Bytes level() { return table(Table::level); }
+  static Bytes level(const Identity& member);
+  // The next keys are those of the length of a hospital's journal of endings, and of its entries (endings.h).
+  static Bytes endings(const Identity& hospital);
+  static Bytes ending(const Identity& hospital, std::uint64_t number);
+  static Bytes tls_key(const Identity& hospital);
 
   // Returns the byte with which all keys of a table begin.
   static Bytes table(Table table) { return {static_cast<Byte>(table)}; }

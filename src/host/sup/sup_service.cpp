@@ -162,7 +162,7 @@ void SupService::receive(const Asker& asker, SupTransaction transaction) {
 bool SupService::may_bring(const Asker& asker, const CustodyTerms& terms) {
   constexpr std::uint64_t pause = 1'000, at_once = 12;
   if (asker.number) return terms.key == EncodedG2::of(genesis_.authority.accounts);
-  if (asker.then || sup::is_admission(terms)) return true;
+  if (asker.then || sup::is_quick_to_judge(terms)) return true;
   Tick& used_until = words_until_[asker.peer];
   if (used_until > node_->now() + at_once * pause) return false;
   used_until = std::max(used_until, node_->now()) + pause;
