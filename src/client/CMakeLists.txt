@@ -44,7 +44,7 @@ caduceus_library(doctor_client
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
-          doctor/hospital_watch.h
+          doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
@@ -52,16 +52,18 @@ caduceus_library(doctor_client
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
+          doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp
   USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
-          hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/peer_versions.h
+          hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
+          hospital/lost_periods.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation network_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
@@ -73,7 +75,7 @@ caduceus_test(client
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
-          words/refusals_test.cpp
+          words/refusals_test.cpp doctor/record_copies_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src"
           CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4"

@@ -65,8 +65,10 @@ ServedResource granted(const AgentView& view, const roles::ReceivedGrant& grant,
   FhirJson data = FhirJson::array();
   for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
     const std::string record = record_id(view.records, policy.patient, policy.hospital, policy.records.items[i]);
-    data.push_back(
-        {{"meaning", "instance"}, {"reference", reference_to("DocumentReference", record, grant.content.titles.items.at(i).value)}});
+    // A title can name a diagnosis.
+    const bool is_readable = std::ranges::find(view.records, record, &ReadableRecord::id) != view.records.end();
+    const std::string title = is_readable ? grant.content.titles.items.at(i).value : "";
+    data.push_back({{"meaning", "instance"}, {"reference", reference_to("DocumentReference", record, title)}});
   }
   const Terms terms{id,
                     status_of_grant(view, policy, standing),

@@ -74,9 +74,7 @@ FhirChart::FhirChart(DoctorSession& session, const FhirRequest& request, Asks as
   look_anew();
 }
 
-void FhirChart::look_anew() {
-  view_.records = readable_records(tables_, {session_.self().hospital(), written_folder(session_), request_.token.terms, view_.now});
-}
+void FhirChart::look_anew() { view_.records = readable_records(tables_, ReaderTerms::of(session_, request_.token.terms)); }
 
 const ReadableRecord* FhirChart::find(const std::string& id) const {
   const auto found = std::ranges::find(view_.records, id, &ReadableRecord::id);

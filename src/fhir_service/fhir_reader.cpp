@@ -148,7 +148,7 @@ class FhirReader {
     if (record == nullptr) return tl::unexpected(not_found(request_));
     if (type == "Binary") return binary_response(request_, chart_, *record);
     TRY(const SecretBytes bytes, chart_.bytes_of(*record));
-    if (media_type_of_record(record->file) != "application/fhir+json") {
+    if (media_type_of_record(record->file, record->key) != "application/fhir+json") {
       return tl::unexpected(FhirRefusal{404, "not-found", say(request_.language, Phrase::fhir_is_file, {"Binary/" + id}), {}, {}});
     }
     const std::string patient = patient_id(record->patient);
@@ -182,7 +182,7 @@ HttpResponse resource_response(const FhirRequest& request, unsigned status, cons
 // A record as a file: what is no FHIR, such as letters and pictures, and what is, byte for byte as it was signed.
 FhirResult<HttpResponse> binary_response(const FhirRequest& request, const FhirChart& chart, const ReadableRecord& record) {
   TRY(const SecretBytes bytes, chart.bytes_of(record));
-  const std::string type = media_type_of_record(record.file);
+  const std::string type = media_type_of_record(record.file, record.key);
   const std::string about = "DocumentReference/" + record.id;
   if (request.wants_bytes) {
     HttpResponse response = HttpResponse::of(200, type, Bytes(bytes.expose().begin(), bytes.expose().end()));

@@ -86,7 +86,7 @@ class FhirWriter {
 
   FhirResult<HttpResponse> post_file(const std::filesystem::path& file, const std::string& whose) {
     TRY_VOID(may(TokenRight::write));
-    const std::string media_type = media_type_of_record(file);
+    const std::string media_type = media_type_of_record(file, nullptr);
     TRY(const PostedFile done, write_file(session_, request_, file, whose));
     const FhirJson made{{"resourceType", "Binary"},
                         {"id", done.id},

@@ -94,7 +94,7 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
     if (!one.before)
       return tl::unexpected(refusal_of(written ? Failure{session.say(Phrase::file_changed, {one.source->title})} : written.error()));
     const std::string id = to_hex(one.before->htxm);
-    if (const auto kept = keep_copy(written_folder(session), id, one.source->file); !kept) return tl::unexpected(refusal_of(kept.error()));
+    if (const auto kept = keep_copy(session, id, one.source->file); !kept) return tl::unexpected(refusal_of(kept.error()));
     done.records.push_back({id, !one.before->record.place ? 202U : before.contains(id) ? 200U : 201U});
   }
   return done;
@@ -156,7 +156,8 @@ std::map<std::string, PostedResource> made_of(const DoctorSession& session, cons
   const auto copies = written_copies(written_folder(session));
   for (const PostedFile& record : records) {
     const auto copy = copies.find(record.id);
-    const auto bytes = copy == copies.end() ? failure("") : read_whole(copy->second, fhir::most_records_size);
+    const auto bytes = copy == copies.end() ? reject(Reject::record_unknown)
+                                            : CopyReader(copy->second, &session.copies_key()).whole(fhir::most_records_size);
     if (!bytes) continue;
     const RecordOrigin origin{record.id, patient_id(patient), session.now(), request.base};
     for (ServedResource& one : resources_in(as_text(bytes->expose()), origin)) {

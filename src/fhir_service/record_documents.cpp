@@ -57,14 +57,13 @@ std::optional<Identity> writer_of(const AgentView& view, const ReadableRecord& r
 FhirJson attachment_of(const AgentView& view, const ReadableRecord& record) {
   FhirJson attachment = FhirJson::object();
   const std::string title = record.title.empty() ? place_of_record(record) : record.title;
-  const std::string media_type = record.file.empty() ? std::string() : media_type_of_record(record.file);
+  const std::string media_type = record.file.empty() ? std::string() : media_type_of_record(record.file, record.key);
   if (!media_type.empty()) attachment["contentType"] = media_type;
   if (!record.file.empty() || record.fetch_by) {
     attachment["url"] = view.base + (media_type == "application/fhir+json" ? "/Bundle/" : "/Binary/") + record.id;
   }
-  std::error_code error;
-  const auto size = record.file.empty() ? 0 : std::filesystem::file_size(record.file, error);
-  if (!error && size > 0 && size < (std::uint64_t{1} << 31U)) attachment["size"] = size;
+  const std::uint64_t size = record.reader().size();
+  if (size > 0 && size < (std::uint64_t{1} << 31U)) attachment["size"] = size;
   attachment["title"] = title.empty() ? record.id : title;
   return attachment;
 }

@@ -89,6 +89,13 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   add("valid_answer", roles::AnswerDispute{{10}, {"you were not"}});
   add("valid_make_checkpoint", roles::MakeCheckpoint{});
   add("valid_tell_again", roles::TellAgain{});
+  add("valid_ask_ended", roles::AskEnded{{{{seeds.patient, {1}}}}});
+  add("ask_ended_of_nothing", roles::AskEnded{});
+  add("valid_offer_licence", roles::OfferLicence{seeds.w.licence});
+  add("valid_ask_renewals", roles::AskRenewals{1});
+  add("valid_sign_again", roles::SignAgain{{1, seeds.group}});
+  add("valid_reserve_backup", roles::ReserveBackup{{1}});
+  add("valid_cancel_code", roles::CancelCode{{1}});
   add("valid_take_over", roles::TakeOver{seeds.hospital});
   add("valid_ask_to_hand_over", roles::AskToHandOver{TransactionHash{11}, 12});
   roles::HandedRecord handed{seeds.patient, {emergency.doctor, seeds.hospital, {13}, now}, {"a"}, {"text/plain"}, {{14}}, {}};
@@ -109,6 +116,8 @@ void add_record_responses(const Corpus& corpus, Seeds& seeds) {
   add("valid_ack", seeds.s.ack);
   const RecordTerms terms{seeds.w.doctor.signing.identity, seeds.hospital, {1}, now};
   add("valid_handed_part", roles::HandedPart{{seeds.patient, terms, {"a"}, {"text/plain"}, {}, {}}, {2}, 3, {{4, 5, 6}}});
+  add("valid_ended", roles::EndedRights{{{Bytes32{1}}}, {{Bytes32{2}}}});
+  add("valid_renewals", roles::Renewals{seeds.w.licence, {{{1, seeds.group}}}});
   add("valid_uploaded", roles::Uploaded{5});
   add("valid_delivered", roles::Delivered{1, 2});
   add("valid_answer", seeds.s.answer);

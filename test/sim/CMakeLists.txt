@@ -128,6 +128,8 @@ injected_bug(roles forget-reading 2)
 injected_bug(roles lose-delivery 7)
 injected_bug(roles drop-grant 1)
 injected_bug(roles hide-access 1)
+injected_bug(roles skip-journal 1)
+injected_bug(roles believe-old-state 1 --steps 400 --faults behind)
 # Days as short as the others' hardly ever have what these need: a crash between two instructions, a theft while a request is on its way.
 injected_bug(roles answer-before-sync 18 --steps 400 --faults delay,crash)
 injected_bug(roles take-before-sync 2 --steps 400 --faults delay,crash)

@@ -165,6 +165,10 @@ void RolesCluster::disturb() {
   } else if (kernel_.happens(6)) {
     network_.heal();
   }
+  if (setup_.faults.behind && !behind_ && kernel_.happens(12)) {
+    behind_ = kernel_.rng().below(hospitals_.size());
+    kernel_.after(kernel_.between(30'000, 600'000), [this] { behind_.reset(); });
+  }
   if (!setup_.faults.crash && !setup_.faults.torn) return;
   for (std::size_t i = 0; i < 2; ++i) {
     RolesNode& one = any_node();
@@ -182,6 +186,7 @@ void RolesCluster::disturb() {
 // Tells hospitals of SUP's blocks. They follow SUP as well as they hear of it.
 void RolesCluster::spread_sblocks() {
   for (const auto& one : hospitals_) {
+    if (behind_ == one->number() && !is_healed_) continue;
     send(ledger_node(), one->number(), [&one = *one, height = ledger_.height()] {
       if (one.is_running()) one.sees(height);
     });

@@ -100,6 +100,7 @@ class RolesCluster {
   std::vector<std::unique_ptr<PatientNode>> patients_;
   std::unique_ptr<CustodyRun> custody_;
   bool is_healed_ = false;
+  std::optional<std::size_t> behind_;  // the hospital that hears nothing of SUP
   std::uint64_t steps_ = 0;
   RolesReport report_;
 };

@@ -36,7 +36,7 @@ constexpr std::size_t unreliable_hospital = 3;
 
 bool LyingHolder::say(sup::CustodyWord& word) {
   Kernel& kernel = cluster_.kernel();
-  if (cluster_.is_healed() || std::holds_alternative<sup::Admit>(word)) return true;
+  if (cluster_.is_healed() || word.index() >= sup::CustodyWord(sup::Admit{}).index()) return true;
   // The service repeats a word every few seconds, so silence lasts for a whole phase.
   const auto view = cluster_.ledger().custody_view().value();
   SeededRng of_phase(cluster_.setup().seed << 16U ^ view.round.number << 4U ^ word.index());

@@ -139,6 +139,7 @@ void HospitalNode::believe_opening(const RecordRequest& request) {
 void HospitalNode::answer(const Asked& asked, RecordResponse response) {
   if (has(RolesPlant::hide_access) && std::holds_alternative<Accesses>(response)) response = Accesses{{}, true};
   cluster_.checker().acknowledged(*this, asked.caller, *asked.request, response);
+  rehearse_restore(*asked.request, response);
   if (std::holds_alternative<Answer>(response)) {
     const auto access = opened(*asked.request);
     CHECK(access.has_value());
@@ -177,7 +178,7 @@ void HospitalNode::send_letter(PeerId relay, NumberedRequest letter) {
   const auto hear = [this, relay, number = letter.number](const RecordResponse& response) {
     server_->on_frame(relay, *frame_of(Channel::answer, NumberedResponse{number, response}));
   };
-  const bool is_forgotten = has(RolesPlant::drop_letter_on_crash);
+  const bool is_forgotten = has(RolesPlant::drop_letter_on_crash) && !is_protocol_probe(letter.request);
   if (is_forgotten) after(0, [hear] { hear(Done{}); });
   const Identity& to = others_.at(relay.value() - 1);
   ask(cluster_.number_of(to), identity(), std::move(letter.request),
@@ -220,6 +221,7 @@ void HospitalNode::erase(const TransactionHash& htxm) {
 
 // Answers each dispute in words of its own, and says as whom the desk knows one patient after the other.
 void HospitalNode::operate() {
+  if (rounds_ % 4 == 0) back_up();
   const Identity patient = cluster_.world().card(rounds_++ % cluster_.setup().patients).patient.identity;
   order(NamePatient{patient, RolesChecker::name_of(patient)}, [](const RecordResponse& /*response*/) {});
   for (const TransactionHash& htxm : std::set(orders_)) erase(htxm);
@@ -227,6 +229,38 @@ void HospitalNode::operate() {
     if (open.is_answered) continue;
     order(AnswerDispute{open.dispute, {"we are sorry: " + to_hex(open.dispute)}}, [](const RecordResponse& /*response*/) {});
   }
+}
+
+void HospitalNode::back_up() {
+  backup_ = std::make_unique<MemoryTables>();
+  WriteSet copy(*backup_);
+  const auto add = [&](const auto& table) {
+    tables().for_each_under(table, {}, [&](const auto& key, const auto& value) {
+      copy.put(table, key, value);
+      return true;
+    });
+  };
+  add(held_records);
+  add(grant_memories);
+  add(journal_position);
+  add(queued_endings);
+  backup_->apply(copy);
+}
+
+void HospitalNode::rehearse_restore(const RecordRequest& request, const RecordResponse& response) {
+  const auto* const revocation = std::holds_alternative<Done>(response) ? std::get_if<RevokeGrant>(&request) : nullptr;
+  const auto* const receipt = std::get_if<ErasureReceipt>(&response);
+  if (revocation == nullptr && receipt == nullptr) return;
+  const TrieDraft seen(chains_.sup().state());
+  const bool has_seat = cluster_.ledger().seated(chains_.heights().sup).seat_of(identity()) != nullptr;
+  if (!has_seat || sup::network_level(seen) < sup::endings_level) return;
+  WriteSet restored(*backup_);
+  SeededRng rng(0);
+  const EndingsJournal journal(cluster_.world().ppub(), self_.keys.signing, keys_of(self_).tables);
+  CHECK(journal.replay(restored, seen, SIZE_MAX, now(), rng).is_all);
+  const bool has_ended = revocation != nullptr ? is_revoked(restored, {revocation->patient, revocation->policy})
+                                               : !body_to_erase(restored, receipt->htxm).value_or(std::nullopt);
+  if (!has_ended) cluster_.checker().fail("a restore would bring back what was acknowledged as ended");
 }
 
 store::Batch HospitalNode::given_to_disk(const store::Batch& step) {
@@ -239,6 +273,7 @@ store::Batch HospitalNode::given_to_disk(const store::Batch& step) {
   }
   if (is_access && has(RolesPlant::hide_access)) lost.insert(notices.id);
   if (is_access ? has(RolesPlant::forget_use) : has(RolesPlant::forget_revocation)) lost.insert(grant_memories.id);
+  if (has(RolesPlant::skip_journal)) lost.insert(queued_endings.id);
   if (has(RolesPlant::forget_reading)) lost.insert(emergency_memories.id);
 
   store::Batch given;

@@ -70,6 +70,11 @@ class HospitalNode final : public RolesNode, private Transport {
   void order(const roles::RecordRequest& request, Respond respond);
   void erase(const TransactionHash& htxm);
 
+  // Copies the tables that endings change.
+  void back_up();
+  // Checks that an ending which is acknowledged now would outlast a restore from that copy.
+  void rehearse_restore(const roles::RecordRequest& request, const roles::RecordResponse& response);
+
   // Returns what the disk is given of a step: all of it, unless a bug is planted, or the hospital lies.
   [[nodiscard]] store::Batch given_to_disk(const store::Batch& step);
   // Says whether the service hears that a step is on disk before it is.
@@ -104,6 +109,7 @@ class HospitalNode final : public RolesNode, private Transport {
   std::uint64_t last_request_ = 0;
 
   std::set<TransactionHash> orders_;  // records that are to be erased
+  std::unique_ptr<roles::MemoryTables> backup_ = std::make_unique<roles::MemoryTables>();
   std::size_t rounds_ = 0;  // of operate()
 };
 

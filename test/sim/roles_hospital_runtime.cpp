@@ -110,7 +110,9 @@ RolesLedger& HospitalChains::ledger() const { return hospital_.cluster_.ledger()
 
 const sup::SupState& HospitalChains::sup() const { return made_up_ ? *made_up_ : ledger().sup(sup_); }
 
-ChainAccess::Heights HospitalChains::heights() const { return {sup_, ledger().sup(sup_).tip().time, {}, {}, {}}; }
+ChainAccess::Heights HospitalChains::heights() const {
+  return {sup_, hospital_.has(RolesPlant::believe_old_state) ? ledger().now() : ledger().sup(sup_).tip().time, {}, {}, {}};
+}
 
 void HospitalChains::sees(Height sblock) {
   sup_ = std::max(sup_, sblock);
@@ -141,7 +143,7 @@ void HospitalChains::speak(Bytes word, std::function<void(const sup::Reply&)> th
   const sup::Seated seated = ledger().seated(sup_);
   const Seat* seat = seated.seat_of(hospital_.identity());
   if (seat == nullptr) return then(Refusal::of(Reject::seat_signer));
-  if (!hospital_.cluster_.custody().lets_out(hospital_, word)) return;
+  if (hospital_.cluster_.setup().custody && !hospital_.cluster_.custody().lets_out(hospital_, word)) return;
   hospital_.say({seat->hospital, seat->key, {std::move(word)}}, [then = std::move(then)](const roles::RecordResponse* response) {
     if (const auto* const committed = answer_in<sup::Committed>(response)) then(*committed);
     if (const auto* const refusal = answer_in<Refusal>(response)) then(*refusal);

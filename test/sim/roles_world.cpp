@@ -142,7 +142,8 @@ void RolesLedger::next_sblock() {
     if (one.then) one.then(applied.map([this] { return sup::Committed{height() + 1, now()}; }));
     if (!applied) continue;
     if (const auto* const answer = std::get_if<DisputeAnswer>(&one.transaction)) answers_.emplace(answer->terms.dispute, answer->terms);
-    if (const auto* const word = std::get_if<CustodyTransaction>(&one.transaction)) custody_->committed(word->terms);
+    if (const auto* const word = std::get_if<CustodyTransaction>(&one.transaction); word != nullptr && custody_ != nullptr)
+      custody_->committed(word->terms);
   }
   sblocks_.push_back(next.state());
   if (custody_ != nullptr) custody_->block_made();

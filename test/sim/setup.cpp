@@ -69,13 +69,14 @@ constexpr std::array<FaultName<BothFaults>, 9> both_words{{{"loss", &BothFaults:
                                                            {"flood", &BothFaults::flood},
                                                            {"crash", &BothFaults::crash}}};
 
-constexpr std::array<FaultName<RolesFaults>, 7> roles_words{{{"loss", &RolesFaults::loss},
+constexpr std::array<FaultName<RolesFaults>, 8> roles_words{{{"loss", &RolesFaults::loss},
                                                              {"delay", &RolesFaults::delay},
                                                              {"partition", &RolesFaults::partition},
                                                              {"crash", &RolesFaults::crash},
                                                              {"torn", &RolesFaults::torn},
                                                              {"reorder", &RolesFaults::reorder},
-                                                             {"cheats", &RolesFaults::cheats}}};
+                                                             {"cheats", &RolesFaults::cheats},
+                                                             {"behind", &RolesFaults::behind}}};
 
 }  // namespace
 

@@ -231,6 +231,7 @@ struct RolesFaults {
   // One doctor forges, replays and steals. One hospital lies about its log, and relays letters as it likes. With a
   // CustodySetup one hospital lies as a holder instead.
   bool cheats = false;
+  bool behind = false;  // one hospital is up and answers, but hears nothing of SUP for minutes
 };
 // Reads "loss,delay", or "none". Returns nothing if a word is unknown.
 std::optional<RolesFaults> roles_faults_named(std::string_view words);
@@ -255,6 +256,8 @@ enum class RolesPlant : std::uint8_t {
   drop_grant,           // a grant that a doctor's mail brings is read, and not kept
   take_before_sync,     // a delivery is acknowledged before its records are on disk
   hide_access,          // a hospital logs an access, and tells its patient nothing of it
+  skip_journal,         // an ending is acknowledged, and never reaches SUP
+  believe_old_state,    // a hospital that is behind takes its state of SUP for the newest
   // These need a CustodySetup.
   receipt_before_share,  // new shares reach the disk a second after they were written
   keep_old_share,        // a share stays in the file when another sharing is in force
@@ -262,11 +265,11 @@ enum class RolesPlant : std::uint8_t {
   repeat_nonce,          // a hospital's workers draw the same numbers for every job
   blind_before_sync,     // a holder blinds before its attempt and its log entry are on disk
 };
-constexpr std::array<std::string_view, 21> roles_plant_names{
-    "answer-before-sync", "forget-use",        "skip-expiry",      "skip-log",    "accept-other-doctor",  "drop-letter-on-crash",
-    "forget-revocation",  "check-out-of-turn", "forget-slot-mark", "skip-sup",    "forget-reading",       "lose-delivery",
-    "keep-first-keyslot", "drop-grant",        "take-before-sync", "hide-access", "receipt-before-share", "keep-old-share",
-    "erase-share-early",  "repeat-nonce",      "blind-before-sync"};
+constexpr std::array<std::string_view, 23> roles_plant_names{
+    "answer-before-sync",   "forget-use",        "skip-expiry",       "skip-log",     "accept-other-doctor", "drop-letter-on-crash",
+    "forget-revocation",    "check-out-of-turn", "forget-slot-mark",  "skip-sup",     "forget-reading",      "lose-delivery",
+    "keep-first-keyslot",   "drop-grant",        "take-before-sync",  "hide-access",  "skip-journal",        "believe-old-state",
+    "receipt-before-share", "keep-old-share",    "erase-share-early", "repeat-nonce", "blind-before-sync"};
 std::optional<RolesPlant> roles_plant_named(std::string_view name);
 
 // CustodySetup says who comes when the hospitals are dealt the master secrets (roles_custody.h).

@@ -10,6 +10,7 @@
 #include "app/terminal.h"
 #include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/lost_periods.h"
 #include "client/network/node_client.h"
 #include "core/base/shown_text.h"
 #include "host/runtime/system.h"
@@ -148,7 +149,7 @@ class Backup {
       if (fs::exists(directory_ / name)) TRY_VOID(copy_file(directory_ / name, manifest_.state + "/" + std::string(name)));
     }
     // Keys come last: a rotation meanwhile must not leave an epoch in the backup without its key.
-    for (const std::string folder : {"licences", "epochs", "consensus"}) {
+    for (const std::string folder : {"licences", "epochs", "consensus", lost_periods_folder}) {
       if (fs::exists(directory_ / folder)) TRY_VOID(copy_folder(directory_ / folder, manifest_.state + "/" + folder));
     }
     return {};

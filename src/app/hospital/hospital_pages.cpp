@@ -11,6 +11,7 @@
 #include "client/doctor/doctor_folder.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_status.h"
+#include "client/hospital/kept_licences.h"
 #include "core/crypto/keystore.h"
 #include "explorer/chain_view.h"
 #include "host/net/address.h"
@@ -43,8 +44,8 @@ Pages<Desk> desk_pages() {
   pages.operations = desk_operations();
   // These are for the hospital's operator alone.
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
-  pages.changes = {"hire",   "revoke", "reinstate", "reset-pin", "erase",     "answer",     "readmit",
-                   "invite", "admit",  "expel",     "rotate",    "take-over", "identifiers"};
+  pages.changes = {"hire",    "renew",  "revoke", "reinstate", "reset-pin", "erase",     "answer",
+                   "readmit", "invite", "admit",  "expel",     "rotate",    "take-over", "identifiers"};
   pages.round = look_around;
   return pages;
 }
@@ -76,7 +77,16 @@ HousePerson clerk(const ClerkFolder& own, const fs::path& hospital, const std::s
   return {own.path, own.keystore, open, [own](const SecretBytes& /*before*/, const SecretBytes& words) { return own.save(words); }};
 }
 
-HousePerson doctor(const MemberFolder& own, const IsDismissed& is_dismissed) {
+// An agent collects a renewed licence only while it runs, and nobody signs in with one that has expired.
+Result<void> replace_expired_licence(const fs::path& doctor, const fs::path& hospital) {
+  TRY(const SignedLicence held, load<SignedLicence>(doctor / "licence", "a licence"));
+  if (held.licence.expires > wall_clock()) return {};
+  KeptLicences kept = kept_licences(HospitalFolder(hospital).licences(), held.licence.hospital);
+  const SignedLicence& last = kept.doctors[held.licence.doctor].try_emplace(held.licence.device, held).first->second;
+  return last.licence.expires > wall_clock() ? write_durably(doctor / "licence", encode(last), IfExists::replace) : Result<void>();
+}
+
+HousePerson doctor(const MemberFolder& own, const fs::path& hospital, const IsDismissed& is_dismissed) {
   const auto open = [own](const SecretBytes& passphrase, HttpServer& server, Language language) -> Result<std::shared_ptr<PageService>> {
     TRY(auto session, DoctorSession::open(own.path(), passphrase, language));
     PageSettings settings;
@@ -88,7 +98,10 @@ HousePerson doctor(const MemberFolder& own, const IsDismissed& is_dismissed) {
     TRY_VOID(change_passphrase_and_end_tokens(own.path(), before, words));
     return {};
   };
-  const auto check_access = [own, is_dismissed] { return check_employment(own.path(), wall_clock(), is_dismissed); };
+  const auto check_access = [own, hospital, is_dismissed]() -> Result<void> {
+    TRY_VOID(replace_expired_licence(own.path(), hospital));
+    return check_employment(own.path(), wall_clock(), is_dismissed);
+  };
   return {own.path(), own.keystore(), open, change_passphrase, check_access};
 }
 
@@ -233,7 +246,7 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
     const ClerkFolder own(hospital, name);
     if (fs::exists(own.keystore)) return clerk(own, hospital, words);
     const MemberFolder his(doctors / name);
-    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, pages->is_dismissed_);
+    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, hospital, pages->is_dismissed_);
     return std::nullopt;
   };
   settings.on_passphrase = [](const std::string& name, const std::string& address, bool is_right) {

@@ -8,6 +8,7 @@
 #include "app/node/member_options.h"
 #include "app/terminal.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/lost_periods.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -175,6 +176,7 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   const std::string name = to_string(member.known.identity);
   TRY(const std::vector<std::string> lost, lost_records(HospitalFolder(made.folder()), member));
   TRY(const Waits waits, begin_restored_waits(made.folder(), genesis, member, now));
+  TRY_VOID(keep_lost_period(made.folder(), {manifest.time, now}));
   TRY_VOID(write_unsynced(HospitalFolder(made.folder()).restored(), {}));
   std::error_code ignored;
   fs::remove(directory, ignored);  // The folder is empty.

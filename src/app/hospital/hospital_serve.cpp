@@ -218,6 +218,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
       loop, std::move(listeners),
       [&](auto transports) {
         records->start(*transports[2]);
+        records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
         if (pages) pages->start(sup_store, med_store, committees);
         if (door) door->start();

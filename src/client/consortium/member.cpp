@@ -38,11 +38,31 @@ Checked<void> Member::check() const {
 
 SecretKey MemberSecrets::table_key() const { return derive_key(KeyHash::hsk, "tables", {encode_secret(keys).expose()}); }
 
+void renew_certificate(MemberSecrets& member, Time now) {
+  constexpr std::uint64_t extension = std::uint64_t{3660} * 86'400'000;
+  const auto held = door::read_certificate(member.known.certificate.value);
+  const auto issuer = door::read_certificate(member.known.authority.certificate.value);
+  if (!held || !issuer) return;
+  Validity validity{held->from, held->is_own ? held->until : std::min(held->until, issuer->until)};
+  const auto is_due = [&] { return now + std::min(distance(validity.from, validity.until), extension) / 5 >= validity.until; };
+  if (!is_due()) return;
+  while (is_due()) validity.until = validity.until + extension;
+  // A signature's nonce is a hash of the key and the message, so it is safe without fresh randomness (§3).
+  struct NoRandomness final : Rng {
+    void fill(ByteSpan out) override { std::ranges::fill(out, 0); }
+  } fixed;
+  member.known.certificate.value =
+      own_certificate(member.tls.bytes(), member.known.authority.parameters.signing, member.keys.signing, validity, fixed);
+  member.known.sign(member.keys.signing, fixed);
+}
+
 Result<MemberSecrets> MemberFolder::open(const SecretBytes& passphrase) const {
   if (!std::filesystem::exists(keystore())) {
     return failure("nobody has enrolled in {0}: run caduceus enrol --token FILE --dir {0}", {folder_.string()});
   }
-  return open_file<MemberSecrets>(keystore(), passphrase);
+  TRY(MemberSecrets secrets, open_file<MemberSecrets>(keystore(), passphrase));
+  renew_certificate(secrets, wall_clock());
+  return secrets;
 }
 
 Result<PatientAccount> MemberFolder::open_account(const NetworkId& net, const SecretBytes& passphrase) const {

@@ -95,6 +95,10 @@ struct MemberSecrets {
   [[nodiscard]] TlsCredentials credentials() const { return {tls.bytes(), known.certificate.value, trust_in(known.authority)}; }
 };
 
+// Puts a member's own certificate for the same TLS key in the place of one that is in the last fifth of its life, or past it
+// (docs/protocol.md §12). Every process of the member computes the same bytes, so nothing has to be stored.
+void renew_certificate(MemberSecrets& member, Time now);
+
 class MemberFolder {
  public:
   explicit MemberFolder(std::filesystem::path folder) : folder_(std::move(folder)) {}

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/doctor/fetched_records.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus {
@@ -78,7 +79,9 @@ Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::Em
 
 std::vector<const IndexEntry*> live_entries(const roles::WriteSet& view, const roles::EmergencyCase& opened) {
   std::vector<const IndexEntry*> all = roles::most_urgent_first(opened);
-  std::erase_if(all, [&](const IndexEntry* entry) { return roles::has_ended(view, entry->hospital, entry->htxm); });
+  std::erase_if(all, [&](const IndexEntry* entry) {
+    return roles::has_ended(view, entry->hospital, entry->htxm) || view.get(roles::known_erasures, {entry->hospital, entry->htxm});
+  });
   return all;
 }
 

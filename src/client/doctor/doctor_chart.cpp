@@ -10,9 +10,11 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
+#include "client/doctor/ended_rights.h"
 #include "client/doctor/record_statuses.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus {
@@ -34,7 +36,7 @@ clinical::Source source_of(const ReadableRecord& record) {
     source.content = clinical::Content::notice;
   } else if (record.file.empty()) {
     source.content = clinical::Content::not_fetched;
-  } else if (media_type_of_record(record.file) != "application/fhir+json") {
+  } else if (media_type_of_record(record.file, record.key) != "application/fhir+json") {
     source.content = clinical::Content::document;
   }
   return source;
@@ -70,6 +72,8 @@ Result<Report> show_chart(DoctorSession& session, const ChartOfInput& input) {
   TRY(const Identity patient, opened ? Result<Identity>(opened->patient) : input.patient.read_identity(session));
   Report report;
   if (!input.is_offline) report.troubles = refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX));
+  if (!input.is_offline) check_rights(session, patient, report.troubles);
+  TRY_VOID(check_may_read(session));
   const DoctorChart chart = opened ? chart_of(session, *opened)
                                    : chart_of(readable_records(session, patient), session.language(), session.now(),
                                               {{session.say(Phrase::chart_by_consent), false}});
@@ -88,8 +92,9 @@ Result<Report> show_record(DoctorSession& session, const ShowRecordInput& input)
     std::erase_if(all, [&](const ReadableRecord& one) { return one.file.empty() || trimmed_id(one.name()) != trimmed_id(input.record); });
     return all;
   };
-  const std::vector<std::string> troubles =
-      input.is_offline ? std::vector<std::string>() : refresh_statuses(session, named(), Time(UINT64_MAX));
+  std::vector<std::string> troubles = input.is_offline ? std::vector<std::string>() : refresh_statuses(session, named(), Time(UINT64_MAX));
+  if (!input.is_offline) check_rights(session, patient, troubles);
+  TRY_VOID(check_may_read(session));
   const std::vector<ReadableRecord> found = named();
   if (found.empty()) return session.fail(Phrase::chart_no_record, {one_line(input.record)});
   const auto bytes = read_unchanged(found.front());
@@ -146,6 +151,7 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet&
     if (const auto& place = records[i].place) places.emplace(std::pair(records[i].hospital, *place), i);
   }
   for (const IndexEntry* const entry : roles::most_urgent_first(opened)) {
+    if (view.get(roles::known_erasures, {entry->hospital, entry->htxm})) continue;
     const auto [found, is_new] = places.emplace(std::pair(entry->hospital, entry->place), records.size());
     ReadableRecord& record = is_new ? records.emplace_back() : records[found->second];
     std::tie(record.patient, record.hospital, record.place, record.htxm) =

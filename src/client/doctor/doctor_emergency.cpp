@@ -120,7 +120,7 @@ json entries_of(const DoctorSession& session, const roles::EmergencyCase& opened
 void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, Report& report) {
   for (const HospitalStanding& one : standings_of(opened, session.language())) report.say(one.coverage.text);
   const std::vector<const IndexEntry*> live = live_entries(session.step(), opened);
-  if (const std::size_t ended = opened.entries.items.size() - live.size(); ended > 0)
+  if (const std::size_t ended = ended_of(session, opened).size(); ended > 0)
     report.say(session.say(Phrase::entries_ended, {std::to_string(ended)}));
   for (const IndexEntry* entry : live) {
     std::string others;
@@ -182,6 +182,7 @@ struct RefreshInput {
 };
 Result<Report> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
+  TRY_VOID(check_may_read(session));
   if (distance(opened.terms.ts3, session.now()) > emergency_life) return session.fail(Phrase::list_expired);
   return listed_case(session, opened);
 }
@@ -201,7 +202,9 @@ Result<Report> cases(DoctorSession& session, const OfflineInput& /*input*/) {
   const roles::WriteSet view = session.step();
   json all = json::array();
   Report report;
-  for (const roles::EmergencyCase& one : open_cases(session)) {
+  const auto may_read = check_may_read(session);
+  if (!may_read) report.troubles.push_back(session.say(may_read.error()));
+  for (const roles::EmergencyCase& one : may_read ? open_cases(session) : std::vector<roles::EmergencyCase>()) {
     const auto name = view.get(roles::patient_names, one.patient);
     const Time opened = one.terms.ts3, until = opened + roles::case_life;
     const std::string id = to_hex(one.htxu());

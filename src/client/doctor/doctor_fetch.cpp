@@ -1,14 +1,15 @@
 // caduceus doctor fetch: reads what a patient granted (docs/protocol.md §6), as doctor_reading.h says.
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/ended_rights.h"
 #include "client/doctor/record_statuses.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
+#include "core/roles/doctor/doctor_rights.h"
 
 namespace caduceus {
 namespace {
@@ -38,6 +39,7 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
   if (received.refusal) roles::refuse_fetch(change, policy.id, *received.refusal);
   if (received.answer) {
     roles::count_use(change, fetch);
+    roles::report_access(change, session.self(), fetch.requester.request(), session.now(), session.random());
     std::vector<roles::FetchedFile> files;
     files.reserve(received.records.size());
     for (const FetchedRecord& one : received.records) files.push_back(one.file);
@@ -45,6 +47,7 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
     if (!received.is_cut) roles::finish_fetch(change, fetch, *received.answer);
   }
   TRY_VOID(session.write(change));
+  if (const auto posted = received.answer ? session.post() : Result<void>(); !posted) session.tell(session.say(posted.error()));
   return std::move(received);
 }
 
@@ -94,21 +97,15 @@ Result<Reading> fetch_without_erased(DoctorSession& session, const roles::Receiv
 }
 
 // Whether a file has the bytes that were fetched.
-bool is_unchanged(const roles::FetchedFile& file) {
-  std::error_code error;
-  const std::uint64_t size = std::filesystem::file_size(file.file.value, error);
-  if (error || size > UINT32_MAX) return false;
-  RecordHasher hasher(file.salt, static_cast<std::uint32_t>(size));
-  std::ifstream in(file.file.value, std::ios::binary);
-  SecretBytes piece(std::size_t{1} << 20U);
-  for (std::uint64_t left = size; left > 0;) {
-    const std::size_t want = static_cast<std::size_t>(std::min<std::uint64_t>(left, piece.size()));
-    in.read(reinterpret_cast<char*>(piece.expose().data()), static_cast<std::streamsize>(want));
-    if (!in) return false;
-    hasher.add(piece.expose().first(want));
-    left -= want;
+bool is_unchanged(const DoctorSession& session, const roles::FetchedFile& file) {
+  CopyReader reader(file.file.value, &session.copies_key());
+  if (reader.size() > UINT32_MAX) return false;
+  RecordHasher hasher(file.salt, static_cast<std::uint32_t>(reader.size()));
+  while (const auto piece = reader.next()) {
+    if (piece->size() == 0) return hasher.finish() == file.record;
+    hasher.add(piece->expose());
   }
-  return hasher.finish() == file.record;
+  return false;
 }
 
 // Takes over what MED has by now of records that were not anchored when they came. False: one of them is not what its
@@ -201,8 +198,9 @@ Report with_reading(const DoctorSession& session, const Reading& reading, bool i
 
 // Returns what lies in the folder already; nothing: the hospital has to be asked.
 Result<std::optional<Reading>> look_in_folder(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
-                                              const std::optional<RecordPlaces>& places) {
-  if (input.is_new) return std::nullopt;
+                                              const std::optional<RecordPlaces>& places, Report& report) {
+  if (input.is_new || !session.step().get(roles::doctor_grant_histories, id)) return std::nullopt;
+  check_rights(session, session.step().get(roles::doctor_grants, id)->content.grant.policy.patient, report.troubles);
   return fetched_before(session, id, places, input.out);
 }
 
@@ -222,7 +220,7 @@ Result<Report> fetch(DoctorSession& session, const FetchInput& input) {
   TRY(const roles::GrantId id, grant_named(session, input.grant));
   if (input.again) return repeat(session, input, id, std::move(report));
   TRY(const auto places, places_of(session, input, id));
-  TRY(const auto before, look_in_folder(session, input, id, places));
+  TRY(const auto before, look_in_folder(session, input, id, places, report));
   if (before) {
     const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
     std::vector<TransactionHash> hashes;
@@ -264,16 +262,25 @@ Result<std::optional<Reading>> fetched_before(DoctorSession& session, const role
   if (!grant || !history) return std::nullopt;
   const Policy& policy = grant->content.grant.policy;
   const std::filesystem::path folder = std::filesystem::absolute(out / "x").lexically_normal().parent_path();
+  const std::set<std::filesystem::path> readable = files_of(readable_records(session, policy.patient));
   Reading reading;
   for (const RecordPlace& place : places.value_or(policy.records).items) {
     const auto kept = std::ranges::find(history->files.items, place, &roles::FetchedFile::place);
     if (kept == history->files.items.end()) return std::nullopt;
     const std::filesystem::path file = kept->file.value;
-    if (file.parent_path() != folder || !is_unchanged(*kept)) return std::nullopt;
+    // Asking for an erased record would cost a use, and bring nothing.
+    if (view.get(roles::known_erasures, {policy.hospital, kept->htxm})) {
+      const std::string why = session.say(Failure::of(Reject::record_erased));
+      reading.missing.push_back({policy.hospital, place, title_of(*grant, place), why, std::string(name(Reject::record_erased))});
+      continue;
+    }
+    std::error_code gone;
+    if (file.parent_path() != folder || !readable.contains(std::filesystem::canonical(file, gone)) || !is_unchanged(session, *kept))
+      return std::nullopt;
     reading.records.push_back({policy.hospital, title_of(*grant, place), out / file.filename(), *kept});
   }
   TRY(const bool is_good, verify_anew(session, id, reading.records));
-  if (!is_good) return std::nullopt;
+  if (!is_good || reading.records.empty()) return std::nullopt;
   return reading;
 }
 

@@ -5,6 +5,7 @@
 
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/ended_rights.h"
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_names.h"
@@ -120,6 +121,7 @@ Result<Report> grants(DoctorSession& session, const OfflineInput& input) {
     const auto before = session.step().get(roles::doctor_mail_read, Byte{0});
     const std::string when = before ? to_text(*before) : session.say(Phrase::unknown_time);
     if (!mail) report.troubles.push_back(session.say(Phrase::list_as_of, {when, session.say(mail.error())}));
+    if (mail) check_rights(session, std::nullopt, report.troubles);
   }
   const roles::WriteSet view = session.step();
   const std::vector<roles::ReceivedGrant> held = roles::received_grants(view);

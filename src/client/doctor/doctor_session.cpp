@@ -25,11 +25,17 @@ DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& pa
       folder_(std::move(folder)),
       passphrase_(passphrase.expose()),
       chains_(std::move(chains)),
-      licence_(std::move(licence)),
-      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()),
-      self_{chains_.genesis().network(), chains_.genesis().authority.parameters.signing, chains_.member().keys, *chains_.member().sealing,
-            licence_} {
-  chains_.set_home(self_.hospital());
+      copies_key_(derive_key(KeyHash::hsk, "copies", {chains_.member().table_key().expose()})),
+      hospitals_([this](const Identity& hospital) { return chains_.records_of(hospital); }, chains_.member().credentials()) {
+  use_licence(std::move(licence));
+  chains_.set_home(self().hospital());
+}
+
+void DoctorSession::use_licence(SignedLicence licence) {
+  const MemberSecrets& member = chains_.member();
+  selves_.push_back({chains_.genesis().network(), chains_.genesis().authority.parameters.signing, member.keys, *member.sealing,
+                     licences_.emplace_back(std::move(licence))});
+  self_ = &selves_.back();
 }
 
 Result<std::unique_ptr<DoctorSession>> DoctorSession::open(const std::filesystem::path& folder, const SecretBytes& passphrase,
@@ -87,10 +93,13 @@ Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
 
 Result<void> DoctorSession::post() {
   std::string trouble;
+  std::set<Identity> silent;  // a relay that did not answer is not waited for again
   for (auto& [number, letter] : roles::doctor_letters(step())) {
-    const auto done = hospitals_.ask<roles::Done>(letter.relay, roles::Deposit{std::move(letter.envelope)});
-    if (!done) {
-      trouble += (trouble.empty() ? "" : "; ") + say(done.error());
+    if (silent.contains(letter.relay)) continue;
+    const auto done = hospitals_.exchange(letter.relay, roles::Deposit{std::move(letter.envelope)});
+    if (!done) silent.insert(letter.relay);
+    if (!done || !std::holds_alternative<roles::Done>(*done)) {
+      trouble += (trouble.empty() ? "" : "; ") + say(done ? RecordsClient::unexpected(letter.relay, *done).value() : done.error());
       continue;
     }
     roles::WriteSet sent = step();
@@ -102,7 +111,7 @@ Result<void> DoctorSession::post() {
 }
 
 bool DoctorSession::read(roles::WriteSet& change, const roles::NumberedEnvelope& envelope) {
-  const auto received = roles::receive_letter(change, self_, envelope.envelope, now(), random_);
+  const auto received = roles::receive_letter(change, self(), envelope.envelope, now(), random_);
   if (!received) tell(say(Phrase::letter_refused, {in_words(language(), received.error())}));
   return received.has_value();
 }
@@ -111,7 +120,7 @@ Result<std::size_t> DoctorSession::collect() {
   std::size_t letters = 0;
   std::uint64_t after = 0;
   for (std::size_t page = 0; page < roles::Mailbox::most_pages; ++page) {
-    TRY(const roles::MailList mail, hospitals_.ask<roles::MailList>(self_.hospital(), roles::Collect{after}));
+    TRY(const roles::MailList mail, hospitals_.ask<roles::MailList>(self().hospital(), roles::Collect{after}));
     const bool is_last = mail.is_all || mail.envelopes.items.empty();
     roles::WriteSet change = step();
     for (const roles::NumberedEnvelope& envelope : mail.envelopes.items) {
@@ -121,7 +130,7 @@ Result<std::size_t> DoctorSession::collect() {
     if (is_last) change.put(roles::doctor_mail_read, Byte{0}, now());
     TRY_VOID(write(change));
     // The hospital forgets letters once they are on disk here.
-    if (!mail.envelopes.items.empty()) TRY_VOID(hospitals_.ask<roles::Done>(self_.hospital(), roles::Discard{after}));
+    if (!mail.envelopes.items.empty()) TRY_VOID(hospitals_.ask<roles::Done>(self().hospital(), roles::Discard{after}));
     if (is_last) break;
   }
   return letters;

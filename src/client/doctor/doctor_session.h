@@ -3,8 +3,11 @@
 //   what chain_reader.h says
 //   DIR/licence      the hospital's word that the doctor works for it
 //   DIR/rocksdb/     what the agent keeps, sealed
-//   DIR/received/    records that his pages fetched
+//   DIR/received/    encrypted copies of records, for pages and FHIR
 #pragma once
+
+#include <atomic>
+#include <deque>
 
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
@@ -28,7 +31,11 @@ class DoctorSession final : public Session {
   [[nodiscard]] ChainReader& chains() { return chains_; }
   [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
-  [[nodiscard]] const roles::DoctorSelf& self() const { return self_; }
+  [[nodiscard]] const roles::DoctorSelf& self() const { return *self_; }
+  // Works under this licence from now on. What self() has returned stays valid, since another thread may be using it.
+  void use_licence(SignedLicence licence);
+  // Returns the key of the copies in DIR/received.
+  [[nodiscard]] const SecretKey& copies_key() const { return copies_key_; }
   [[nodiscard]] Rng& random() { return random_; }
   [[nodiscard]] Time now() const { return wall_clock(); }
 
@@ -63,6 +70,8 @@ class DoctorSession final : public Session {
   [[nodiscard]] Result<std::size_t> collect();
 
   Time statuses_asked;  // when a round of sync last looked for statuses that are out of date
+  Time rights_asked;  // the same for rights that have ended, and for renewals
+  std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights
 
  private:
   DoctorSession(std::filesystem::path folder, const SecretBytes& passphrase, Language language, ChainReader chains, SignedLicence licence);
@@ -73,11 +82,13 @@ class DoctorSession final : public Session {
   SecretBytes passphrase_;
   ChainReader chains_;
   MedReader med_{folder_, chains_};
-  SignedLicence licence_;
+  SecretKey copies_key_;
   RecordsClient hospitals_;
   std::map<Identity, MemberAccount> accounts_;  // that were used since the session began
   SystemRandom random_;
-  roles::DoctorSelf self_;
+  std::deque<SignedLicence> licences_;
+  std::deque<roles::DoctorSelf> selves_;  // one for each licence
+  std::atomic<const roles::DoctorSelf*> self_ = nullptr;  // the newest
   std::unique_ptr<TableFolder> tables_;
 };
 

@@ -6,11 +6,14 @@
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/doctor_renewals.h"
+#include "client/doctor/ended_rights.h"
 #include "client/doctor/record_statuses.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_rights.h"
 
 namespace caduceus {
 namespace {
@@ -29,6 +32,14 @@ std::size_t count(const roles::WriteSet& view, const roles::Table<K, V>& table, 
   return number;
 }
 
+// A page asks again when a round has another report than the one before.
+std::size_t count_ended(const roles::WriteSet& view) {
+  const auto any = [](Byte /*value*/) { return true; };
+  const auto is_revoked = [](const roles::GrantHistory& one) { return one.end == roles::GrantEnd::revoked; };
+  return count(view, roles::known_erasures, any) + count(view, roles::known_dismissal, any) +
+         count(view, roles::doctor_grant_histories, is_revoked);
+}
+
 void add_counts(const DoctorSession& session, const roles::WriteSet& view, const DoctorStanding& standing, Report& report) {
   const auto waits = [](const roles::AskedQuestion& asked) { return asked.state == roles::AnswerState::waits; };
   const auto any = [](const auto& /*value*/) { return true; };
@@ -43,6 +54,7 @@ void add_counts(const DoctorSession& session, const roles::WriteSet& view, const
 // Adds whether SUP has his hospital's word that he works there no more. What is not known is null.
 void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorStanding& standing, Report& report) {
   json is_revoked, height;
+  standing.is_revoked = session.step().get(roles::known_dismissal, Byte{0}).has_value();
   if (!input.is_offline) {
     const auto found = session.chains().sup().revocation(standing.licence.hospital, standing.licence.doctor);
     if (found) {
@@ -59,6 +71,7 @@ void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorSta
 
 Result<Report> status(DoctorSession& session, const OfflineInput& input) {
   Report report;
+  if (!input.is_offline) static_cast<void>(take_renewals(session));  // `sync` reports what goes wrong with that
   input.deliver_first(session, report);
   const roles::WriteSet view = session.step();
   DoctorStanding standing;
@@ -79,18 +92,31 @@ Result<Report> status(DoctorSession& session, const OfflineInput& input) {
   return report;
 }
 
-// Letters bring news of corrections at once. Asking makes up for those that were lost, or expired while the agent was off.
-std::vector<std::string> refresh_old_statuses(DoctorSession& session) {
-  constexpr std::uint64_t pause = 600'000, a_day = 86'400'000;  // ms
+// Asks for what no letter brings, and makes up for letters about corrections that were lost, or expired while the agent
+// was off.
+std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_there) {
+  constexpr std::uint64_t short_pause = 10'000, long_pause = 600'000, a_day = 86'400'000;  // ms
   const Time now = session.now();
-  if (distance(session.statuses_asked, now) < pause) return {};
-  session.statuses_asked = now;
-  const TokenTerms everybody;
-  return refresh_statuses(session, readable_records(session.step(), {session.self().hospital(), written_folder(session), everybody, now}),
-                          Time(now.value() - a_day));
+  if (distance(session.rights_asked, now) < short_pause) return {};
+  std::vector<std::string> troubles;
+  if (distance(session.statuses_asked, now) < long_pause) {
+    check_rights(session, std::nullopt, troubles);
+  } else {
+    session.statuses_asked = now;
+    const TokenTerms everybody;
+    troubles = refresh_statuses(session, readable_records(session.step(), ReaderTerms::of(session, everybody)), Time(now.value() - a_day));
+    check_all_copies(session, troubles);
+  }
+  if (const auto renewed = is_hospital_there ? take_renewals(session) : Result<void>(); !renewed)
+    troubles.push_back(session.say(renewed.error()));
+  session.rights_asked = session.now();
+  return troubles;
 }
 
-Result<Report> sync(DoctorSession& session, const NoInput& /*input*/) { return sync_round(session); }
+Result<Report> sync(DoctorSession& session, const NoInput& /*input*/) {
+  session.rights_asked = {};
+  return sync_round(session);
+}
 
 }  // namespace
 
@@ -115,15 +141,19 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 }
 
 Result<Report> sync_round(DoctorSession& session) {
-  TRY(const std::size_t letters, session.collect());
+  // Rights end at other hospitals even while the one that keeps the mail is down.
+  Result<std::size_t> collected = session.collect();
+  const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
+  TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
-  const std::vector<std::string> troubles = refresh_old_statuses(session);
   const roles::WriteSet view = session.step();
   Report report{{"letters", session.say(Phrase::letters), letters},
                 {"grants", session.say(Phrase::grants_in_force), roles::grants_in_force(view, session.now())},
                 {"deliveries", "", roles::pending_deliveries(view).size()},
-                {"unsent", "", roles::doctor_letters(view).size()}};
+                {"unsent", "", roles::doctor_letters(view).size()},
+                {"ended", "", count_ended(view)},
+                {"expires", "", session.self().licence.licence.expires}};
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {
     if (!one) report.missing += (report.missing.empty() ? "" : "; ") + session.say(one.error());

@@ -8,18 +8,23 @@
 #include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
-#include "host/store/large_file.h"
 
 namespace caduceus {
 namespace {
+
+struct Destination {
+  std::filesystem::path folder;
+  const SecretKey* key = nullptr;  // null: the files are plain
+};
 
 // A record that was opened, and is not believed yet.
 struct Arrived {
   RecordHead head;
   Bytes32 record{};  // hEMR of what was opened
   std::string ending;
-  PartFile file;
+  CopyWriter file;
 };
 // Why a record did not arrive: refused here, or what the network or the disk did.
 struct Trouble {
@@ -39,7 +44,7 @@ struct Talk {
   std::vector<Opened> records;
 };
 
-Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, PartFile file) {
+Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
   const auto body = open_body(key, sealed);
   if (!body) return trouble(body.error());
   const ByteView emr = body->emr.expose();
@@ -49,7 +54,7 @@ Opened open_whole(const SecretKey& key, const std::string& title, ByteView seale
 
 // Opens the i-th record of a streamed answer.
 Opened open_parts(RecordsClient& hospital, const RecordsRequest& request, const roles::StreamedAnswer& answer, std::uint32_t i,
-                  const SecretKey& key, PartFile file) {
+                  const SecretKey& key, CopyWriter file) {
   const std::uint64_t size = answer.sizes.items.at(i);
   BodyOpener opener(key, size);
   std::string ending;
@@ -75,19 +80,20 @@ Opened open_parts(RecordsClient& hospital, const RecordsRequest& request, const 
 }
 
 Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const RecordsAnswer& answer, std::size_t i, const SecretKey& key,
-                const std::filesystem::path& out) {
+                const Destination& out) {
   const auto* const whole = std::get_if<Answer>(&answer.answer);
   const auto* const streamed = std::get_if<roles::StreamedAnswer>(&answer.answer);
   const WantedRecord& wanted = request.wanted[i];
   if (whole != nullptr ? whole->bodies.items[i].value.empty() : streamed->sizes.items[i] == 0) return trouble(Reject::record_erased);
-  PartFile file(out / (request.hospital.name.value + "-" + to_text(wanted.place)));
+  const bool is_shown = whole != nullptr || streamed->sizes.items[i] <= longest_copy_shown;
+  CopyWriter file(out.folder / (request.hospital.name.value + "-" + to_text(wanted.place)), is_shown ? out.key : nullptr);
   Opened arrived = whole != nullptr ? open_whole(key, wanted.title, whole->bodies.items[i].value, std::move(file))
                                     : open_parts(hospital, request, *streamed, static_cast<std::uint32_t>(i), key, std::move(file));
   if (arrived && wanted.htxm && *wanted.htxm != arrived->head.htxm) return trouble(Reject::record_hash);
   return arrived;
 }
 
-Talk talk_to(RecordsClient& hospital, const RecordsRequest& request, const std::filesystem::path& out) {
+Talk talk_to(RecordsClient& hospital, const RecordsRequest& request, const Destination& out) {
   Talk talk;
   auto response = ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
   if (!response) {
@@ -133,6 +139,11 @@ class Receiver {
       for (const WantedRecord& one : request.wanted) received.missing.push_back({request.hospital, one.place, one.title, why, reason});
       return received;
     }
+    // No hospital answers a doctor who is dismissed, so this one was reinstated.
+    roles::WriteSet step = session_.step();
+    roles::note_dismissal(step, false);
+    if (const auto noted = step.writes().empty() ? Result<void>() : session_.write(step); !noted)
+      session_.tell(session_.say(noted.error()));
     const auto found = look_up(talk.records, request.hospital);
     for (std::size_t i = 0; i < talk.records.size(); ++i) {
       auto record = settle(request, request.wanted[i], std::move(talk.records[i]), found[i]);
@@ -285,13 +296,14 @@ Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, cons
 Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                    const std::filesystem::path& out) {
   TRY_VOID(make_folder(out));
+  const Destination to{out, is_for_copies(session, out) ? &session.copies_key() : nullptr};
   std::map<Identity, std::vector<std::size_t>> by_hospital;
   for (std::size_t i = 0; i < requests.size(); ++i) by_hospital[requests[i].hospital].push_back(i);
   Receiver receiver(session);
   std::vector<ReceivedRecords> received(requests.size());
   if (by_hospital.size() <= 1) {  // over the connection that is there
     for (std::size_t i = 0; i < requests.size(); ++i)
-      received[i] = receiver.receive(requests[i], talk_to(session.hospitals(), requests[i], out));
+      received[i] = receiver.receive(requests[i], talk_to(session.hospitals(), requests[i], to));
     TRY_VOID(sync_folder(out));
     return received;
   }
@@ -299,8 +311,8 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
   std::vector<std::jthread> threads;
   for (const auto& [hospital, own] : by_hospital) {
     auto client = std::make_unique<RecordsClient>(session.chains().network(), session.chains().member().credentials());
-    threads.emplace_back([&requests, &out, &done, &own = own, client = std::move(client)] {
-      for (const std::size_t i : own) done.add(i, talk_to(*client, requests[i], out));
+    threads.emplace_back([&requests, &to, &done, &own = own, client = std::move(client)] {
+      for (const std::size_t i : own) done.add(i, talk_to(*client, requests[i], to));
     });
   }
   for (std::size_t left = requests.size(); left > 0; --left) {

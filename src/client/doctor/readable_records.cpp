@@ -1,7 +1,6 @@
 #include "client/doctor/readable_records.h"
 
 #include <algorithm>
-#include <fstream>
 #include <map>
 #include <set>
 
@@ -11,6 +10,7 @@
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
 #include "host/fhir/file.h"
 #include "host/store/durable_file.h"
@@ -45,6 +45,9 @@ class Shelf {
 
   void add_granted() {
     std::vector<roles::ReceivedGrant> grants = roles::received_grants(view_);
+    for (const roles::ReceivedGrant& one : grants) {
+      if (!is_in_force(one.content.grant.policy)) ended_.push_back(one.content.grant.policy);
+    }
     std::erase_if(grants, [&](const roles::ReceivedGrant& one) { return !is_in_force(one.content.grant.policy); });
     if (grants.empty()) return;
     const Time first = std::ranges::min(grants, {}, &roles::ReceivedGrant::received).received;
@@ -60,6 +63,9 @@ class Shelf {
     std::map<Key, std::string> titles = titles_in_cases();
     for (const auto& [when, access] : roles::accesses_since(view_, first)) {
       if (access.kind != roles::AccessKind::emergency || !terms_.token.is_for(access.patient)) continue;
+      for (const auto& [key, title] : titles) {
+        if (std::get<0>(key) == access.patient && std::get<1>(key) == access.hospital) in_use_.emplace(key, title);
+      }
       for (const roles::FetchedFile& file : access.files.items) {
         ReadableRecord& record = at({access.patient, access.hospital, file.place}, when);
         if (record.title.empty()) record.title = titles[{access.patient, access.hospital, file.place}];
@@ -70,8 +76,26 @@ class Shelf {
     }
   }
 
+  // A fetch leaves out what is here already. So a copy outlasts its grant while a right that has been used covers it.
+  void add_copies_of_ended_grants() {
+    for (const Policy& policy : ended_) {
+      const roles::GrantHistory history = view_.get(roles::doctor_grant_histories, policy.id).value_or(roles::GrantHistory{});
+      for (const roles::FetchedFile& file : history.files.items) {
+        const auto covered = in_use_.find({policy.patient, policy.hospital, file.place});
+        if (std::error_code ignored; covered == in_use_.end() || !std::filesystem::exists(file.file.value, ignored)) continue;
+        ReadableRecord& record = at(covered->first, policy.not_before);
+        if (record.title.empty()) record.title = covered->second;
+        if (record.files.empty()) take_file(record, file);
+      }
+    }
+  }
+
   std::vector<ReadableRecord> finish() && {
-    for (ReadableRecord& record : all_) take_status(record);
+    std::erase_if(all_, [&](const ReadableRecord& one) { return erased_.contains(one.id) || (one.htxm && is_erased(one, *one.htxm)); });
+    for (ReadableRecord& record : all_) {
+      take_status(record);
+      record.key = terms_.key;
+    }
     std::ranges::stable_sort(all_, {}, [](const ReadableRecord& one) { return std::pair(one.since, one.id); });
     return std::move(all_);
   }
@@ -108,7 +132,7 @@ class Shelf {
       record.since = one.record.written;
       record.htxm = one.htxm;
       record.is_own = true;
-      if (const auto copy = copies_.find(record.id); copy != copies_.end()) record.file = copy->second;
+      if (const auto copy = copies_.find(record.id); copy != copies_.end()) record.file = record.files.emplace_back(copy->second);
       record.written = one.record.written;
       record.is_withdrawal = one.record.withdraws;
       record.status = clinical::RecordStatus::current;
@@ -130,6 +154,7 @@ class Shelf {
       const RecordPlace& place = policy.records.items[i];
       ReadableRecord& record = at({policy.patient, policy.hospital, place}, grant.received);
       record.is_granted = true;
+      if (!history.files.items.empty()) in_use_.emplace(Key{policy.patient, policy.hospital, place}, record.title);
       if (record.title.empty()) record.title = grant.content.titles.items.at(i).value;
       const auto file = std::ranges::find(history.files.items, place, &roles::FetchedFile::place);
       const bool came = file != history.files.items.end();
@@ -154,7 +179,13 @@ class Shelf {
     record.is_withdrawal = stated.state == roles::RecordState::withdrawal;
   }
 
-  static void take_file(ReadableRecord& record, const roles::FetchedFile& file) {
+  [[nodiscard]] bool is_erased(const ReadableRecord& record, const TransactionHash& htxm) const {
+    return view_.get(roles::known_erasures, {record.hospital, htxm}).has_value();
+  }
+
+  void take_file(ReadableRecord& record, const roles::FetchedFile& file) {
+    if (is_erased(record, file.htxm)) erased_.insert(record.id);
+    record.files.emplace_back(file.file.value);
     std::error_code ignored;
     if (!record.file.empty() || !std::filesystem::exists(file.file.value, ignored)) return;
     record.file = file.file.value;
@@ -177,6 +208,9 @@ class Shelf {
   std::map<std::string, std::filesystem::path> copies_;
   std::vector<ReadableRecord> all_;
   std::map<Key, std::size_t> places_;
+  std::set<std::string> erased_;  // ids
+  std::vector<Policy> ended_;
+  std::map<Key, std::string> in_use_;  // the titles of the records that a used right covers
 };
 
 }  // namespace
@@ -186,18 +220,18 @@ std::map<std::string, std::filesystem::path> written_copies(const std::filesyste
   std::error_code error;
   for (auto file = std::filesystem::directory_iterator(folder, error); !error && file != std::filesystem::directory_iterator();
        file.increment(error)) {
-    all.emplace(file->path().stem().string(), file->path());
+    if (file->path().extension() != ".part") all.emplace(file->path().stem().string(), file->path());
   }
   return all;
 }
 
-Result<void> keep_copy(const std::filesystem::path& folder, const std::string& htxm, const std::filesystem::path& file) {
+Result<void> keep_copy(const DoctorSession& session, const std::string& htxm, const std::filesystem::path& file) {
+  const std::filesystem::path folder = written_folder(session);
   TRY_VOID(make_folder(folder));
   const std::filesystem::path to = folder / (htxm + file.extension().string());
   std::error_code error;
   if (std::filesystem::exists(to, error)) return {};
-  TRY_VOID(copy_durably(file, to));
-  return sync_folder(folder);
+  return encrypt_copy(file, to, session.copies_key());
 }
 
 std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,
@@ -208,37 +242,56 @@ std::string record_id(const std::vector<ReadableRecord>& readable, const Identit
 }
 
 std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms) {
+  if (!roles::check_may_read(view, terms.licensed_until, terms.now)) return {};
   Shelf shelf(view, terms);
   shelf.add_written();
   shelf.add_granted();
   shelf.add_emergencies();
+  shelf.add_copies_of_ended_grants();
   return std::move(shelf).finish();
 }
 
 std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient) {
   TokenTerms only;
   only.patients.items = {patient};
-  return readable_records(session.step(), {session.self().hospital(), written_folder(session), only, session.now()});
+  return readable_records(session.step(), ReaderTerms::of(session, only));
+}
+
+ReaderTerms ReaderTerms::of(const DoctorSession& session, const TokenTerms& token) {
+  const Licence& licence = session.self().licence.licence;
+  return {licence.hospital, written_folder(session), token, session.now(), licence.expires, &session.copies_key()};
+}
+
+std::set<std::filesystem::path> files_of(const std::vector<ReadableRecord>& records) {
+  std::set<std::filesystem::path> all;
+  std::error_code gone;
+  for (const ReadableRecord& record : records) {
+    for (const std::filesystem::path& file : record.files) all.insert(std::filesystem::canonical(file, gone));
+  }
+  all.erase(std::filesystem::path());
+  return all;
+}
+
+Result<void> check_may_read(const DoctorSession& session) {
+  const auto may = roles::check_may_read(session.step(), session.self().licence.licence.expires, session.now());
+  return may ? Result<void>() : session.refused(session.say(Phrase::nothing_is_shown), may.error());
 }
 
 std::string ReadableRecord::name() const { return hospital.name.value + (place ? ":" + to_text(*place) : ""); }
 
 std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
 
-std::string media_type_of_record(const std::filesystem::path& file) {
-  std::string beginning(4096, '\0');
-  std::ifstream in(file, std::ios::binary);
-  in.read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
-  beginning.resize(static_cast<std::size_t>(in.gcount()));
+std::string media_type_of_record(const std::filesystem::path& file, const SecretKey* key) {
+  const auto first = CopyReader(file, key).next();
+  const std::string_view beginning = first ? as_text(first->expose()).substr(0, 4096) : "";
   const std::string type = fhir::media_type_of(as_bytes(beginning), file);
   return type == "application/json" && beginning.starts_with(R"({"resourceType":"Bundle")") ? "application/fhir+json" : type;
 }
 
 Checked<SecretBytes> read_unchanged(const ReadableRecord& record) {
-  constexpr std::size_t longest_record = 256U << 20U;  // bytes: it is in memory
   if (record.file.empty()) return reject(Reject::record_unknown);
-  auto bytes = read_whole(record.file, longest_record);
-  if (!bytes) return reject(Reject::too_long);
+  auto bytes = record.reader().whole(longest_copy_shown);
+  if (!bytes) return reject(bytes.error());
   if (record.fetched && !is_as_fetched(*record.fetched, bytes->expose())) return reject(Reject::record_hash);
   return *std::move(bytes);
 }

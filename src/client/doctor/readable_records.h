@@ -1,4 +1,5 @@
-// Finds the records that a doctor may read now, each with its status and its file.
+// Finds the records that a doctor may read now, each with its status and its file. Commands, pages and FHIR show
+// these and no others.
 #pragma once
 
 #include <filesystem>
@@ -7,6 +8,7 @@
 
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/record_copies.h"
 #include "core/roles/doctor/doctor_grants.h"
 
 namespace caduceus {
@@ -17,10 +19,11 @@ namespace caduceus {
 // Returns the files by their htxM, in hexadecimal.
 [[nodiscard]] std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder);
 // Keeps a copy of a record, unless there is one.
-[[nodiscard]] Result<void> keep_copy(const std::filesystem::path& folder, const std::string& htxm, const std::filesystem::path& file);
+[[nodiscard]] Result<void> keep_copy(const DoctorSession& session, const std::string& htxm, const std::filesystem::path& file);
 
 // What a doctor may read now, record by record: what patients grant him, what an emergency of the last day brought, and
-// what he wrote himself. A grant that ended or was taken back gives nothing, although its files may still lie here.
+// what he wrote himself. A grant that ended or was taken back gives nothing, nor does an erased record, and a
+// doctor who is dismissed or has no licence reads nothing.
 struct ReadableRecord {
   std::string id;  // of its DocumentReference, Binary, Bundle and Provenance
   Identity patient;
@@ -30,6 +33,8 @@ struct ReadableRecord {
   Time since;  // when the agent got to know of it
   std::optional<TransactionHash> htxm;  // unknown before it was fetched
   std::filesystem::path file;  // has its bytes; empty: they are not here
+  std::vector<std::filesystem::path> files;  // that one, and those that other rights have brought
+  const SecretKey* key = nullptr;  // of the files that are encrypted
   std::optional<roles::FetchedFile> fetched;  // as the hospital gave it
   std::optional<roles::GrantId> fetch_by;  // the grant by which its hospital can be asked for the bytes
   bool is_own = false;  // he wrote it
@@ -45,6 +50,7 @@ struct ReadableRecord {
 
   // Returns "h1:1.2", or the hospital alone for a record that has no place yet.
   [[nodiscard]] std::string name() const;
+  [[nodiscard]] CopyReader reader() const { return {file, key}; }
 };
 
 // Whose agent it is, and for whom it reads.
@@ -53,6 +59,10 @@ struct ReaderTerms {
   std::filesystem::path written;  // the folder of written_copies()
   const TokenTerms& token;
   Time now;
+  Time licensed_until{UINT64_MAX};
+  const SecretKey* key = nullptr;  // of the agent's copies
+
+  [[nodiscard]] static ReaderTerms of(const DoctorSession& session, const TokenTerms& token);
 };
 
 // Returns the id under which a record is served, whether it may be read or not.
@@ -64,9 +74,13 @@ struct ReaderTerms {
 
 // Returns those of one patient.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient);
+// Returns all their files, by paths without links.
+[[nodiscard]] std::set<std::filesystem::path> files_of(const std::vector<ReadableRecord>& records);
+// Says why no record is readable, so that nobody takes that for an empty chart. Errors: as roles::check_may_read().
+[[nodiscard]] Result<void> check_may_read(const DoctorSession& session);
 
 // Tells what a file is, by its first bytes.
-[[nodiscard]] std::string media_type_of_record(const std::filesystem::path& file);
+[[nodiscard]] std::string media_type_of_record(const std::filesystem::path& file, const SecretKey* key);
 
 // Returns a record's bytes. Errors: there is no file, it is too long, or somebody has changed it since it was fetched.
 [[nodiscard]] Checked<SecretBytes> read_unchanged(const ReadableRecord& record);

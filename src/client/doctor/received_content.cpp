@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <utility>
 
+#include "client/doctor/readable_records.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/file.h"
 
@@ -104,7 +104,6 @@ std::string own_ending(std::string_view title) {
   return std::ranges::find(runs, ending) == runs.end() ? ending : std::string();
 }
 
-constexpr std::uint64_t longest_for_page = 256U << 20U;  // bytes: a page's server and browser hold all of them at once
 constexpr std::size_t telling_bytes = 4096;  // bytes that tell the media type
 
 // Both are without links.
@@ -125,6 +124,12 @@ std::string ending_of(ByteView beginning, std::string_view title) {
   return type == "text/plain" ? ".txt" : type == "application/zip" ? ".zip" : ".bin";
 }
 
+bool is_for_copies(const DoctorSession& session, const std::filesystem::path& out) {
+  std::error_code error;
+  const std::filesystem::path received = std::filesystem::canonical(session.folder() / received_folder, error);
+  return !error && std::filesystem::canonical(out, error).parent_path() == received;
+}
+
 std::optional<std::filesystem::path> find_received(const std::filesystem::path& folder, const std::string& path) {
   std::error_code error;
   const std::filesystem::path received = std::filesystem::canonical(folder / received_folder, error);
@@ -141,14 +146,19 @@ Result<RecordContent> received_content(DoctorSession& session, const std::string
   const auto file = find_received(session.folder(), path);
   if (!file) return session.fail(Phrase::not_received_here, {one_line(path)});
   const std::string name = file->filename().string();
-  std::error_code error;
-  const std::uint64_t size = std::filesystem::file_size(*file, error);
-  if (error) return session.fail(Phrase::unreadable, {name, session.say(Failure(error.message()))});
-  if (size > longest_for_page) return session.fail(Phrase::too_long_for_page, {name, file->parent_path().string()});
-  RecordContent content{{}, name, Bytes(static_cast<std::size_t>(size))};
-  std::ifstream in(*file, std::ios::binary);
-  in.read(reinterpret_cast<char*>(content.bytes.data()), static_cast<std::streamsize>(size));
-  if (!in) return session.fail(Phrase::file_changed, {name});
+  if (is_for_copies(session, file->parent_path())) {
+    TRY_VOID(check_may_read(session));
+    const TokenTerms everybody;
+    std::vector<ReadableRecord> readable = readable_records(session.step(), ReaderTerms::of(session, everybody));
+    std::erase_if(readable, [&](const ReadableRecord& one) {
+      return std::ranges::count(one.files, file->filename(), &std::filesystem::path::filename) == 0;
+    });
+    if (!files_of(readable).contains(*file)) return session.fail(Phrase::right_has_ended, {name});
+  }
+  const auto bytes = CopyReader(*file, &session.copies_key()).whole(longest_copy_shown);
+  if (!bytes && bytes.error() == Reject::too_long) return session.fail(Phrase::too_long_for_page, {name, file->parent_path().string()});
+  if (!bytes) return session.fail(Phrase::file_changed, {name});
+  RecordContent content{{}, name, Bytes(bytes->expose().begin(), bytes->expose().end())};
   content.media_type = fhir::media_type_of(ByteView(content.bytes).first(std::min(telling_bytes, content.bytes.size())), *file);
   return content;
 }

@@ -37,6 +37,7 @@ std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vec
     const auto asked = silent.contains(whose.first) ? Result<void>() : ask_statuses(session, whose.first, whose.second, hashes);
     if (asked) continue;
     silent.insert(whose.first);
+    session.silent_since[whose.first] = session.now();
     troubles.push_back(session.say(Phrase::statuses_not_asked, {whose.first.name.value, session.say(asked.error())}));
   }
   return troubles;

@@ -83,10 +83,10 @@ Result<std::vector<roles::RecordList::Record>> all_records(Desk& desk) {
   return all;
 }
 
-Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after) {
+Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after, std::optional<roles::LogChain> chain) {
   std::vector<roles::LogEntry> entries;
   for (bool is_all = false; !is_all;) {
-    TRY(roles::LogList list, desk.ask<roles::LogList>(roles::AskLog{after + entries.size()}));
+    TRY(roles::LogList list, desk.ask<roles::LogList>(roles::AskLog{after + entries.size(), {chain}}));
     if (list.entries.items.empty() && !list.is_all) return desk.fail(Phrase::desk_odd_list);
     std::ranges::move(list.entries.items, std::back_inserter(entries));
     is_all = list.is_all;

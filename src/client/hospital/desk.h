@@ -66,7 +66,7 @@ template <std::size_t Min, std::size_t Max>
 // Reads the list of all records, by patient and place.
 [[nodiscard]] Result<std::vector<roles::RecordList::Record>> all_records(Desk& desk);
 // Reads the entries of the access log after the one of this number.
-[[nodiscard]] Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after);
+[[nodiscard]] Result<std::vector<roles::LogEntry>> whole_log(Desk& desk, std::uint64_t after, std::optional<roles::LogChain> chain = {});
 
 // What a clerk or operator can do at a hospital's desk, in one table (client/operation/operation.h). Each topic has a
 // file of its own, which adds its operations.

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/lost_periods.h"
 #include "client/hospital/record_search.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
@@ -121,15 +122,18 @@ class Audit {
 struct LogInput {
   std::uint64_t after = 0;
   std::optional<std::uint64_t> newest;
+  bool to_patients = false;
 
   void declare(const Command& command) {
     command.add_option("--after", after, "entries after this number");
     command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
+    command.add_flag("--to-patients", to_patients, "list the records that were sent to their own patients instead");
   }
 };
 
 std::vector<std::string> places_of(const roles::LogEntry& entry) {
   if (const auto* const handed = std::get_if<roles::HandedOver>(&entry.request)) return {place_name(handed->place)};
+  if (const auto* const sent = std::get_if<roles::SentToPatient>(&entry.request)) return {place_name(sent->place)};
   const auto* const consented = std::get_if<GrantRequest>(&entry.request);
   const auto& places = consented != nullptr ? consented->records.items : std::get<EmergencyRequest>(entry.request).scope.records.items;
   std::vector<std::string> records;
@@ -143,6 +147,7 @@ std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
   std::string records;
   for (const std::string& place : places_of(entry)) records += (records.empty() ? "" : ", ") + place;
   const auto asked = roles::request_of(entry.request);
+  if (std::holds_alternative<roles::SentToPatient>(entry.request)) return desk.say(Phrase::desk_sent_to_patient, {patient, records});
   if (!asked) return desk.say(Phrase::desk_handed_over, {patient, records});
   const std::string doctor = plain_name(roles::doctor_of(*asked));
   if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
@@ -167,6 +172,9 @@ nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence
   } else if (const auto* handed = std::get_if<roles::HandedOver>(&entry.request)) {
     json["kind"] = "handed_over";
     json["htxm"] = to_hex(handed->htxm);
+  } else if (const auto* sent = std::get_if<roles::SentToPatient>(&entry.request)) {
+    json["kind"] = "sent_to_patient";
+    json["htxm"] = to_hex(sent->htxm);
   } else {
     const auto& emergency = std::get<EmergencyRequest>(entry.request);
     json["kind"] = emergency.kind == EmergencyKind::open ? "opened" : "read";
@@ -178,8 +186,16 @@ nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence
 Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto entries, whole_log(desk, 0));
   TRY(const Audited audited, audit_log(desk, entries));
+  TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));
+  nlohmann::json lost = nlohmann::json::array();
+  std::string when;
+  for (const LostPeriod& one : periods) {
+    lost.push_back({{"from", one.from.value()}, {"until", one.until.value()}});
+    when += (when.empty() ? "" : "; ") + to_text(one.from) + " – " + to_text(one.until);
+  }
   return Report{{"ok", "", true},
-                {"", "", desk.say(Phrase::log_is_well)},
+                {"lost", "", std::move(lost)},
+                {"", "", periods.empty() ? desk.say(Phrase::log_is_well) : desk.say(Phrase::log_has_gaps, {when})},
                 {"entries", desk.say(Phrase::entries_of_log), entries.size()},
                 {"consented", desk.say(Phrase::given_with_consent), audited.consented},
                 {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies},
@@ -188,12 +204,14 @@ Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
 
 Result<Report> log(Desk& desk, const LogInput& input) {
   std::uint64_t after = input.after;
-  if (input.newest) {
+  if (input.newest && !input.to_patients) {
     TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
     after = std::max(after, node.log.number - std::min(node.log.number, *input.newest));
   }
-  TRY(auto entries, whole_log(desk, after));
+  TRY(auto entries, input.to_patients ? whole_log(desk, after, roles::LogChain::to_patients) : whole_log(desk, after));
+  if (input.to_patients && after == 0) TRY_VOID(check_chains(entries, desk.language()));
   if (input.newest) std::ranges::reverse(entries);
+  if (input.newest && entries.size() > *input.newest) entries.resize(*input.newest);
   nlohmann::json all = nlohmann::json::array();
   std::vector<std::vector<std::string>> rows;
   for (const roles::LogEntry& entry : entries) {

@@ -5,6 +5,7 @@
 #include "client/consortium/member.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/kept_licences.h"
+#include "client/hospital/lost_periods.h"
 #include "client/hospital/record_search.h"
 #include "core/chain/revocation.h"
 #include "host/runtime/system.h"
@@ -37,6 +38,15 @@ struct DoctorInput {
 
   void declare(const Command& command) {
     command.add_option("--doctor", doctor, "the doctor's name, as hospital doctors lists it").required();
+  }
+};
+
+struct RenewInput : DoctorInput {
+  std::uint64_t days = 365;
+
+  void declare(const Command& command) {
+    DoctorInput::declare(command);
+    command.add_option("--days", days, "for how long the new licence is valid, from today").range(1, 3660).shows_default();
   }
 };
 
@@ -80,6 +90,21 @@ Result<std::vector<std::optional<RevocationEntry>>> see_list(Desk& desk, SupClie
   return entries;
 }
 
+// A revocation has to show a licence. If a restore has lost all of a doctor's, one that has just ended takes their place.
+Result<void> replace_lost_licence(Desk& desk, const std::string& name) {
+  const Identity doctor{Role::doctor, {name}, 1};
+  if (!decode<Identity>(encode(doctor)) || kept_licences(desk.folder().licences(), desk.self()).doctors.contains(doctor)) return {};
+  TRY(const auto account, desk.sup().account(doctor));
+  if (!account.value || account.value->hospital != desk.self()) return {};
+  const Time now = wall_clock();
+  SystemRandom random;
+  const auto issued = issue_licence(desk.genesis().authority.parameters.signing, desk.member().keys.signing,
+                                    {desk.self(), doctor, 0, Time(now.value() - 1), now}, random);
+  if (!issued) return desk.refused(Phrase::no_licence_given, issued.error());
+  TRY_VOID(keep_licence(desk.folder().licences(), *issued));
+  return {};
+}
+
 Result<Report> change_list(Desk& desk, const LicenceInput& input, RevocationAction action) {
   std::optional<SignedLicence> given;
   if (!input.licence.empty()) {
@@ -88,13 +113,17 @@ Result<Report> change_list(Desk& desk, const LicenceInput& input, RevocationActi
   if (given && given->licence.hospital != desk.self()) {
     return desk.fail(Phrase::only_its_hospital, {to_string(given->licence.hospital)});
   }
+  TRY(const std::vector<LostPeriod> lost, lost_periods(desk.folder().path()));
+  if (!lost.empty()) TRY_VOID(replace_lost_licence(desk, input.doctor));
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   TRY(const SignedLicence last, licence_to_revoke(kept, input.doctor, given, desk.language()));
   TRY(RevocationList list, open_list(desk, input));
 
   const Licence& licence = last.licence;
-  const RevocationTerms terms{desk.self(), licence.doctor, licence.expires, action, licence, EncodedSignature::of(last.signature),
-                              wall_clock()};
+  // The doctor may hold a licence of any length from a period that a restore has lost.
+  constexpr std::uint64_t longest_licence = std::uint64_t{3660} * 86'400'000;
+  const Time until = lost.empty() ? licence.expires : std::max(licence.expires, lost.back().until + longest_licence);
+  const RevocationTerms terms{desk.self(), licence.doctor, until, action, licence, EncodedSignature::of(last.signature), wall_clock()};
   SystemRandom random;
   TRY(const auto outcome, list.sup.submit(sign_terms(list.net, terms, desk.member().keys.aggregate, random)));
   Height height;
@@ -166,6 +195,32 @@ Result<Report> doctors(Desk& desk, const SupInput& input) {
   return report;
 }
 
+// Renews the licences of the devices that are in use: those in force, or else the one that ended last.
+Result<Report> renew_licences(Desk& desk, const RenewInput& input) {
+  constexpr std::uint64_t day = 86'400'000;
+  TRY_VOID(desk.check_node());
+  const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
+  TRY(const Identity doctor, doctor_named(kept, input.doctor, desk.language()));
+  TRY(const auto listed, desk.sup().revocation(desk.self(), doctor));
+  if (listed.value) return desk.fail(Phrase::reinstate_first, {plain_name(doctor)});
+  const Time now = wall_clock(), expires = now + input.days * day, last = last_of(kept.doctors.at(doctor)).licence.expires;
+  if (expires <= last) return desk.fail(Phrase::licence_is_longer, {plain_name(doctor), to_text(last)});
+  SystemRandom random;
+  nlohmann::json devices = nlohmann::json::array();
+  for (const auto& [device, held] : kept.doctors.at(doctor)) {
+    if (held.licence.expires < std::min(now, last)) continue;
+    // It takes the old one's place at once, so it has to be valid at hospitals whose clocks are behind.
+    const Licence licence{desk.self(), doctor, device, Time(now.value() - request_window), expires};
+    const auto issued = issue_licence(desk.genesis().authority.parameters.signing, desk.member().keys.signing, licence, random);
+    if (!issued) return desk.refused(Phrase::no_licence_given, issued.error());
+    TRY_VOID(keep_licence(desk.folder().licences(), *issued));
+    TRY_VOID(desk.ask<roles::Done>(roles::OfferLicence{*issued}));
+    devices.push_back(device);
+  }
+  Report report{{"doctor", "", to_string(doctor)}, {"devices", "", std::move(devices)}, {"expires", "", expires}};
+  return report.say(desk.say(Phrase::licence_renewed, {plain_name(doctor), to_text(expires)}));
+}
+
 Result<Report> reset_pin(Desk& desk, const DoctorInput& input) {
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   TRY(const Identity doctor, doctor_named(kept, input.doctor, desk.language()));
@@ -179,6 +234,8 @@ void add_doctors(std::vector<Operation<Desk>>& table) {
   const std::string example = " --dir h1 --doctor dr-lee.h1";
   table.push_back(
       operation("doctors", "list its doctors: until when they have a licence, and who is revoked", "hospital doctors --dir h1", doctors));
+  table.push_back(
+      operation("renew", "renew a doctor's licence; the doctor's agent collects it by itself", "hospital renew" + example, renew_licences));
   table.push_back(operation("revoke", "put a doctor on the revocation list", "hospital revoke" + example, revoke));
   table.push_back(operation("reinstate", "take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
 }

@@ -9,6 +9,7 @@
 #include "client/consortium/enrolment.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/kept_licences.h"
+#include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -74,7 +75,8 @@ Result<GivenToken> get_token(const std::optional<InNetwork>& known, const Member
   if (!known) return token_of_authority(known, hospital, input, speaker);
   if (const auto is_name = decode<Identity>(encode(newcomer)); !is_name)
     return failure("{0}: {1}", {input.name, Failure::of(is_name.error())});
-  Invitation made{{}, fingerprint(hospital.known.certificate.value), newcomer, {}};
+  // A node that has run since before the certificate was renewed still shows the old one.
+  Invitation made{{}, fingerprint(certificate_of_node(known->records, hospital)), newcomer, {}};
   random.fill(made.secret.expose());
   const roles::AskIssuer order{{encode(roles::IssuerRequest(roles::KeepToken{token_name(made.secret), newcomer}))}};
   const auto response = RecordsClient(known->network, hospital.credentials()).exchange(self, order);

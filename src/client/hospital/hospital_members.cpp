@@ -11,6 +11,7 @@
 #include "client/network/custody_reader.h"
 #include "client/operation/operation.h"
 #include "core/sup/custody.h"
+#include "core/sup/levels.h"
 #include "core/sup/seating.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
@@ -146,6 +147,10 @@ Result<Report> members(Desk& desk, const NoInput& /*input*/) {
                 {"quorum", desk.say(Phrase::seat_quorum), needed},
                 {"faults", desk.say(Phrase::hospitals_that_may_lie), roster.committee->faults()}};
   add_versions(desk, committees, report);
+  TRY(const auto stored, desk.sup().read<sup::Level>(sup::StateKey::level()));
+  const sup::Level level = stored.value.value_or(sup::base_level);
+  report.add({"level", desk.say(Phrase::protocol_level), level});
+  if (level < sup::newest_level) report.say(desk.say(Phrase::level_waits, {std::to_string(sup::newest_level)}));
   add_own_seat(desk, committees, report);
   add_changes(desk, committees, report);
   nlohmann::json list = nlohmann::json::array();

@@ -10,6 +10,7 @@
 
 #include "client/hospital/desk.h"
 #include "client/hospital/peer_progress.h"
+#include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "client/hospital/seat_changes.h"
 #include "client/operation/report.h"
@@ -93,8 +94,9 @@ std::optional<std::string> member_certificate(const HospitalState& state, Langua
   if (!state.certificate_expires || *state.certificate_expires > state.now + ends_soon) return std::nullopt;
   return in_words(
       language,
-      Failure("This hospital's member certificate is valid until {0}. After that, other members refuse its connections: see operations.md",
-              {to_text(*state.certificate_expires)}));
+      Failure(
+          "This hospital's member certificate is valid until {0}. After that, other members refuse its connections: restart the node, which renews it",
+          {to_text(*state.certificate_expires)}));
 }
 
 // Finds the licence in force that ends first.
@@ -147,7 +149,8 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), BackupDisks(desk.folder().path()).last()};
   std::error_code unknown;
   if (const auto space = std::filesystem::space(desk.folder().path(), unknown); !unknown) state.free_bytes = space.available;
-  if (const auto own = door::read_certificate(desk.member().known.certificate.value)) state.certificate_expires = own->until;
+  const Bytes shown = certificate_of_node(desk.network().hospitals.at(desk.self().name.value).records, desk.member());
+  if (const auto own = door::read_certificate(shown)) state.certificate_expires = own->until;
   TRY(const CommitteeChain committees, desk.committees());
   if (const auto jump = stored_clock_jump(desk.folder().sup().store())) state.clock_jump = jump->ahead;
   state.needs_resume = node.votes_again != Time{} && state.clock_jump == 0 && has_sup_stopped(desk, committees, state.now);

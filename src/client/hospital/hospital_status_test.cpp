@@ -108,7 +108,7 @@ TEST_F(warnings, name_licences_that_end_within_a_month) {
   hire("dr-chen.h1", 3);
   hire("dr-kim.h1", 400);
   expect("dr-chen.h1 (2026-12-04), dr-lee.h1 (2026-12-21)");
-  expect("caduceus hospital hire");
+  expect("caduceus hospital renew");
 }
 
 TEST_F(warnings, tell_a_slow_clock_from_a_network_that_stands) {

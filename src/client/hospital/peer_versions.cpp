@@ -23,4 +23,11 @@ std::vector<std::optional<std::string>> peer_versions(const Desk& desk, const Co
   return versions;
 }
 
+Bytes certificate_of_node(const std::string& address, const MemberSecrets& hospital) {
+  const Bytes& own = hospital.known.certificate.value;
+  const auto client = Client::connect({address, hospital.credentials(), Subject(hospital.known.identity)}, std::chrono::seconds(3));
+  const ByteView shown = client && caller_key(client->server_certificate(), own).is_local ? client->server_certificate() : own;
+  return {shown.begin(), shown.end()};
+}
+
 }  // namespace caduceus

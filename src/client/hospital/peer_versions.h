@@ -13,4 +13,7 @@ namespace caduceus {
 // that does not answer. All are asked at once, for a few seconds at most.
 [[nodiscard]] std::vector<std::optional<std::string>> peer_versions(const Desk& desk, const CommitteeChain& committees);
 
+// Returns the certificate that the hospital's own node shows at this address, or the folder's if it does not answer.
+[[nodiscard]] Bytes certificate_of_node(const std::string& address, const MemberSecrets& hospital);
+
 }  // namespace caduceus

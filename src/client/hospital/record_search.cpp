@@ -142,7 +142,11 @@ Result<Report> erase(Desk& desk, const EraseInput& input) {
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
-  TRY(const auto receipt, desk.ask<roles::ErasureReceipt>(roles::EraseRecord{htxm, std::move(reason)}));
+  TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
+  const auto* const refusal = std::get_if<Refusal>(&response);
+  if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind)) return desk.fail(Phrase::erasure_unconfirmed);
+  if (!std::holds_alternative<roles::ErasureReceipt>(response)) return RecordsClient::unexpected(desk.self(), response);
+  const auto& receipt = std::get<roles::ErasureReceipt>(response);
   return Report{{"record", desk.say(Phrase::the_record), to_hex(receipt.htxm)},
                 {"erased", "", true},
                 {"time", desk.say(Phrase::erased_at), receipt.time},

@@ -173,6 +173,8 @@ template Result<roles::StreamedAnswer> RecordsClient::ask(const Identity&, roles
 template Result<roles::Uploaded> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::History> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Register> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::EndedRights> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Renewals> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::SignedStatuses> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<Ack> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<Reply> RecordsClient::ask(const Identity&, roles::RecordRequest);

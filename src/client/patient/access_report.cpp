@@ -34,6 +34,7 @@ constexpr auto concerns = std::to_array<ConcernWords>({
     {pat::AccessConcern::other_records, "other_records", Phrase::concern_other_records},
     {pat::AccessConcern::not_in_force, "not_in_force", Phrase::concern_not_in_force},
     {pat::AccessConcern::too_many_uses, "too_many_uses", Phrase::concern_too_many_uses},
+    {pat::AccessConcern::not_logged, "not_logged", Phrase::concern_not_logged},
 });
 
 // Returns nullptr for no concern.
@@ -106,11 +107,13 @@ Result<void> read_log(Wallet& wallet, const Identity& hospital) {
   for (std::uint64_t after = pat::ask_log_after(wallet.step(), hospital);;) {
     RecordRequest request = is_only_holder ? RecordRequest(about_slot(AskOpenings{after})) : AskAccesses{after};
     TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, std::move(request)));
+    wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
     WriteSet step = wallet.step();
     for (const SignedLogEntry& entry : page.entries.items) {
       const auto taken = pat::take_entry(step, wallet.self(), party.key, entry);
       if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
     }
+    if (page.is_all) pat::compare_reports(step, hospital);
     TRY_VOID(wallet.commit(step));
     if (page.is_all) return {};
     const std::uint64_t read = page.entries.items.empty() ? after : page.entries.items.back().entry.of_patient;
@@ -195,6 +198,10 @@ Result<Report> accesses(Wallet& wallet, const AccessesInput& input) {
 }  // namespace
 
 Askers::Askers(const roles::WriteSet& step) {
+  for (const pat::ReportedAccess& one : pat::unlogged_reports(step)) {
+    const auto doctor = step.get(pat::correspondents, one.doctor);
+    if (doctor) all_.try_emplace({one.hospital, one.report.time, one.doctor, bytes_of(one.report.grant)}, Asker{true, doctor->relay});
+  }
   for (const pat::LoggedAccess& one : pat::logged_accesses(step)) {
     const auto* const consented = one.consented();
     const Bytes right = consented != nullptr ? bytes_of(consented->policy.id) : bytes_of(one.emergency().htxu);
@@ -209,7 +216,7 @@ Askers::Askers(const roles::WriteSet& step) {
 Asker Askers::of(const pat::Access& access) const {
   const Bytes right = access.grant ? bytes_of(*access.grant) : access.htxu ? bytes_of(*access.htxu) : Bytes();
   const auto found = all_.find({access.hospital, access.time, access.doctor, right});
-  if (access.is_in_log && found != all_.end()) return found->second;
+  if ((access.is_in_log || access.grant) && found != all_.end()) return found->second;
   return {access.is_on_sup, access.hospital};
 }
 

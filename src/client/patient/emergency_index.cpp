@@ -36,6 +36,7 @@ Result<roles::EncodedSlot> bytes_of_slot(Wallet& wallet, const Bytes32& slot, st
 // The slot's bytes go only to a hospital that lacks them, and `had_it` becomes false then.
 Result<void> leave_slot_at(Wallet& wallet, const Identity& hospital, roles::KeepSlot keep, std::span<const Identity> places, bool& had_it) {
   TRY(const auto answer, wallet.hospitals().try_ask<roles::Done>(hospital, roles::about_slot(keep)));
+  wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
   const auto* const refusal = std::get_if<Refusal>(&answer);
   if (refusal == nullptr) return {};
   if (refusal->reason.value != name(Reject::keyslot_unknown)) return RecordsClient::unexpected(hospital, *refusal);

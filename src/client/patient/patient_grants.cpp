@@ -235,8 +235,10 @@ Result<Report> revoke(Wallet& wallet, const RevokeInput& input) {
   }
   const Policy policy = wallet.step().get(pat::grants, *id)->policy;
   const std::string doctor = doctor_in_words(wallet.language(), wallet.step(), policy.doctor);
-  return Report{
-      {"revoked", "", true}, {"grant", "", to_hex(*id)}, {"", "", wallet.say(Phrase::you_revoked, {doctor, short_name(policy.hospital)})}};
+  return Report{{"revoked", "", true},
+                {"grant", "", to_hex(*id)},
+                {"", "", wallet.say(Phrase::you_revoked, {doctor, short_name(policy.hospital)})},
+                {"", "", wallet.say(Phrase::seen_stays)}};
 }
 
 }  // namespace

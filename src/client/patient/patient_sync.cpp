@@ -47,6 +47,7 @@ void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outco
   if (*outcome == pat::LetterOutcome::agreement) ++synced.agreements;
   if (*outcome == pat::LetterOutcome::access) ++synced.accesses;
   if (*outcome == pat::LetterOutcome::same_opening) ++synced.same_openings;
+  if (*outcome == pat::LetterOutcome::report) ++synced.reports;
   if (*outcome == pat::LetterOutcome::dispute_reply) ++synced.replies;
 }
 

@@ -27,12 +27,24 @@ Result<bool> fetch_missed(Wallet& wallet, const Identity& hospital, const roles:
   }
 }
 
+// Links anew to a hospital that was restored from a backup of before the link. Records that had come from a replaced name
+// wait there for that, and no emergency finds them meanwhile.
+Result<roles::History> ask_history(Wallet& wallet, const Identity& hospital, roles::AskHistory& ask, bool may_link) {
+  TRY(roles::RecordResponse response, wallet.hospitals().exchange(hospital, ask));
+  if (auto* const page = std::get_if<roles::History>(&response)) return std::move(*page);
+  const auto* const refusal = std::get_if<Refusal>(&response);
+  if (refusal == nullptr || refusal->reason.value != name(Reject::visit_unknown) || !may_link)
+    return RecordsClient::unexpected(hospital, response);
+  TRY_VOID(visit_hospital(wallet, hospital));
+  return wallet.hospitals().ask<roles::History>(hospital, ask = {});
+}
+
 // Returns how many entries the hospital's access log has of the patient.
 Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Synced& synced) {
   wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-  bool has_all = true;
+  bool has_all = true, is_first = true;
   for (roles::AskHistory ask{pat::cursor_at(wallet.step(), hospital).after};;) {
-    TRY(const roles::History page, wallet.hospitals().ask<roles::History>(hospital, ask));
+    TRY(const roles::History page, ask_history(wallet, hospital, ask, std::exchange(is_first, false)));
     TRY(const bool has_page, fetch_missed(wallet, hospital, page, synced));
     has_all = has_all && has_page;
     roles::WriteSet step = wallet.step();
@@ -68,9 +80,10 @@ void fetch_dispute_replies(Wallet& wallet, Synced& synced) {
 }
 
 void fetch_accesses(Wallet& wallet, Synced& synced) {
-  const std::size_t before = pat::accesses_of(wallet.step()).size();
+  const auto count = [&] { return pat::accesses_of(wallet.step()).size() - pat::unlogged_reports(wallet.step()).size(); };
+  const std::size_t before = count();
   for (std::string& trouble : read_access_logs(wallet)) synced.troubles.push_back(std::move(trouble));
-  synced.accesses += std::max(before, pat::accesses_of(wallet.step()).size()) - before;
+  synced.accesses += std::max(before, count()) - before;
 }
 
 }  // namespace
@@ -96,6 +109,10 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
     if (const auto kept = wallet.commit(step); !kept) synced.troubles.push_back(wallet.say(kept.error()));
   }
   if (has_asked) fetch_dispute_replies(wallet, synced);
+  // A doctor's report can overtake the hospital's message, so only the log itself shows that an access was left out.
+  if (has_asked || synced.reports > 0) {
+    lacks_accesses = lacks_accesses || !std::ranges::all_of(pat::unlogged_reports(wallet.step()), &pat::ReportedAccess::is_compared);
+  }
   if (lacks_accesses) fetch_accesses(wallet, synced);
 }
 

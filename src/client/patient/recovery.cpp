@@ -57,7 +57,12 @@ Result<roles::BackupAnswer> ask(Wallet& wallet, const Identity& hospital, const 
 
 // Hands a backup to a hospital. Returns its refusal, if it refuses. Errors: it does not answer.
 Result<std::optional<Refusal>> leave_at(Wallet& wallet, const Identity& hospital, const SealedBackup& backup) {
-  TRY(const roles::BackupAnswer answer, ask(wallet, hospital, roles::KeepBackup{backup}));
+  TRY(roles::BackupAnswer answer, ask(wallet, hospital, roles::KeepBackup{backup}));
+  // A reservation tells the hospital whose backup it is, so it is made only where callers without a name have left no room.
+  const bool is_full = std::holds_alternative<Refusal>(answer) && std::get<Refusal>(answer).reason.value == name(Reject::backups_full);
+  if (is_full && wallet.hospitals().ask<roles::Done>(hospital, roles::ReserveBackup{backup.locator()})) {
+    TRY(answer, ask(wallet, hospital, roles::KeepBackup{backup}));
+  }
   if (std::holds_alternative<roles::BackupKept>(answer)) return std::nullopt;
   if (const auto* const refusal = std::get_if<Refusal>(&answer)) return *refusal;
   return wallet.fail(Phrase::recovery_odd_answer, {short_name(hospital)});
@@ -157,18 +162,28 @@ void add_trouble(const Wallet& wallet, std::vector<std::string>& troubles, const
 }
 
 // Draws a code for who has none.
-Result<void> draw_code(Wallet& wallet, decltype(pat::Recovery::to_tell) to_tell = {}) {
+Result<void> draw_code(Wallet& wallet) {
   pat::Recovery recovery;
   recovery.code = roles::RecoveryCode(wallet.rng().bytes<16>());
-  recovery.to_tell = std::move(to_tell);
   return keep(wallet, recovery);
+}
+
+// Stores a first backup under a new code, which the wallet does not keep yet. Errors: no hospital takes it.
+Result<pat::Recovery> store_under_new_code(Wallet& wallet, std::vector<std::string>& troubles) {
+  pat::Recovery fresh{roles::RecoveryCode(wallet.rng().bytes<16>()), 1, pat::essentials_of(wallet.tables()), wall_clock(), {}, {}, {}};
+  const BackupKeys keys = BackupKeys::of(fresh.code);
+  TRY(const SealedBackup backup, make_backup(wallet, keys, fresh.number, troubles));
+  TRY_VOID(leave(wallet, keys, backup, fresh, troubles));
+  if (fresh.places() == 0) return wallet.fail(Phrase::recovery_code_stays, {troubles.empty() ? "" : troubles.back()});
+  return fresh;
 }
 
 // Draws another code: an empty backup takes the place of every one that the old code opens. Errors: a hospital that has
 // one does not take the empty one, and the code stays.
-Result<void> replace_code(Wallet& wallet) {
+Result<void> replace_code(Wallet& wallet, std::vector<std::string>& troubles) {
   auto recovery = pat::recovery_of(wallet.step());
   if (!recovery) return draw_code(wallet);
+  TRY(pat::Recovery fresh, store_under_new_code(wallet, troubles));
   const BackupKeys keys = BackupKeys::of(recovery->code);
   ++recovery->number;
   recovery->essentials = {};  // if this does not go through, the next backup is due at once
@@ -181,8 +196,13 @@ Result<void> replace_code(Wallet& wallet) {
     if (!is_known && !newer_at(wallet, one, keys, 0)) continue;
     const auto left = leave_at(wallet, one, *empty);
     if (!left || *left) return wallet.fail(Phrase::recovery_code_stays, {why_not(wallet, one, left)});
+    if (!wallet.hospitals().has_protocol_3(one).value_or(true)) continue;
+    // The code opens nothing there any more, so a failure of this is no reason to keep it.
+    const auto cancelled = wallet.hospitals().ask<roles::Done>(one, roles::CancelCode{keys.locator()});
+    if (!cancelled) troubles.push_back(wallet.say(Phrase::recovery_end_unconfirmed, {short_name(one), wallet.say(cancelled.error())}));
   }
-  return draw_code(wallet, std::move(recovery->to_tell));
+  fresh.to_tell = std::move(recovery->to_tell);
+  return keep(wallet, fresh);
 }
 
 struct RecoveryInput {
@@ -198,7 +218,7 @@ struct RecoveryInput {
 
 Result<Report> recovery(Wallet& wallet, const RecoveryInput& input) {
   std::vector<std::string> troubles;
-  if (input.is_new) TRY_VOID(replace_code(wallet));
+  if (input.is_new) TRY_VOID(replace_code(wallet, troubles));
   if (!pat::recovery_of(wallet.step())) TRY_VOID(draw_code(wallet));
   if (!input.is_offline && !recovery_standing(wallet).has_all) add_trouble(wallet, troubles, renew(wallet, troubles));
 

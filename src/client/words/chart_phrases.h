@@ -23,8 +23,8 @@
   X(chart_by_consent, "This summary covers only the records that you may read. The patient may have others.",                                                                                                                     \
     "本摘要只涵盖您有权查看的病历，患者可能还有其他病历。")                                                                                                                                                                       \
   X(chart_whose, "say whose chart: --known, --patient or --case", "请用 --known、--patient 或 --case 指定患者")                                                                                                                   \
-  X(chart_no_record, "you hold no record {0} of this patient: doctor chart lists those that you do",                                                                                                                              \
-    "您没有该患者的病历 {0}：doctor chart 会列出您持有的病历")                                                                                                                                                                    \
+  X(chart_no_record, "you hold no record {0} of this patient, or your right to it has ended: doctor chart lists those that you hold",                                                                                             \
+    "您没有该患者的病历 {0}，或查看权限已终止：doctor chart 会列出您持有的病历")                                                                                                                                                  \
   X(chart_no_fhir, "{0} is not a FHIR record: open its file", "{0} 不是 FHIR 病历：请直接打开其文件")                                                                                                                             \
   X(statuses_not_asked, "{0} did not say whether its records are still current: {1}", "{0} 未能确认其病历是否仍然有效：{1}")                                                                                                      \
   X(wallet_caught_up, "The wallet has every record of {0}, as of {1}.", "截至 {1}，钱包已有 {0} 的全部病历。")                                                                                                                    \

@@ -31,6 +31,13 @@
     "您的医院没有应答，以下内容截至 {0}，此后的答复未包括在内（{1}）")                                                                                                                          \
   X(unknown_time, "your last sync", "上次同步")                                                                                                                                                 \
   /* What he should do now. */                                                                                                                                                                  \
+  X(nothing_is_shown, "no records are shown", "无法显示病历")                                                                                                                                   \
+  X(right_has_ended, "{0} can no longer be shown: the consent or emergency access has ended, or the record was erased",                                                                         \
+    "{0} 已无法显示：授权或急诊访问已结束，或该病历已被删除")                                                                                                                                   \
+  X(rights_not_asked, "{0} could not be asked whether a grant was revoked or a record erased. The agent goes by what it last heard",                                                            \
+    "未能向 {0} 核实授权是否撤销、病历是否删除，暂以上次得知的情况为准")                                                                                                                        \
+  X(licence_arrived, "your licence was renewed until {0}", "您的工作证已续期至 {0}")                                                                                                            \
+  X(signed_again, "records that had missed the deadline of MED were signed again: {0}", "已为错过 MED 期限的 {0} 份病历重新签名")                                                               \
   X(warns_revoked, "{0} has told all hospitals that you do not work there any more: none gives you records. Ask {0}",                                                                           \
     "{0} 已通知各医院您不再任职，各医院不会再向您提供病历。请联系 {0}")                                                                                                                         \
   X(warns_licence_ended, "your licence ended {0}: no hospital gives you records until {1} has given you a new one",                                                                             \

@@ -35,6 +35,7 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"a bundle, call or evidence of MED", "可提交给 MED 的文件"},
     {"a genesis", "创世配置文件"},
     {"a public key", "公钥"},
+    {"the note of a restore", "恢复记录"},
     {"a licence", "工作证文件"},
     {"a member's public file", "成员的公开文件"},
     {"a note of the last backup", "上次备份的记录"},
@@ -197,8 +198,8 @@ constexpr auto failure_words = std::to_array<FailureWords>({
     {"your account was removed. If this is a mistake, contact {0}", "您的账户已被移除。如有疑问，请联系 {0}"},
     // Certificates.
     {"the PKG's certificate is damaged: enrol again", "注册机构的证书已损坏：请重新注册"},
-    {"This hospital's member certificate is valid until {0}. After that, other members refuse its connections: see operations.md",
-     "本院的成员证书有效期至 {0}，到期后其他成员将拒绝与本院连接：请参阅 operations.md"},
+    {"This hospital's member certificate is valid until {0}. After that, other members refuse its connections: restart the node, which renews it",
+     "本院的成员证书有效期至 {0}，到期后其他成员将拒绝与本院连接：请重启节点，证书会自动续期"},
     {"the TLS certificate is for another key than the one beside it: enrol again", "TLS 证书与其旁的密钥不符：请重新注册"},
     {"the TLS certificate was not issued by the PKG whose certificate is beside it: enrol again",
      "TLS 证书并非由其旁证书所属的注册机构签发：请重新注册"},

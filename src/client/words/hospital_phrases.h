@@ -45,6 +45,16 @@
     "此工作证于 {0} 到期，而 {1} 的另一张于 {2} 到期：请去掉 --licence，使撤销持续到最后一张到期")                                                                                         \
   X(unreadable_revocation, "an entry on SUP that is none of the revocation list", "SUP 上的条目不属于撤销名单")                                                                            \
   X(is_revoked, "{0} can read no patient's records any more, at any hospital, until {1}.", "{0} 在 {1} 之前不能再在任何医院查看病历。")                                                    \
+  X(reinstate_first, "{0} is on the revocation list: reinstate the doctor before you renew the licence",                                                                                   \
+    "{0} 在撤销名单上：请先恢复其工作，再为工作证续期")                                                                                                                                    \
+  X(licence_is_longer, "the licence of {0} is already valid until {1}: to extend it, give more --days",                                                                                    \
+    "{0} 的工作证有效期已至 {1}：如需延长，请增大 --days")                                                                                                                                 \
+  X(licence_renewed, "The licence of {0} is renewed until {1}. The doctor's agent collects it with its next sync.",                                                                        \
+    "{0} 的工作证已续期至 {1}。医生的程序会在下次同步时自动领取。")                                                                                                                        \
+  X(protocol_level, "protocol level", "协议级别")                                                                                                                                          \
+  X(level_waits,                                                                                                                                                                           \
+    "Level {0} starts when all members run this release and are connected. Until then a restore forgets revocations and erasures made after its backup.",                                  \
+    "所有成员都升级到本版本并相互连通后，级别 {0} 才会启用。在此之前，从备份恢复会丢失备份之后的撤销和删除操作。")                                                                         \
   X(is_reinstated, "{0} is not on the revocation list, and may work until {1}.", "{0} 不在撤销名单上，工作证有效期至 {1}。")                                                               \
   /* Its node. */                                                                                                                                                                          \
   X(records_here, "records", "病历")                                                                                                                                                       \
@@ -119,14 +129,21 @@
     "没有病历或有多份病历符合 {0}：请用 caduceus hospital records 查找")                                                                                                                        \
   X(erased_at, "erased at", "删除时间")                                                                                                                                                         \
   X(erased_because, "reason", "原因")                                                                                                                                                           \
-  X(erased_for_good, "The record's key is destroyed: nobody can read it any more. The patient gets a receipt.",                                                                                 \
-    "病历的密钥已销毁，任何人都无法再读取。患者会收到回执。")                                                                                                                                   \
+  X(erased_for_good,                                                                                                                                                                            \
+    "The record's key is destroyed: the hospital cannot give it out any more. The patient gets a receipt, and keeps any copy of their own.",                                                    \
+    "病历的密钥已销毁，医院无法再提供该病历。患者会收到回执，其本人已有的副本仍会保留。")                                                                                                       \
   /* The access log. */                                                                                                                                                                         \
   X(desk_no_log, "nobody was given records yet", "尚未向任何人提供过病历")                                                                                                                      \
   X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}", "{0} 经患者 {1} 同意查看了病历 {2}，用途：{3}")                                                                           \
   X(desk_opened, "{0} opened the emergency index of {1}", "{0} 在急诊中打开了患者 {1} 的急诊目录")                                                                                              \
   X(desk_read, "{0} read {2} of {1} in an emergency", "{0} 在急诊中查看了患者 {1} 的病历 {2}")                                                                                                  \
   X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital", "患者 {0} 的病历 {1} 因移交其他医院而被读取")                                                                  \
+  X(desk_sent_to_patient, "{1} was sent to its patient, {0}", "病历 {1} 已发送给患者本人 {0}")                                                                                                  \
+  X(log_has_gaps, "every logged access had its right, but the accesses of these periods were lost by a restore: {0}",                                                                           \
+    "日志中的每次查看都有依据，但以下时段的查看记录因恢复备份而丢失：{0}")                                                                                                                      \
+  X(erasure_unconfirmed,                                                                                                                                                                        \
+    "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)",                                                      \
+    "该病历在本院可能已被删除，但其他医院尚未确认：请在恢复联系后重试 (sup_behind)")                                                                                                            \
   X(given_to_successor, "read for a hand-over", "因移交而读取")                                                                                                                                 \
   X(desk_read_some, "{0} read records of {1} in an emergency", "{0} 在急诊中查看了患者 {1} 的病历")                                                                                             \
   X(audited_so_far, "{0} of {1} entries hold", "已核对 {0} 条，共 {1} 条")                                                                                                                      \
@@ -181,15 +198,15 @@
     "This folder was restored, and its node has not started since. Another node answers at {0}, and these figures are its own.",                                                                \
     "此文件夹由备份恢复，其节点尚未启动。在 {0} 应答的是另一节点，以下数据均为该节点所有。")                                                                                                    \
   X(warn_restored,                                                                                                                                                                              \
-    "The hospital was restored from a backup, and takes part again from {0} on. What doctors write waits until then; there is nothing to do.",                                                  \
-    "医院由备份恢复，将于 {0} 起重新参与。其间医生所写的病历会等待发布，无需任何操作。")                                                                                                        \
+    "The hospital was restored from a backup, and takes part again from {0} on. What doctors write waits until then. If other hospitals were restored, too, look here again in a minute.",      \
+    "医院由备份恢复，将于 {0} 起重新参与。其间医生所写的病历会等待发布。如果还有其他医院同时恢复，请一分钟后再查看此处。")                                                                      \
   X(warn_no_backup,                                                                                                                                                                             \
     "No backup was made yet: records that only this hospital has would be lost with its disk. Run caduceus hospital backup, onto another disk.",                                                \
     "尚未备份：若磁盘损坏，只存于本院的病历将会丢失。请运行 caduceus hospital backup，备份到另一块磁盘。")                                                                                      \
   X(warn_old_backup, "The last backup is of {0}, in {1}. Run caduceus hospital backup again, and look why it does not run by itself.",                                                          \
     "上次备份的时间为 {0}，位于 {1}。请再次运行 caduceus hospital backup，并检查为何没有自动备份。")                                                                                            \
-  X(warn_licences, "Licences end soon: {0}. Give these doctors new ones with caduceus hospital hire.",                                                                                          \
-    "以下工作证即将到期：{0}。请用 caduceus hospital hire 为这些医生换发。")
+  X(warn_licences, "Licences end soon: {0}. Renew them under Doctors in the admin console, or with caduceus hospital renew.",                                                                   \
+    "以下工作证即将到期：{0}。请在管理页面的“医生”中续期，或使用 caduceus hospital renew。")
 
 // What is said about members that join, leave or change their keys.
 #define CADUCEUS_MEMBER_PHRASES(X)                                                                                                                                                \

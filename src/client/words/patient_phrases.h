@@ -44,6 +44,8 @@
   X(concern_not_on_sup, "ALARM: {0} answered, and the hospitals' chain has no such request",                                              \
     "警报：{0} 已答复，但医院共用的链上没有该请求")                                                                                       \
   X(concern_not_granted, "ALARM: {0} answered by a grant that is not yours", "警报：{0} 依据并非您发出的授权作答")                        \
+  X(concern_not_logged, "ALARM: the doctor reported this access, and the access log of {0} does not have it",                             \
+    "警报：医生报告了这次查看，但 {0} 的访问日志中没有记录")                                                                              \
   X(concern_after_revocation, "ALARM: {0} answered after it had revoked the grant", "警报：{0} 在撤销授权之后仍作答")                     \
   X(concern_not_signed, "ALARM: the doctor did not sign what {0} shows", "警报：{0} 出示的请求并非由该医生签名")                          \
   X(concern_other_log, "{0} showed another log before: it was restored from a backup, or hides something",                                \
@@ -72,7 +74,8 @@
   X(publish_slow, "the chain has not taken all records yet: the next sync goes on with it", "链尚未收录全部病历：下次同步时继续")         \
   X(newer_slot, "your emergency index is newer than this wallet, which was restored: enrol your biometrics again",                        \
     "急诊目录比此钱包更新（此钱包由备份恢复）：请重新登记生物特征")                                                                       \
-  X(revocation_waits, "not revoked yet: the hospital gets your word with the next sync", "尚未撤销：下次同步时医院会收到")                \
+  X(revocation_waits, "not revoked yet for certain: the next sync asks the hospital to confirm it",                                       \
+    "撤销尚未得到确认：下次同步时会再请医院确认")                                                                                         \
   /* How current a list is. */                                                                                                            \
   X(as_of, "as of {0}", "截至 {0}")                                                                                                       \
   X(never_fetched, "nothing was fetched yet: run this again without --offline", "尚未取得任何内容：请去掉 --offline 再运行一次")          \
@@ -189,7 +192,10 @@
   X(grant_being_revoked, "taken back, {0} does not know yet", "已撤销，{0} 尚未收到")                                                     \
   X(grant_is_revoked, "revoked", "已撤销")                                                                                                \
   X(no_grants, "no doctor may read your records, except in an emergency", "除紧急情况外，没有医生可以查看您的病历")                       \
-  X(you_revoked, "{0} can no longer read your records of {1}", "{0} 不能再查看您在 {1} 的病历")                                           \
+  X(seen_stays, "The doctor's app deletes its copies. What the doctor has already seen, printed or saved cannot be taken back.",          \
+    "医生的应用会删除其中的副本。医生已经看过、打印或另存的内容无法收回。")                                                               \
+  X(you_revoked, "{0} can no longer read your records of {1} by this grant. Other grants and emergency access are not affected.",         \
+    "{0} 不能再凭此授权查看您在 {1} 的病历。其他授权和紧急访问不受影响。")                                                                \
   /* Refusals. */                                                                                                                         \
   /* Emergency index and accesses. */                                                                                                     \
   X(concern_other_records, "ALARM: {0} gave records that your grant does not name", "警报：{0} 提供了您的授权未包含的病历")               \
@@ -232,6 +238,9 @@
   X(recovery_records_wait, "{0} does not send your records again yet; it is asked again", "{0} 尚未重新发送您的病历，将会再次请求")                                                           \
   X(recovery_code_ended, "this recovery code was replaced by a newer one: use that, or ask for one by caduceus patient recovery",                                                             \
     "此恢复码已被新的取代：请使用新的，或运行 caduceus patient recovery 获取")                                                                                                                \
+  X(recovery_end_unconfirmed,                                                                                                                                                                 \
+    "{0} has emptied the backup of your old code, but could not confirm that this outlasts a restore of its own data: {1}",                                                                   \
+    "{0} 已清空旧恢复码的备份，但未能确认该院恢复数据后旧码依然失效：{1}")                                                                                                                    \
   X(recovery_code_stays, "you have the same recovery code as before, because it could not be ended everywhere: try again later. {0}",                                                         \
     "未能在各处停用旧恢复码，因此它仍然有效：请稍后重试。{0}")                                                                                                                                \
   /* Recovering. */                                                                                                                                                                           \

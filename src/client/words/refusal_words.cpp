@@ -64,6 +64,8 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
      "这不是此钱包的备份，或备份不完整：请换一个文件"},
     {"backup_older", "a newer backup of your wallet is kept there, from another phone or computer: try again, and both become one",
      "该医院存有您钱包较新的备份，来自另一部手机或电脑：请重试，两者将合并"},
+    {"name_replaced", "these keys were replaced: use your new wallet. If you did not replace them, go to the hospital's front desk",
+     "这套密钥已被更换：请使用新钱包。如果不是您本人更换的，请到医院服务台"},
     {"backups_full", "this hospital has no room for more backups: another one keeps yours",
      "该医院已无空间存放更多备份：将由另一家医院保管"},
 

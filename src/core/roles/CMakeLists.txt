@@ -1,6 +1,6 @@
 caduceus_library(roles
   HEADERS access_log.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
-          newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h vault_request.h
+          newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h
   SOURCES access_log.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp
   USES med sup clinical)
@@ -9,16 +9,18 @@ caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
+          hospital/hospital_endings.h hospital/hospital_renewals.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
+          hospital/hospital_endings.cpp hospital/hospital_renewals.cpp
   USES roles)
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
-          doctor/doctor_statuses.h doctor/vault_opening.h
+          doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
-          doctor/doctor_statuses.cpp doctor/vault_opening.cpp
+          doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp
   USES roles)
 
 caduceus_library(patient_roles
@@ -36,6 +38,6 @@ caduceus_test(roles
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
-          patient/patient_recovery_test.cpp patient/patient_test.cpp
+          patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")

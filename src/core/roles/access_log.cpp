@@ -6,7 +6,8 @@ namespace caduceus::roles {
 namespace {
 
 constexpr std::string_view purpose = "access";
-constexpr Byte only{0};
+
+Table<std::uint64_t, LogEntry> entries_in(LogChain chain) { return chain == LogChain::accesses ? log_entries : sent_entries; }
 
 Bytes statement(const Identity& hospital, const LogEntry& entry) {
   Writer writer;
@@ -65,16 +66,24 @@ void AccessLog::add(const Identity& patient, const HandedOver& record, Time now)
   append({all.number + 1, 0, all.hash, {}, now, patient, record});
 }
 
-Bytes32 AccessLog::append(const LogEntry& entry) {
+void AccessLog::add(const Identity& patient, const SentToPatient& record, Time now) {
+  constexpr std::uint64_t a_day = 86'400'000;
+  if (const auto last = step_.get(last_sent, {patient, record.htxm}); last && distance(*last, now) < a_day) return;
+  step_.put(last_sent, {patient, record.htxm}, now);
+  const LogHead all = head(LogChain::to_patients);
+  append({all.number + 1, 0, all.hash, {}, now, patient, record}, LogChain::to_patients);
+}
+
+Bytes32 AccessLog::append(const LogEntry& entry, LogChain chain) {
   const Bytes32 hash = entry_hash(entry);
-  step_.put(log_entries, entry.number, entry);
-  step_.put(log_head, only, {entry.number, hash});
+  step_.put(entries_in(chain), entry.number, entry);
+  step_.put(log_head, static_cast<Byte>(chain), {entry.number, hash});
   return hash;
 }
 
-LogHead AccessLog::head() const { return step_.get(log_head, only).value_or(LogHead{}); }
+LogHead AccessLog::head(LogChain chain) const { return step_.get(log_head, static_cast<Byte>(chain)).value_or(LogHead{}); }
 LogHead AccessLog::head_of(const Identity& patient) const { return step_.get(log_heads_of_patients, patient).value_or(LogHead{}); }
-std::optional<LogEntry> AccessLog::entry(std::uint64_t number) const { return step_.get(log_entries, number); }
+std::optional<LogEntry> AccessLog::entry(std::uint64_t number, LogChain chain) const { return step_.get(entries_in(chain), number); }
 
 std::vector<LogEntry> AccessLog::entries_of(const Identity& patient, std::uint64_t after, std::size_t most) const {
   std::vector<LogEntry> found;

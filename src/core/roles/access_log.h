@@ -19,8 +19,10 @@ struct HandedOver {
   RecordPlace place;
   static auto fields(auto& self, auto visit) { return visit(self.htxm, self.place); }
 };
-using LoggedRight = std::variant<GrantRequest, EmergencyRequest, HandedOver>;
-// Returns the doctor's request, or nothing of a hand-over.
+// A record that was sent to its own patient. Every record is, so these entries form a chain of their own.
+struct SentToPatient : HandedOver {};
+using LoggedRight = std::variant<GrantRequest, EmergencyRequest, HandedOver, SentToPatient>;
+// Returns the doctor's request, if a doctor asked.
 [[nodiscard]] std::optional<AccessRequest> request_of(const LoggedRight& right);
 
 struct LogEntry {
@@ -66,8 +68,15 @@ struct SignedLogEntry {
 // Tables 10 to 13.
 inline constexpr Table<std::uint64_t, LogEntry> log_entries{10};
 inline constexpr Table<std::pair<Identity, std::uint64_t>, std::uint64_t> log_of_patients{11};  // of the patient's n-th entry, its number
-inline constexpr Table<Byte, LogHead> log_head{12};  // one, under 0
+inline constexpr Table<Byte, LogHead> log_head{12};  // by LogChain
 inline constexpr Table<Identity, LogHead> log_heads_of_patients{13};
+
+enum class LogChain : Byte { accesses, to_patients };
+constexpr bool is_known(LogChain chain) { return chain <= LogChain::to_patients; }
+
+// Table 138 has the entries of LogChain::to_patients, and 139 says when a record last got one.
+inline constexpr Table<std::uint64_t, LogEntry> sent_entries{138};
+inline constexpr Table<std::pair<Identity, Bytes32>, Time> last_sent{139};
 
 // The log in the hospital's tables.
 class AccessLog {
@@ -77,16 +86,18 @@ class AccessLog {
   // The entry of a request that is about to be answered, at the end of both chains.
   LogEntry add(const Identity& patient, AccessRequest request, Time now);
   void add(const Identity& patient, const HandedOver& record, Time now);
+  // Adds at most one entry a day for a record, so that asking again and again fills no disk.
+  void add(const Identity& patient, const SentToPatient& record, Time now);
 
-  [[nodiscard]] LogHead head() const;
+  [[nodiscard]] LogHead head(LogChain chain = {}) const;
   [[nodiscard]] LogHead head_of(const Identity& patient) const;
-  [[nodiscard]] std::optional<LogEntry> entry(std::uint64_t number) const;
+  [[nodiscard]] std::optional<LogEntry> entry(std::uint64_t number, LogChain chain = {}) const;
   // The patient's entries after her first `after` ones, in their order, `most` at most.
   [[nodiscard]] std::vector<LogEntry> entries_of(const Identity& patient, std::uint64_t after, std::size_t most) const;
 
  private:
   // Returns the entry's hash.
-  Bytes32 append(const LogEntry& entry);
+  Bytes32 append(const LogEntry& entry, LogChain chain = {});
 
   WriteSet& step_;
 };

@@ -2,7 +2,7 @@
 // who writes, sealed to who reads, and relayed by a hospital (mailbox.h) that can do neither. Every letter may come
 // twice, late, or never; each reader takes it so.
 //
-//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion
+//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, AccessReport
 //   patient → doctor    Reply, Ack                                 SealedGrant, GrantDenied
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply
 //   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read
@@ -140,8 +140,18 @@ struct NotedRecord {
   static auto fields(auto& self, auto visit) { return visit(self.htxm, self.note); }
 };
 
+// A doctor's own word that a hospital answered a request by a grant. The wallet looks for it in that hospital's log.
+struct AccessReport {
+  ByteArray<16> grant{};
+  Bytes32 request{};  // H(request)
+  Time time;
+  RecordPlaces records;
+
+  static auto fields(auto& self, auto visit) { return visit(self.grant, self.request, self.time, self.records); }
+};
+
 using LetterContent = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
-                                   ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses>;
+                                   ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses, AccessReport>;
 
 struct Letter {
   Identity from;

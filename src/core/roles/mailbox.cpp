@@ -13,7 +13,8 @@ bool Mailbox::has_room(std::uint64_t bytes, std::uint64_t count, std::uint64_t s
   return count < limits_.count && size <= limits_.bytes - bytes;
 }
 
-Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<Identity>& from, Time now) {
+Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<Identity>& from, Time now,
+                                        const std::optional<Identity>& sponsor) {
   const Identity owner = envelope.to;
   const std::uint64_t size = size_of(envelope);
   expire(owner, now);
@@ -21,12 +22,18 @@ Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<I
   if (!has_room(account.bytes, account.count, size)) return reject(Reject::mailbox_full);
 
   const std::uint64_t number = account.next;
+  const MailShare sponsored = sponsor ? step_.get(sponsored_shares, *sponsor).value_or(MailShare{}) : MailShare{};
+  if (!has_room(sponsored.bytes / limits_.of_hospital, sponsored.count / limits_.of_hospital, size)) return reject(Reject::mailbox_full);
   if (from) {
     const std::uint64_t times = from->role == Role::hospital ? limits_.of_hospital : 1;
     const MailShare share = step_.get(mail_shares, *from).value_or(MailShare{});
     if (!has_room(share.bytes / times, share.count / times, size)) return reject(Reject::mailbox_full);
     step_.put(mail_shares, *from, {share.bytes + size, share.count + 1});
     step_.put(mail_from, {owner, number}, *from);
+  }
+  if (sponsor) {
+    step_.put(sponsored_shares, *sponsor, {sponsored.bytes + size, sponsored.count + 1});
+    step_.put(mail_sponsors, {owner, number}, *sponsor);
   }
   if (account.count == 0) step_.put(mail_since, owner, now);
   account = {number + 1, account.bytes + size, account.count + 1};
@@ -55,6 +62,7 @@ void Mailbox::discard(const Identity& owner, std::uint64_t up_to) {
 
 // They stand in the order of arrival.
 void Mailbox::expire(const Identity& owner, Time now) {
+  now = std::min(now, agreed_);
   const auto since = step_.get(mail_since, owner);
   if (since && *since + limits_.life > now) return;
   std::optional<Time> oldest;  // of those that stay
@@ -98,13 +106,15 @@ void Mailbox::erase_while(const Identity& owner, const std::function<bool(std::u
     account.bytes -= size;
     --account.count;
     step_.erase(mail, {owner, number});
-    const auto from = step_.get(mail_from, {owner, number});
-    if (!from) continue;
-    MailShare share = step_.get(mail_shares, *from).value_or(MailShare{});
-    share.bytes -= size;
-    --share.count;
-    step_.put(mail_shares, *from, share);
-    step_.erase(mail_from, {owner, number});
+    for (const auto& [payers, shares] : {std::pair(mail_from, mail_shares), std::pair(mail_sponsors, sponsored_shares)}) {
+      const auto from = step_.get(payers, {owner, number});
+      if (!from) continue;
+      MailShare share = step_.get(shares, *from).value_or(MailShare{});
+      share.bytes -= size;
+      --share.count;
+      step_.put(shares, *from, share);
+      step_.erase(payers, {owner, number});
+    }
   }
   step_.put(mail_accounts, owner, account);
 }

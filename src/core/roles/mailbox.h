@@ -59,6 +59,9 @@ inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_from{3
 inline constexpr Table<Identity, MailShare> mail_shares{4};
 // No envelope for an identity arrived before this: it says without a look at a letter that none is too old. May be missing.
 inline constexpr Table<Identity, Time> mail_since{5};
+// The next two tables do the same as 3 and 4 for a sponsor: the hospital that admitted whoever left the envelope.
+inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_sponsors{135};
+inline constexpr Table<Identity, MailShare> sponsored_shares{136};
 
 class Mailbox {
  public:
@@ -66,10 +69,12 @@ class Mailbox {
   // A full mailbox is read in fewer; a relay that has more to give repeats itself, or makes it up.
   static constexpr std::size_t most_pages = 128;
 
-  Mailbox(const MailLimits& limits, WriteSet& step) : limits_(limits), step_(step) {}
+  // Nothing expires after `agreed`, SUP's time, so a clock that jumps ahead deletes no mail.
+  Mailbox(const MailLimits& limits, WriteSet& step, Time agreed = Time(UINT64_MAX)) : limits_(limits), step_(step), agreed_(agreed) {}
 
-  // Its number. From nobody: the relay's own. Reject::mailbox_full: no room for the owner, or for this depositor.
-  [[nodiscard]] Checked<std::uint64_t> deposit(Envelope envelope, const std::optional<Identity>& from, Time now);
+  // Its number. From nobody: the relay's own. Reject::mailbox_full: no room for the owner, the depositor or its sponsor.
+  [[nodiscard]] Checked<std::uint64_t> deposit(Envelope envelope, const std::optional<Identity>& from, Time now,
+                                               const std::optional<Identity>& sponsor = {});
   // The owner's envelopes above this number, in their order, together at most so many bytes and most_collected, but one at least if there
   // is one.
   [[nodiscard]] std::vector<NumberedEnvelope> collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const;
@@ -86,6 +91,7 @@ class Mailbox {
 
   const MailLimits& limits_;
   WriteSet& step_;
+  Time agreed_;
 };
 
 }  // namespace caduceus::roles

@@ -189,5 +189,27 @@ TEST_F(MailboxTest, no_more_is_looked_at_than_a_page) {
   EXPECT_TRUE(mailbox.collect(ann, ~std::uint64_t{0}, limits.bytes).empty());
 }
 
+TEST_F(MailboxTest, a_clock_that_jumps_ahead_deletes_nothing) {
+  WriteSet step(tables);
+  ASSERT_TRUE(Mailbox(limits, step).deposit(envelope(ann, 100), bob, start));
+  Mailbox jumped(limits, step, start + 1);
+  static_cast<void>(jumped.sweep({}, 9, start + 10 * limits.life));
+  ASSERT_TRUE(jumped.deposit(envelope(ann, 100), bob, start + 10 * limits.life));
+  EXPECT_EQ(jumped.collect(ann, 0, 1000).size(), 2U);
+}
+
+TEST_F(MailboxTest, all_whom_one_hospital_admitted_share_one_allowance) {
+  WriteSet step(tables);
+  Mailbox box(limits, step);
+  const auto patient = [](int i) { return Identity{Role::patient, {std::to_string(i)}, 1}; };
+  const auto leaves = [&](int i, const Identity& sponsor) { return box.deposit(envelope(patient(i), 100), patient(i), start, sponsor); };
+  for (int i = 0; i < 12; ++i) ASSERT_TRUE(leaves(i, h1));
+  EXPECT_EQ(leaves(12, h1).error(), Reject::mailbox_full);
+  EXPECT_TRUE(leaves(13, {Role::hospital, {"h2"}, 1}));
+  EXPECT_TRUE(box.deposit(envelope(ann, 100), h1, start)) << "the hospital's own letters go on";
+  box.discard(patient(0), 1);
+  EXPECT_TRUE(leaves(12, h1));
+}
+
 }  // namespace
 }  // namespace caduceus::roles

@@ -64,7 +64,10 @@ bool is_protocol_probe(const RecordRequest& request) {
   return part != nullptr && encode(*part) == encode(protocol_probe());
 }
 
-bool needs_protocol_3(const RecordRequest& request) { return request.index() >= RecordRequest(AskStatuses{}).index(); }
+bool needs_protocol_3(const RecordRequest& request) {
+  if (const auto* const log = std::get_if<AskLog>(&request)) return log->chain.value.has_value();
+  return request.index() >= RecordRequest(AskStatuses{}).index();
+}
 
 }  // namespace caduceus::roles
 

@@ -10,6 +10,7 @@
 #include "core/roles/history_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/upkeep_request.h"
 #include "core/sup/state_entries.h"
 
 namespace caduceus::roles {
@@ -195,7 +196,8 @@ struct EraseRecord {
 };
 struct AskLog {
   std::uint64_t after = 0;
-  static auto fields(auto& self, auto visit) { return visit(self.after); }
+  Tail<LogChain> chain{};
+  static auto fields(auto& self, auto visit) { return visit(self.after, self.chain); }
 };
 struct AskDisputes {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
@@ -260,7 +262,8 @@ using RecordRequest =
                  CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
-                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey>;
+                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
+                 AskRenewals, SignAgain, ReserveBackup, CancelCode>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -380,7 +383,7 @@ struct RecordList {
 using RecordResponse =
     std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
                  RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
-                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register>;
+                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

@@ -12,8 +12,9 @@ Checked<roles::BackupRequest> read_request(ByteView frame) {
 
 }  // namespace
 
-BackupKeeper::BackupKeeper(RecordContext& context, const std::vector<std::string>& elsewhere, std::function<bool()> has_room)
-    : context_(context), has_room_(std::move(has_room)) {
+BackupKeeper::BackupKeeper(RecordContext& context, RecordEndings& endings, const std::vector<std::string>& elsewhere,
+                           std::function<bool()> has_room)
+    : context_(context), endings_(endings), has_room_(std::move(has_room)) {
   for (const std::string& address : elsewhere) name_also(address);
 }
 
@@ -37,6 +38,7 @@ void BackupKeeper::on_frame(PeerId peer, Bytes frame) {
                 [this, peer](Checked<roles::BackupRequest> request) {
                   if (!callers_.contains(peer)) return;
                   if (!request) return refuse(peer, request.error());
+                  if (!endings_.are_applied()) return refuse(peer, Reject::sup_behind);
                   std::visit([&](auto& one) { on(peer, one); }, *request);
                 });
 }
@@ -57,6 +59,21 @@ void BackupKeeper::on(PeerId peer, roles::KeepBackup& keep) {
   const auto kept = roles::keep_backup(step, limits_, std::move(keep.backup), context_.now());
   if (!kept) return refuse(peer, kept.error());
   context_.write(step, [this, peer] { answer(peer, roles::BackupKept{}); });
+}
+
+void BackupKeeper::on(const RecordCall& call, const roles::ReserveBackup& request) {
+  roles::WriteSet step = context_.step();
+  const auto reserved = roles::reserve_backup(step, limits_, request.locator, call.caller, call.sponsor.value_or(context_.self()));
+  if (!reserved) return context_.refuse(call, reserved.error());
+  context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
+}
+
+void BackupKeeper::on(const RecordCall& call, const roles::CancelCode& request) {
+  if (!endings_.has_room_for(call.caller)) return context_.refuse(call, Reject::hospital_busy);
+  roles::WriteSet step = context_.step();
+  if (const auto empty = roles::backup_at(step, request.locator))
+    roles::queue_ending(step, roles::CodeCancelled{request.locator, empty->number});
+  endings_.acknowledge(call, step, roles::Done{});
 }
 
 void BackupKeeper::answer(PeerId peer, const roles::BackupAnswer& answer) {

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "host/records/daily_budget.h"
 #include "host/records/record_context.h"
+#include "host/records/record_endings.h"
 
 namespace caduceus {
 
@@ -12,7 +13,7 @@ class BackupKeeper {
  public:
   // `elsewhere` are the records ports of the other hospitals. `has_room` says whether the disk may take more. The context
   // outlives it.
-  BackupKeeper(RecordContext& context, const std::vector<std::string>& elsewhere, std::function<bool()> has_room);
+  BackupKeeper(RecordContext& context, RecordEndings& endings, const std::vector<std::string>& elsewhere, std::function<bool()> has_room);
   // Adds the records port of a hospital that has joined to those that are named.
   void name_also(const std::string& address);
 
@@ -21,6 +22,10 @@ class BackupKeeper {
   void connected(PeerId peer);
   void disconnected(PeerId peer) { callers_.erase(peer); }
   void on_frame(PeerId peer, Bytes frame);
+
+  // These come from patients with a certificate.
+  void on(const RecordCall& call, const roles::ReserveBackup& request);
+  void on(const RecordCall& call, const roles::CancelCode& request);
 
  private:
   [[nodiscard]] bool may_cost(PeerId peer, std::uint64_t bytes);
@@ -36,6 +41,7 @@ class BackupKeeper {
   static constexpr std::size_t most_networks = 4096;
 
   RecordContext& context_;
+  RecordEndings& endings_;
   decltype(roles::FoundBackup::elsewhere) elsewhere_;
   std::function<bool()> has_room_;
   roles::BackupLimits limits_;

@@ -24,7 +24,7 @@ Checked<EmergencyView> emergency_view(RecordContext& context, const Identity& ca
 
 Checked<void> check_still_licensed(RecordContext& context, const Licence& licence) {
   const Time now = context.now();
-  if (distance(now, context.chains().heights().sup_time) > request_window) return reject(Reject::sup_behind);
+  if (!context.is_sup_current()) return reject(Reject::sup_behind);
   if (now >= licence.expires) return reject(Reject::licence_expired);
   if (context.chains().sup().is_revoked(licence.hospital, licence.doctor)) return reject(Reject::doctor_revoked);
   return {};

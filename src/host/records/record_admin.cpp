@@ -62,11 +62,12 @@ void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {
 void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
   roles::WriteSet step = context_.step();
   const roles::AccessLog log(step);
-  const std::uint64_t end = log.head().number;
+  const roles::LogChain chain = ask.chain.value.value_or(roles::LogChain::accesses);
+  const std::uint64_t end = log.head(chain).number;
   roles::LogList list;
   std::uint64_t number = ask.after;
   while (number < end && list.entries.items.size() < most_entries) {
-    auto entry = log.entry(++number);
+    auto entry = log.entry(++number, chain);
     CHECK(entry.has_value());
     list.entries.items.push_back(*std::move(entry));
   }
@@ -115,7 +116,7 @@ void RecordAdmin::on(RecordCall call, const roles::EraseRecord& erase) {
     }
     const auto receipt = step.get(roles::erasure_receipts, erase.htxm);
     CHECK(receipt.has_value());
-    context_.answer(mine, *receipt);
+    endings_.acknowledge(mine, step, *receipt);
   });
 }
 
@@ -131,11 +132,11 @@ void RecordAdmin::erase(const RecordCall& call, const roles::EraseRecord& order,
         if (!receipt) return context_.refuse(call, receipt.error());
         streams_.erased(htxm);
         roles::WriteSet step = context_.step();
-        roles::record_erasure(step, *receipt);
-        context_.write(step, [this, call, receipt] {
-          letters_.send_soon();
-          context_.answer(call, *receipt);
-        });
+        // The journal may have brought the same erasure meanwhile.
+        if (!step.get(roles::erasure_receipts, htxm)) roles::record_erasure(step, *receipt);
+        roles::queue_ending(step, roles::RecordErased{htxm, receipt->time});
+        endings_.acknowledge(call, step, *receipt);
+        letters_.send_soon();
       });
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_records.h"
+#include "host/records/record_endings.h"
 #include "host/records/record_letters.h"
 #include "host/records/record_streams.h"
 
@@ -11,8 +12,9 @@ namespace caduceus {
 class RecordAdmin {
  public:
   // `checkpoint` is the folder that copies of the store are made in. Beside it lies the network file that newcomers get.
-  RecordAdmin(RecordContext& context, RecordLetters& letters, RecordStreams& streams, std::filesystem::path checkpoint)
-      : context_(context), letters_(letters), streams_(streams), checkpoint_(std::move(checkpoint)) {}
+  RecordAdmin(RecordContext& context, RecordEndings& endings, RecordLetters& letters, RecordStreams& streams,
+              std::filesystem::path checkpoint)
+      : context_(context), endings_(endings), letters_(letters), streams_(streams), checkpoint_(std::move(checkpoint)) {}
 
   void on(RecordCall call, const roles::AskRecordStatus& ask);
   void on(RecordCall call, const roles::MakeCheckpoint& make);
@@ -28,6 +30,7 @@ class RecordAdmin {
   void erase(const RecordCall& call, const roles::EraseRecord& order, const Bytes32& body);
 
   RecordContext& context_;
+  RecordEndings& endings_;
   RecordLetters& letters_;
   RecordStreams& streams_;
   std::filesystem::path checkpoint_;

@@ -1,5 +1,6 @@
 #include "host/records/record_answers.h"
 
+#include "core/roles/hospital/hospital_endings.h"
 #include "host/records/record_access.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -87,6 +88,7 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
   auto still = still_in_time(request, view.committed->committed);
   const Identity patient = request.scope.patient;
   const bool has_tokens = request.kind == EmergencyKind::read;
+  if (has_tokens && context_.step().get(roles::ended_agreements, patient)) return context_.refuse(call, Reject::record_unknown);
   const auto read = std::make_shared<roles::EmergencyRead>(*std::move(prepared));
   const auto go_on = [this, call, read, still, request = std::move(request), view = std::move(view)](std::vector<Bytes32> keyslots) {
     read->forms.keyslots = std::move(keyslots);

@@ -18,11 +18,14 @@ class RecordCallers {
     Identity identity;
     std::optional<CallerKey> key;  // as Transport::key_of()
     bool is_registered = false;  // its certificate was found to be signed under the L on SUP, which never changes
+    std::optional<Identity> sponsor{};  // as RecordCall has it
   };
   using Then = std::function<void(Checked<void>)>;
 
   explicit RecordCallers(RecordContext& context) : context_(context) {}
 
+  // Puts the node's key on SUP as soon as the network's level allows it.
+  void register_own(const Bytes32& tls_key);
   // Calls `then` at once, or after a worker has found a patient's account. Errors: Reject::caller_other; sup_behind if the
   // node has lost the account of a patient whom it knows.
   void check(const std::shared_ptr<Caller>& caller, Then then);
@@ -31,7 +34,8 @@ class RecordCallers {
 
  private:
   enum class Registration : std::uint8_t { none, same, other };
-  using Found = std::function<void(Registration)>;
+  // `subject` is the name under which SUP knows the member.
+  using Found = std::function<void(Registration, const Identity& subject)>;
   static constexpr std::size_t most_accounts = 1U << 16U;
 
   // Compares an L with what SUP has for its identity.

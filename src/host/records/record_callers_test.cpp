@@ -2,8 +2,10 @@
 #include "host/records/record_callers.h"
 
 #include "core/door/x509.h"
+#include "core/sup/custody.h"
 #include "host/records/record_senders.h"
 #include "test/node/records_world.h"
+#include "test/well_formed.h"
 
 namespace caduceus {
 namespace {
@@ -28,9 +30,9 @@ TEST(RecordSendersTest, EachKindOfCallerHasItsOwnRequests) {
   using Numbers = std::vector<std::size_t>;
   EXPECT_EQ(requests_of(Sender::other), (Numbers{0, 31}));
   EXPECT_EQ(requests_of(Sender::hospital), (Numbers{0, 5, 31, 34, 35}));
-  EXPECT_EQ(requests_of(Sender::doctor), (Numbers{0, 1, 2, 5, 6, 7, 9, 10, 11, 23, 31, 36, 37, 38, 43, 44}));
-  EXPECT_EQ(requests_of(Sender::patient), (Numbers{0, 1, 2, 3, 4, 8, 9, 12, 13, 14, 15, 22, 24, 25, 26, 31, 36, 39, 40, 41, 44}));
-  EXPECT_EQ(requests_of(Sender::administrator), (Numbers{0, 16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 35, 42, 43}));
+  EXPECT_EQ(requests_of(Sender::doctor), (Numbers{0, 1, 2, 5, 6, 7, 9, 10, 11, 23, 31, 36, 37, 38, 43, 44, 45, 47, 48}));
+  EXPECT_EQ(requests_of(Sender::patient), (Numbers{0, 1, 2, 3, 4, 8, 9, 12, 13, 14, 15, 22, 24, 25, 26, 31, 36, 39, 40, 41, 44, 49, 50}));
+  EXPECT_EQ(requests_of(Sender::administrator), (Numbers{0, 16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 35, 42, 43, 46}));
 }
 
 class RecordCallersTest : public RecordsWorld {
@@ -57,6 +59,36 @@ class RecordCallersTest : public RecordsWorld {
 
   const std::string other_ = name_of(Reject::caller_other);
 };
+
+TEST_F(RecordCallersTest, EveryRequestIsRefusedOfAWrongKindOfCallerAndOfASecondCertificate) {
+  visit();
+  auto requests = default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest>>());
+  for (roles::RecordRequest& request : requests) {
+    WellFormed(world().rng).fill(request);
+    if (auto* const store = std::get_if<roles::StoreKeyslot>(&request)) store->keyslot.oprf_key = 0;
+    EXPECT_TRUE(decode<roles::RecordRequest>(encode(request))) << request.index();
+  }
+  ASSERT_FALSE(HasFailure());
+  const auto expect_refused = [&](const Identity& who, bool is_genuine) {
+    for (const roles::RecordRequest& request : requests) {
+      if (is_genuine && may_send(sender_of(who, hospital().identity()), request)) continue;
+      EXPECT_EQ(refusal(who, request), other_) << to_string(who) << ", request " << request.index();
+    }
+  };
+  for (const SigningKey* const member : {&patients_key(), &doctor().keys.signing}) {
+    get<roles::Done>(member->identity, binding(consortium_.credentials(member->identity).key, *member));
+  }
+  const Identity peer = world().hospital(1).identity();
+  for (const Identity& who : {patient(), doctor().identity(), hospital().identity(), peer}) {
+    expect_refused(who, true);
+    call_as(who, under_another_key(who));
+    expect_refused(who, false);
+    if (who == peer) continue;  // It has no node here to register its key; the test of that key is below.
+    call_as(who, issued_again(who));
+    expect_refused(who, false);
+  }
+  expect_refused({Role::miner, {"m1"}, 1}, true);
+}
 
 TEST_F(RecordCallersTest, OnlyTheNodesOwnKeyAdministers) {
   visit();
@@ -109,6 +141,49 @@ TEST_F(RecordCallersTest, AnIssuedCertificateCountsOnlyForTheKeyThatItsMemberHas
     get<roles::Done>(who, binding(second.key, *member));
     get<roles::MailList>(who, roles::Collect{});
   }
+}
+
+TEST_F(RecordCallersTest, AHospitalsIssuedCertificateCountsOnlyForItsKeyOnSup) {
+  const Identity self = hospital().identity(), elsewhere = world().hospital(1).identity();
+  const auto key_of = [](const TlsCredentials& credentials) { return caller_key(credentials.certificate, {}); };
+  const CallerKey genuine = key_of(consortium_.credentials(self)), second = key_of(issued_again(self));
+  const auto connects = [&](const CallerKey& key) {
+    return ask_chains([&](ChainAccess& chains) { return may_be_genuine(chains.sup(), elsewhere, self, key); });
+  };
+  ASSERT_TRUE(until([&] {
+    return ask_chains([&](ChainAccess& chains) {
+      chains.speak(encode(sup::CustodyWord(sup::RegisterTlsKey{genuine.tls})), [](const sup::Reply& /*reply*/) {});
+      return sup::tls_key_of(TrieDraft(chains.sup().state()), self).has_value();
+    });
+  }));
+  EXPECT_TRUE(connects(genuine));
+  EXPECT_FALSE(connects(second));
+  EXPECT_FALSE(ask_chains([&](ChainAccess& chains) {
+    TrieDraft state(chains.sup().state());
+    return sup::register_tls_key(state, self, {second.tls}).has_value();
+  }));
+}
+
+TEST_F(RecordCallersTest, ARecordThatGoesToItsPatientIsLoggedOnceADay) {
+  visit();
+  deliver({text(1)});
+  const auto sent = [&] {
+    return get<roles::LogList>(hospital().identity(), roles::AskLog{0, {roles::LogChain::to_patients}}).entries.items;
+  };
+  ASSERT_TRUE(until([&] { return !get<roles::MailList>(patient(), roles::Collect{}).envelopes.items.empty(); }));
+  ASSERT_EQ(sent().size(), 1U);
+  const auto record = std::get<roles::SentToPatient>(sent().front().request);
+  get<roles::StreamedAnswer>(patient(), roles::AskOwn{record.place, {}});
+  EXPECT_EQ(sent().size(), 1U);
+  for (const roles::RecordRequest& request :
+       {roles::RecordRequest(roles::AskOwn{record.place, {}}), roles::RecordRequest(roles::AskLetters{{{record.htxm}}})}) {
+    stop();
+    change_tables([&](roles::WriteSet& step) { step.put(roles::last_sent, {patient(), record.htxm}, Time(1)); });
+    start();
+    EXPECT_EQ(refusal(patient(), request), "");
+  }
+  EXPECT_EQ(sent().size(), 3U);
+  EXPECT_TRUE(get<roles::LogList>(hospital().identity(), roles::AskLog{}).entries.items.empty());
 }
 
 TEST_F(RecordCallersTest, TheOldKeysSignTheirReplacement) {

@@ -4,6 +4,7 @@
 #include "core/crypto/aead.h"
 #include "core/crypto/answer.h"
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "host/runtime/stored_value.h"
 #include "host/runtime/system.h"
 
@@ -143,6 +144,7 @@ Checked<void> RecordContext::check_own_doctor(const Identity& caller) const {
 
 Checked<std::shared_ptr<const roles::Visit>> RecordContext::visit_of(const Identity& patient) {
   if (const auto found = visits_.find(patient); found != visits_.end()) return found->second;
+  if (step().get(roles::ended_agreements, patient)) return reject(Reject::visit_unknown);
   TRY(roles::Visit visit, roles::active_visit_of(step(), patient));
   if (visits_.size() >= most_kept) visits_.clear();
   return visits_.emplace(patient, std::make_shared<const roles::Visit>(std::move(visit))).first->second;

@@ -134,6 +134,7 @@ struct RecordCall {
   std::size_t size = 0;  // that its sender is charged with until then
   Bytes turn;
   bool is_registered = false;  // the caller's certificate is signed under its L on SUP
+  std::optional<Identity> sponsor{};  // the hospital that admitted the caller; none if the authority did
 };
 
 class RecordContext {
@@ -169,6 +170,9 @@ class RecordContext {
   [[nodiscard]] AnswerMasks& answer_masks() { return answer_masks_; }
   [[nodiscard]] Transport& transport() { return *transport_; }
   [[nodiscard]] Time now() const { return runtime_.now(); }
+  [[nodiscard]] Rng& random() { return runtime_.random(); }
+  // Says whether the newest committed Sblock here is recent enough to act on (docs/protocol.md §6).
+  [[nodiscard]] bool is_sup_current() const { return distance(now(), chains_.heights().sup_time) <= request_window; }
   // Calls `then` once, after the pause; without a pause, in a later turn of the loop.
   void after(std::chrono::milliseconds pause, Runtime::Then then) { runtime_.after(pause, std::move(then)); }
 
@@ -219,6 +223,7 @@ class RecordContext {
   // A patient's visit, once it is active: decoding one takes as long as a pairing, so those used last are kept. Reject::visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> visit_of(const Identity& patient);
   void visit_changed(const Identity& patient) { visits_.erase(patient); }
+  void visits_changed() { visits_.clear(); }
 
   // Returns the hospital's shares of the sharing in force (core/roles/hospital/hospital_shares.h), which any thread may
   // read. Errors: Reject::custody_none, share_missing.

@@ -45,13 +45,7 @@ void RecordDeliveries::on(RecordCall call, roles::HandOver handed) {
     }
     roles::readdress(step, handed.record);
     // A wallet visits once when it learns that its hospital has gone. What comes after that is hers at once.
-    auto visit = roles::active_visit_of(step, handed.record.patient);
-    if (visit && context_.chains().sup().departure(mine.caller)) {
-      const Time now = context_.now();
-      const auto records = roles::records_to_move(step, *visit, now);
-      auto factors = roles::new_factors(visit->agreement.factors(), roles::next_batch(step, handed.record.patient), records.size());
-      CHECK(roles::keep_visit(step, *std::move(visit), records, std::move(factors), now));
-    }
+    if (context_.chains().sup().departure(mine.caller)) roles::bring_waiting_records(step, handed.record.patient, context_.now());
     context_.write(step, [this, mine] {
       letters_.send_soon();
       context_.answer(mine, roles::Done{});

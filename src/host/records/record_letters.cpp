@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "host/net/callers.h"
@@ -21,12 +22,14 @@ constexpr std::size_t most_swept = 256;
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
 using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
-                           std::pair<Identity, roles::StatedStatus>>;
+                           std::pair<Identity, roles::StatedStatus>, std::monostate>;
 
 // Reads what a letter says. Runs on a worker.
 // Errors: Reject::record_erased, hospital_busy.
 Checked<roles::LetterContent> content_of(RecordContext& context, const Known& known, Rng& rng) {
+  if (std::holds_alternative<std::monostate>(known)) return reject(Reject::record_erased);
   if (const auto* record = std::get_if<roles::HeldRecord>(&known)) {
+    if (record->is_erased) return reject(Reject::record_erased);
     TRY(auto reader, or_busy(context.records().read(record->body)));
     if (!reader) return reject(Reject::record_erased);
     roles::RecordNotice notice{record->place, record->batch_size, record->terms, reader->salt(),
@@ -79,7 +82,7 @@ void RecordLetters::start() {
 // Takes away old mail, of some mailboxes at a time: an owner who never collects it would keep it for ever.
 void RecordLetters::sweep() {
   roles::WriteSet step = context_.step();
-  swept_ = roles::Mailbox(limits_, step).sweep(swept_, most_swept, context_.now()).value_or(Bytes{});
+  swept_ = mailbox(step).sweep(swept_, most_swept, context_.now()).value_or(Bytes{});
   if (!step.writes().empty()) context_.write(step, [] {});
 }
 
@@ -92,7 +95,7 @@ bool RecordLetters::keeps_mail_of(const Identity& owner) {
 void RecordLetters::on(RecordCall call, roles::Deposit deposit) {
   if (!keeps_mail_of(deposit.envelope.to)) return context_.refuse(call, Reject::account_hospital);
   roles::WriteSet step = context_.step();
-  const auto number = roles::Mailbox(limits_, step).deposit(std::move(deposit.envelope), call.caller, context_.now());
+  const auto number = mailbox(step).deposit(std::move(deposit.envelope), call.caller, context_.now(), call.sponsor);
   if (!number) return context_.refuse(call, number.error());
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
 }
@@ -100,7 +103,7 @@ void RecordLetters::on(RecordCall call, roles::Deposit deposit) {
 void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
   if (!keeps_mail_of(call.caller)) return context_.refuse(call, Reject::account_hospital);
   roles::WriteSet step = context_.step();
-  roles::MailList list{{roles::Mailbox(limits_, step).collect(call.caller, collect.after, most_mail)}, true};
+  roles::MailList list{{mailbox(step).collect(call.caller, collect.after, most_mail)}, true};
   if (!list.envelopes.items.empty()) {
     const auto account = step.get(roles::mail_accounts, call.caller);
     CHECK(account.has_value());
@@ -111,7 +114,7 @@ void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
 
 void RecordLetters::on(RecordCall call, const roles::Discard& discard) {
   roles::WriteSet step = context_.step();
-  roles::Mailbox(limits_, step).discard(call.caller, discard.up_to);
+  mailbox(step).discard(call.caller, discard.up_to);
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
 }
 
@@ -147,7 +150,8 @@ void RecordLetters::on(RecordCall call, const roles::AskLetters& ask) {
       if (record != nullptr && record->size <= roles::RecordNotice::most_inline) bytes += record->size;
     }
   }
-  context_.write(step, [this, call, drafts = std::move(drafts)]() mutable {
+  const roles::WriteSet logged = log_records_in(drafts);
+  context_.write(logged, [this, call, drafts = std::move(drafts)]() mutable {
     context_.work([this, drafts = std::move(drafts)](RecordContext::Worker& own) { return write(drafts, own.random); },
                   [this, call](Written written) {
                     roles::MailList list;
@@ -180,6 +184,7 @@ void RecordLetters::look_for_new(std::uint64_t end) {
   for (; next_ < end; ++next_) {
     if (const auto notice = step.get(roles::notices, next_)) lines_[notice->patient].notices.push_back(next_);
   }
+  if (roles::position_in_journal(step).is_restored) return;
   const Time now = context_.now();
   for (auto& [patient, line] : lines_) {
     if (line.is_at_worker || (line.under_way > 0 && line.since + line.pause > now)) continue;
@@ -195,6 +200,7 @@ Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
   }
   if (std::holds_alternative<roles::NewStatus>(notice.what)) return context_.party_of(notice.patient);
   if (const auto visit = context_.visit_of(notice.patient)) return (*visit)->card.party();
+  if (const auto ended = roles::active_visit_of(context_.step(), notice.patient)) return ended->card.party();
   const auto card = context_.step().get(roles::slot_cards, notice.patient);
   if (!card) return reject(Reject::visit_unknown);
   return card->party();
@@ -212,6 +218,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   const roles::WriteSet step = context_.step();
   auto to = party_of(notice);
   CHECK(to.has_value());  // Only doctors with an account, and patients who were here or left a keyslot, have notices.
+  if (step.get(roles::ended_agreements, notice.patient)) return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());
@@ -254,8 +261,21 @@ void RecordLetters::send(const Identity& patient, Line& line) {
   // Unanswered letters are sent again.
   std::erase_if(sent_, [&](const auto& sent) { return sent.second.patient == patient; });
   line.is_at_worker = true;
-  context_.work([this, drafts = std::move(drafts)](RecordContext::Worker& own) { return write(drafts, own.random); },
-                [this, patient](Written written) { leave(patient, std::move(written)); });
+  const roles::WriteSet logged = log_records_in(drafts);
+  context_.write(logged, [this, patient, drafts = std::move(drafts)]() mutable {
+    context_.work([this, drafts = std::move(drafts)](RecordContext::Worker& own) { return write(drafts, own.random); },
+                  [this, patient](Written written) { leave(patient, std::move(written)); });
+  });
+}
+
+roles::WriteSet RecordLetters::log_records_in(const std::vector<Draft>& drafts) const {
+  roles::WriteSet step = context_.step();
+  for (const Draft& one : drafts) {
+    const auto* const record = std::get_if<roles::HeldRecord>(&one.known);
+    if (record == nullptr || record->is_erased || record->size > roles::RecordNotice::most_inline) continue;
+    roles::AccessLog(step).add(record->patient, roles::SentToPatient{{hash_of(record->terms), record->place}}, context_.now());
+  }
+  return step;
 }
 
 RecordLetters::Written RecordLetters::write(const std::vector<Draft>& drafts, Rng& rng) const {
@@ -309,7 +329,7 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   roles::WriteSet step = context_.step();
   std::vector<std::uint64_t> done;
   for (auto& [notice, letter] : letters) {
-    if (letter && !roles::Mailbox(limits_, step).deposit(*std::move(letter), std::nullopt, context_.now())) {
+    if (letter && !mailbox(step).deposit(*std::move(letter), std::nullopt, context_.now())) {
       break;  // Her mailbox is full until she collects it.
     }
     done.push_back(notice);

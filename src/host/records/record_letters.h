@@ -65,6 +65,8 @@ class RecordLetters {
   }
   void look_for_new(std::uint64_t end);  // of the notices that are on disk
   void send(const Identity& patient, Line& line);
+  // Returns the step that logs the records whose content these letters carry.
+  [[nodiscard]] roles::WriteSet log_records_in(const std::vector<Draft>& drafts) const;
   [[nodiscard]] std::optional<Draft> draft(std::uint64_t number);
   [[nodiscard]] Draft draft(std::uint64_t number, const roles::Notice& notice);
   [[nodiscard]] Checked<roles::Party> party_of(const roles::Notice& notice);
@@ -73,6 +75,7 @@ class RecordLetters {
   void leave_here(const Identity& patient, Letters letters);
   // Forgets notices whose letters arrived, in one step with the writes by which they did.
   void arrived(const Identity& patient, std::span<const std::uint64_t> notices, std::optional<roles::WriteSet> with);
+  [[nodiscard]] roles::Mailbox mailbox(roles::WriteSet& step) { return {limits_, step, context_.chains().heights().sup_time}; }
   void sweep();
   [[nodiscard]] bool keeps_mail_of(const Identity& owner);
 

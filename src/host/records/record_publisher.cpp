@@ -97,8 +97,9 @@ void RecordPublisher::dissolve(std::uint64_t number, Reject reason) {
   });
   std::clog << "MED refuses a bundle of " << open->bundle.bundle.records() << " records: " << explain(reason) << '\n';
   for (const RecordGroup& group : lost) {
-    std::clog << group.records.items.size() << " records of " << to_string(group.doctor) << " will never be on MED: those of slot "
-              << group.slot.number << " of epoch " << group.slot.epoch.value() << '\n';
+    std::clog << group.records.items.size() << " records of " << to_string(group.doctor)
+              << " wait for the doctor's agent to sign them again: those of slot " << group.slot.number << " of epoch "
+              << group.slot.epoch.value() << '\n';
   }
   context_.write(step, [] {});
 }

@@ -12,12 +12,13 @@ constexpr bool is_sent_by(Sender sender) {
   using enum Sender;
   using namespace roles;
   if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
-                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems>) {
+                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, OfferLicence>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
-                                TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters>) {
+                                TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode>) {
     return sender == patient;
-  } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList>) {
+  } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
+                                AskRenewals, SignAgain>) {
     return sender == doctor;
   } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey>) {
     return sender == patient || sender == doctor;

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "host/records/record_renewals.h"
 #include "host/records/record_senders.h"
 
 namespace caduceus {
@@ -46,20 +47,22 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       context_(std::move(context)),
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
       keys_(*context_),
+      level_(*context_, hospitals_),
+      endings_(*context_),
       letters_(*context_, hospitals_),
       streams_(*context_),
-      visits_(*context_),
+      visits_(*context_, endings_),
       deliveries_(*context_, letters_),
       answers_(*context_, streams_, letters_),
       history_(*context_, letters_),
       vault_(*context_, letters_, [this] { return has_room(); }),
       backings_(*context_),
       disputes_(*context_, letters_),
-      admin_(*context_, letters_, streams_, options.checkpoint),
+      admin_(*context_, endings_, letters_, streams_, options.checkpoint),
       handovers_(*context_),
       publisher_(*context_, options.publish_every),
       front_(*context_, hospitals_),
-      backups_(*context_, options.elsewhere, [this] { return has_room(); }),
+      backups_(*context_, endings_, options.elsewhere, [this] { return has_room(); }),
       shares_(*context_, options.shares) {}
 
 RecordServer::~RecordServer() { context_->stop(); }
@@ -77,6 +80,8 @@ TransportLimits RecordServer::limits() {
 void RecordServer::start(Transport& transport) {
   transport_ = &transport;
   context_->start(transport);
+  level_.start();
+  endings_.start();
   letters_.start();
   deliveries_.start();
   answers_.start();
@@ -100,7 +105,10 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   const auto* const identity = std::get_if<Identity>(&*who);
   if (identity == nullptr) return;
   callers_.insert_or_assign(peer, std::make_shared<RecordCallers::Caller>(RecordCallers::Caller{*identity, transport_->key_of(peer)}));
-  if (peer.value() <= hospitals_.size()) letters_.connected(peer);
+  if (peer.value() <= hospitals_.size()) {
+    letters_.connected(peer);
+    level_.connected(peer);
+  }
   context_->connected(*identity, peer);
   questions_.connected(peer);
 }
@@ -110,7 +118,10 @@ void RecordServer::on_down(PeerId peer) {
   if (caller == callers_.end()) return backups_.disconnected(peer);
   questions_.disconnected(peer);
   context_->disconnected(caller->second->identity, peer);
-  if (peer.value() <= hospitals_.size()) letters_.disconnected(peer);
+  if (peer.value() <= hospitals_.size()) {
+    letters_.disconnected(peer);
+    level_.disconnected(peer);
+  }
   callers_.erase(caller);
 }
 
@@ -171,11 +182,18 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
     return context_->answer(call, roles::ProtocolNumber{roles::records_protocol, heights.sup, heights.sup_time});
   }
   if (const auto* const binding = std::get_if<roles::BindKey>(&request)) return keys_.on(std::move(call), *caller, *binding);
-  keys_.check(caller, [this, call = std::move(call), caller, decoded](const Checked<void>& is_genuine) mutable {
-    if (!is_genuine) return context_->refuse(call, is_genuine.error());
-    call.is_registered = caller->is_registered;
-    serve(std::move(call), std::move(*decoded));
-  });
+  const auto go_on = [this, call, caller, decoded] {
+    keys_.check(caller, [this, mine = call, caller, decoded](const Checked<void>& is_genuine) mutable {
+      if (!is_genuine) return context_->refuse(mine, is_genuine.error());
+      mine.is_registered = caller->is_registered;
+      mine.sponsor = caller->sponsor;
+      serve(std::move(mine), std::move(*decoded));
+    });
+  };
+  // The operator has to look after a restored node, and other hospitals only bring something.
+  const bool depends_on_rights = call.caller.role != Role::hospital || std::holds_alternative<roles::AskToHandOver>(request) ||
+                                 std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::EraseRecord>(request);
+  return depends_on_rights ? endings_.when_applied(call, go_on) : go_on();
 }
 
 void RecordServer::serve(RecordCall call, Decoded decoded) {
@@ -253,6 +271,14 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskRegister& one) { history_.on(std::move(call), one); },
                  [&](const roles::AskLetters& one) { letters_.on(std::move(call), one); },
 
+                 [&](const roles::AskEnded& one) {
+                   context_->answer(call, roles::ended_rights(context_->step(), context_->self(), call.caller, one));
+                 },
+                 [&](const roles::OfferLicence& one) { serve_renewal(*context_, call, one); },
+                 [&](const roles::AskRenewals& one) { serve_renewal(*context_, call, one); },
+                 [&](const roles::SignAgain& one) { serve_renewal(*context_, call, one); },
+                 [&](const roles::ReserveBackup& one) { backups_.on(call, one); },
+                 [&](const roles::CancelCode& one) { backups_.on(call, one); },
                  // These were answered before they came here.
                  [&](const roles::BindKey& /*one*/) { CHECK(false); },
                  [&](const roles::AskRecords& /*one*/) { CHECK(false); },
@@ -266,6 +292,7 @@ void RecordServer::hear(PeerId from, const Bytes& frame) {
   if (!response) return ban(from, std::string(explain(response.error())));
   letters_.on_response(from, *response);
   front_.on_response(from, *response);
+  level_.on_response(from, *response);
 }
 
 }  // namespace caduceus

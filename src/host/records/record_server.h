@@ -4,6 +4,7 @@
 
 #include "host/records/backup_keeper.h"
 #include "host/records/enrolment_front.h"
+#include "host/records/level_announcer.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
@@ -43,6 +44,8 @@ class RecordServer final : public TransportEvents {
   // Says whom the transport admits: whoever is enrolled, and for sealed backups and enrolment some who show no certificate.
   [[nodiscard]] bool admits(const Caller& caller) const;
   void start(Transport& transport);
+  // Registers the key of the certificate that the node shows (docs/protocol.md R28). REQUIRES: start() was called.
+  void register_key_of(ByteView certificate) { keys_.register_own(caller_key(certificate, certificate).tls); }
   // Adds hospitals that are new to its peers. REQUIRES: start() was called.
   void meet(const Members& members);
 
@@ -77,6 +80,8 @@ class RecordServer final : public TransportEvents {
   std::unique_ptr<RecordContext> context_;
   FairQueue questions_;
   RecordCallers keys_;
+  LevelAnnouncer level_;
+  RecordEndings endings_;
   RecordLetters letters_;
   RecordStreams streams_;
   RecordVisits visits_;

@@ -140,7 +140,11 @@ void RecordStreams::on(RecordCall call, const roles::AskOwn& ask) {
   std::vector<std::optional<StreamedBody>> bodies;
   bodies.emplace_back(
       StreamedBody{roles::own_record_key((*visit)->agreement.keys(), ask), record->second.body, record->first, record->second.proof});
-  begin(call, std::move(place), std::nullopt, std::move(bodies), [] { return Checked<void>(); });
+  roles::WriteSet step = context_.step();
+  roles::AccessLog(step).add(call.caller, roles::SentToPatient{{record->first, ask.place}}, context_.now());
+  context_.write(step, [this, call, place = std::move(place), bodies = std::move(bodies)]() mutable {
+    begin(call, std::move(place), std::nullopt, std::move(bodies), [] { return Checked<void>(); });
+  });
 }
 
 // A stream without bodies takes the place of each that had the record: whoever asks for the next part is told why there is none. A worker that

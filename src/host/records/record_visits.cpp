@@ -111,9 +111,11 @@ void RecordVisits::keep(const RecordCall& call, roles::Visit visit, roles::Recor
       },
       [this, call, now, records = std::move(records), answer = std::move(answer)](std::pair<roles::Visit, Factors> made) {
         roles::WriteSet step = context_.step();
+        const std::uint64_t queued = roles::position_in_journal(step).queued;
         const auto kept = roles::keep_visit(step, std::move(made.first), records, std::move(made.second), now);
         if (!kept) return context_.refuse(call, kept.error());
         context_.visit_changed(call.caller);
+        if (roles::position_in_journal(step).queued != queued) return endings_.acknowledge(call, step, answer);
         context_.write(step, [this, call, answer] { context_.answer(call, answer); });
       });
 }
@@ -132,7 +134,7 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
   context_.run_exclusive(std::move(call), about, [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();
     const auto visit = roles::active_visit_of(step, order.before);
-    if (is_own && !visit) return context_.refuse(mine, Reject::visit_unknown);
+    if (is_own && !visit) return end_unknown_name(mine, order);
     auto checked = roles::check_readmission(step, order);
     if (checked && is_own) checked = roles::check_own_order(step, order, context_.now());
     // Earlier releases do not sign the order. Their own certificate, which the old keys signed, counts in its place.
@@ -140,10 +142,33 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
       checked = roles::verify_replacement(context_.ppub(), visit->card.patient, context_.self(), order);
     if (!checked) return context_.refuse(mine, checked.error());
     const bool is_done = is_own && step.get(roles::replaced_patients, order.before);
-    if (is_done || roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
+    if (is_done) return endings_.acknowledge(mine, step, roles::Done{});
+    if (roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
     if (is_own && step.get(roles::wanted_records, order.patient) != order.before) return context_.refuse(mine, Reject::readmission);
     write_notice(mine, order);
   });
+}
+
+void RecordVisits::end_unknown_name(const RecordCall& call, const roles::Readmit& order) {
+  context_.work(
+      [this, order](RecordContext::Worker& /*own*/) -> Checked<Identity> {
+        if (!order.signature.value) return reject(Reject::caller_other);
+        TRY_VOID(roles::verify_replacement(context_.ppub(), {order.before, order.signature.value->public_point}, context_.self(), order));
+        return context_.chains().account_of(context_.net(), order.before);
+      },
+      [this, call, order](const Checked<Identity>& signer) {
+        const auto account = signer ? context_.chains().sup().patient_account(*signer) : std::nullopt;
+        const bool is_signed = account && account->key_hash == patient_key_hash(order.before, order.signature.value->public_point);
+        roles::WriteSet step = context_.step();
+        const bool is_wanted = step.get(roles::wanted_records, order.patient) == order.before;
+        const bool is_new = !step.get(roles::replaced_patients, order.before);
+        if ((is_signed || call.is_registered) && is_wanted && is_new && roles::check_own_order(step, order, context_.now())) {
+          roles::replace_name(step, order.before, order.patient, context_.now());
+          roles::queue_ending(step, roles::NameReplaced{order.before, order.patient});
+        }
+        // This refusal tells the wallet that there are no records to move.
+        endings_.acknowledge(call, step, Refusal::of(Reject::visit_unknown));
+      });
 }
 
 void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& order) {
@@ -204,8 +229,10 @@ void RecordVisits::on(RecordCall call, const roles::RevokeGrant& revocation) {
                   [this, mine, revocation](const Checked<void>& verified) {
                     if (!verified) return context_.refuse(mine, verified.error());
                     roles::WriteSet step = context_.step();
+                    const bool is_new = !roles::is_revoked(step, {revocation.patient, revocation.policy});
+                    if (is_new && !endings_.has_room_for(mine.caller)) return context_.refuse(mine, Reject::hospital_busy);
                     roles::revoke_grant(step, revocation);
-                    context_.write(step, [this, mine] { context_.answer(mine, roles::Done{}); });
+                    endings_.acknowledge(mine, step, roles::Done{});
                   });
   });
 }

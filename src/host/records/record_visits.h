@@ -3,12 +3,13 @@
 #pragma once
 
 #include "host/records/record_context.h"
+#include "host/records/record_endings.h"
 
 namespace caduceus {
 
 class RecordVisits {
  public:
-  explicit RecordVisits(RecordContext& context) : context_(context) {}
+  RecordVisits(RecordContext& context, RecordEndings& endings) : context_(context), endings_(endings) {}
 
   void on(RecordCall call, roles::Meet meet);
   void on(RecordCall call, const roles::ConfirmMeeting& confirm);
@@ -27,8 +28,11 @@ class RecordVisits {
   void keep(const RecordCall& call, roles::Visit visit, roles::RecordResponse answer);
   // Keeps an order to re-admit a patient once the notice to her is written.
   void write_notice(const RecordCall& call, const roles::Readmit& order);
+  // Ends a name that has never been here by its own order, so that a thief of its keys cannot come here with it.
+  void end_unknown_name(const RecordCall& call, const roles::Readmit& order);
 
   RecordContext& context_;
+  RecordEndings& endings_;
 };
 
 // Names a turn (RecordContext::run_exclusive()): what is about a patient's visit, or about a policy, is done one after the other.

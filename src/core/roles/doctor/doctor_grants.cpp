@@ -187,7 +187,7 @@ void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal) {
   const bool is_revoked = refusal.reason.value == name(Reject::grant_revoked);
   if (!is_revoked && refusal.reason.value != name(Reject::grant_used_up)) return;
   GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
-  history.end = is_revoked ? GrantEnd::revoked : GrantEnd::used_up;
+  history.end = is_revoked || history.end == GrantEnd::revoked ? GrantEnd::revoked : GrantEnd::used_up;
   step.put(doctor_grant_histories, id, history);
 }
 

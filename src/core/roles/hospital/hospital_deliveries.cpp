@@ -15,14 +15,12 @@ namespace {
 
 std::pair<Identity, Slot> key_of(const Deliver& delivery) { return {delivery.group.group.doctor, delivery.group.group.slot}; }
 
-// Says whether a slot's epoch is near enough to now. Clocks differ, and a delivery may have had to wait; MED's own limit is twice as far, since
-// the record still has to get there.
+}  // namespace
+
 bool is_timely(Epoch epoch, Time now, std::uint64_t length) {
   const std::uint64_t current = now.value() / length;
   return epoch.value() + med::epochs_back / 2 >= current && epoch.value() <= current + med::epochs_ahead / 2;
 }
-
-}  // namespace
 
 Bytes32 delivery_hash(const Deliver& delivery) {
   Deliver without_notes = delivery;

@@ -34,6 +34,9 @@ struct Doubt {
   static constexpr Byte delivery = 1, erasure = 2;  // what was under way
 };
 
+// Says whether a slot's epoch is near enough to now. Clocks differ, and a delivery may have had to wait; MED's own limit is twice as far, since
+// the record still has to get there.
+[[nodiscard]] bool is_timely(Epoch epoch, Time now, std::uint64_t length);
 // Hashes what was signed and uploaded. Notes are left out: a hospital of release 0.1.0 was sent the same delivery without them.
 [[nodiscard]] Bytes32 delivery_hash(const Deliver& delivery);
 // Finds what was answered to this delivery before.

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/logged_entry.h"
 
 namespace caduceus::roles {
@@ -46,6 +47,24 @@ std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings
     if (time == Time(0) || time < until) all.insert(doctor);
   }
   return all;
+}
+
+// Adds the patient's erased records of which the doctor may have a copy.
+void add_erased(const WriteSet& step, const Identity& hospital, const Identity& doctor, const Identity& patient, EndedRights& ended) {
+  std::vector<TransactionHash> erased;
+  step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) {
+    erased.push_back(key.second);
+    return true;
+  });
+  if (erased.empty()) return;
+  const Readings readings = readings_of(step, patient);
+  const PatientFile file(step, hospital, patient);
+  for (const TransactionHash& htxm : erased) {
+    const auto record = step.get(held_records, htxm);
+    if (!record || ended.erased.items.size() == EndedRights::most_erased) continue;
+    const bool has_read = record->patient == patient && readers_of(*record, readings, file).contains(doctor);
+    if (has_read || record->terms.doctor == doctor) ended.erased.items.push_back(htxm);
+  }
 }
 
 ListedRecord listed(const HeldRecord& record, const Identity& hospital, const Bytes32& slot) {
@@ -120,6 +139,16 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
     if (readers_of(*record, readings, *file).contains(doctor)) all.push_back(file->status_of(*record));
   }
   return all;
+}
+
+EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskEnded& ask) {
+  EndedRights ended;
+  std::set<Identity> seen;
+  for (const PolicyKey& right : ask.rights.items) {
+    if (is_revoked(step, right)) ended.revoked.items.push_back(right.second);
+    if (seen.insert(right.first).second) add_erased(step, hospital, doctor, right.first, ended);
+  }
+  return ended;
 }
 
 void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm) {

@@ -39,6 +39,8 @@ class PatientFile {
 // none, as for a patient who was never here (R22).
 [[nodiscard]] std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor,
                                                      const AskStatuses& ask);
+// Returns which of the grants are revoked, and which records are erased of those that this doctor has read or written.
+[[nodiscard]] EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskEnded& ask);
 // Has everybody who asked for this record told that it was corrected or withdrawn.
 void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
 

@@ -4,6 +4,7 @@
 
 #include "core/crypto/registration.h"
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_records.h"
 
 namespace caduceus::roles {
@@ -117,6 +118,7 @@ void after_restore(WriteSet& step, const SlotRules& rules, Time now) {
   });
   const auto by_time = static_cast<std::uint32_t>(now.value() / batch_pace);
   step.put(batches_before_restore, Byte{0}, std::max(newest + batches_passed_over, by_time));
+  set_restored(step, true);
 }
 
 }  // namespace caduceus::roles

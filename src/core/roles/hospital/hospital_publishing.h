@@ -20,7 +20,7 @@ struct OpenBundle {
 inline constexpr Table<std::uint64_t, med::SignedGroup> waiting_groups{22};
 inline constexpr Table<std::uint64_t, OpenBundle> open_bundles{23};
 inline constexpr Table<Byte, SlotMark> hospital_slots{24};  // one, under 0
-// Table 32 has groups that MED will never have, because their slot was spent, or its epoch was over before they got
+// Table 32 has groups that need a new signature, because their slot was spent, or its epoch was over before they got
 // there. The hospital holds their records all the same.
 inline constexpr Table<std::uint64_t, med::SignedGroup> lost_groups{32};
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
@@ -205,6 +206,10 @@ bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now) {
 }
 
 Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now) {
+  const Identity& patient = meet.card.patient.identity;
+  // The front desk may give the records back to a name that was replaced.
+  const bool is_replaced = step.get(replaced_patients, patient) && !awaits_new_visit(step, patient, now);
+  if (is_replaced && others_before(step, patient, now).empty()) return reject(Reject::name_replaced);
   const auto is_first = is_first_meeting(step, meet);
   if (is_first || is_first.error() != Reject::agreement_pinned) return is_first;
   const auto order = order_for(step, meet.card.patient.identity);
@@ -265,12 +270,15 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   if (!is_of_pinned(visit, step.get(visits, patient))) {
     if (!awaits_new_visit(step, patient, now)) return reject(Reject::agreement_pinned);
     end_grants(step, patient);
+    queue_ending(step, AgreementReplaced{patient, agreement_hash(visit_of(step, patient).value())});
+    step.erase(ended_agreements, patient);
     step.erase(readmissions, patient);
     step.erase(replaced_patients, patient);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
     end_grants(step, one);
+    if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
     step.erase(readmissions, one);
     step.put(replaced_patients, one, patient);
@@ -288,6 +296,36 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   if (!before.empty()) redirect_notices(step, before, patient);
   tell_again(step, patient, {});
   return {};
+}
+
+void bring_waiting_records(WriteSet& step, const Identity& patient, Time now) {
+  auto visit = active_visit_of(step, patient);
+  if (!visit) return;
+  const auto records = records_to_move(step, *visit, now);
+  auto factors = new_factors(visit->agreement.factors(), next_batch(step, patient), records.size());
+  CHECK(keep_visit(step, *std::move(visit), records, std::move(factors), now));
+}
+
+void end_agreement(WriteSet& step, const Identity& patient) {
+  end_grants(step, patient);
+  step.put(ended_agreements, patient, Byte{1});
+  step.erase(readmissions, patient);
+}
+
+void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now) {
+  constexpr Time never(UINT64_MAX / 2);
+  if (step.get(replaced_patients, before) == successor) return;
+  // The records that were on their way to the old name follow it.
+  std::vector<Identity> owners = others_before(step, before, now);
+  std::erase_if(owners, [&](const Identity& one) { return !step.get(ended_agreements, one); });
+  if (active_visit_of(step, before)) owners.push_back(before);
+  for (const Identity& one : owners) {
+    end_agreement(step, one);
+    if (one != successor) step.put(readmissions, one, Readmission{successor, {std::string(own_order)}, never, {}});
+  }
+  step.put(replaced_patients, before, successor);
+  step.erase(replaced_patients, successor);
+  if (!owners.empty()) bring_waiting_records(step, successor, now);
 }
 
 }  // namespace caduceus::roles

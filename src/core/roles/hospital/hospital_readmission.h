@@ -56,7 +56,7 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
 [[nodiscard]] bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now);
 
 // Does what is_first_meeting() does, but takes the Hello of a re-admitted patient although another one is pinned.
-// Errors: as is_first_meeting().
+// Errors: Reject::name_replaced, and as is_first_meeting().
 [[nodiscard]] Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now);
 // Does what meet() does. Errors: Reject::agreement_pinned, if the order ended while `fresh` was computed.
 [[nodiscard]] Checked<Reply> take_meeting(WriteSet& step, const Meet& meet, std::optional<Responder> fresh);
@@ -73,5 +73,14 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
 // Errors: Reject::hospital_busy, if records_to_move() returns others by now; agreement_pinned, if the order ended meanwhile.
 [[nodiscard]] Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const TransactionHash> records,
                                        std::vector<Secret<Scalar>> factors, Time now);
+
+// Does the same for a patient who has a visit already, and nothing for any other.
+void bring_waiting_records(WriteSet& step, const Identity& patient, Time now);
+
+// Ends all that rests on the patient's agreement, until the front desk re-admits the patient.
+void end_agreement(WriteSet& step, const Identity& patient);
+// Ends a name at once, whether or not it has ever been here. Its records wait for the successor's visit, however long
+// that takes. REQUIRES: the two names differ.
+void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now);
 
 }  // namespace caduceus::roles

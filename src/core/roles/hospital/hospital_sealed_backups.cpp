@@ -23,10 +23,30 @@ Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBack
   if (before && backup.number <= before->backup.number) return reject(Reject::backup_older);
   const std::uint64_t others = step.get(sealed_backup_bytes, only).value_or(0) - (before ? size_of(before->backup) : 0);
   const std::uint64_t all = others + size_of(backup);
-  if (all > limits.bytes) return reject(Reject::backups_full);
+  const bool grows = !before || size_of(backup) > size_of(before->backup);
+  if (all > limits.bytes && grows && !step.get(reserved_backups, locator)) return reject(Reject::backups_full);
   step.put(sealed_backup_bytes, only, all);
   step.put(sealed_backups, locator, HeldBackup{day_of(now), std::move(backup)});
   return {};
+}
+
+Checked<void> reserve_backup(WriteSet& step, const BackupLimits& limits, const Bytes32& locator, const Identity& patient,
+                             const Identity& sponsor) {
+  if (step.get(reserved_backups, locator)) return {};
+  const std::uint32_t own = step.get(backup_reservations, patient).value_or(0);
+  const std::uint32_t sponsored = step.get(backup_reservations, sponsor).value_or(0);
+  if (own >= limits.reserved_by_patient || sponsored >= limits.reserved_by_sponsor) return reject(Reject::backups_full);
+  step.put(backup_reservations, patient, own + 1);
+  step.put(backup_reservations, sponsor, sponsored + 1);
+  step.put(reserved_backups, locator, Byte{1});
+  return {};
+}
+
+void drop_backup_below(WriteSet& step, const Bytes32& locator, std::uint64_t number) {
+  const auto backup = backup_at(step, locator);
+  if (!backup || backup->number >= number) return;
+  step.put(sealed_backup_bytes, only, step.get(sealed_backup_bytes, only).value_or(0) - size_of(*backup));
+  step.erase(sealed_backups, locator);
 }
 
 }  // namespace caduceus::roles

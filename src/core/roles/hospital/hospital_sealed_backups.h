@@ -3,13 +3,16 @@
 // it for good.
 #pragma once
 
+#include "core/base/identity.h"
 #include "core/roles/sealed_backup.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
 
 struct BackupLimits {
-  std::uint64_t bytes = 64ULL << 30U;  // of all together
+  std::uint64_t bytes = 64ULL << 30U;  // of all together, but for those that have a reservation
+  std::uint32_t reserved_by_patient = 8;
+  std::uint32_t reserved_by_sponsor = 65'536;  // by all patients whom one hospital has admitted: 16 GiB at most
 };
 
 struct HeldBackup {
@@ -22,9 +25,18 @@ struct HeldBackup {
 inline constexpr Table<Bytes32, HeldBackup> sealed_backups{6};                          // by locator
 inline constexpr Table<Byte, std::uint64_t> sealed_backup_bytes{8};                     // one, under 0: of all together
 
+inline constexpr Table<Bytes32, Byte> reserved_backups{133};  // by locator
+inline constexpr Table<Identity, std::uint32_t> backup_reservations{134};  // by patient, and by sponsor
+
 [[nodiscard]] std::optional<SealedBackup> backup_at(const WriteSet& step, const Bytes32& locator);
 // Keeps a backup in the place of an older one. The same one again changes nothing. REQUIRES: verify(backup).
 // Errors: Reject::backup_older, backups_full.
 [[nodiscard]] Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBackup backup, Time now);
+
+// Reserves room for a patient's backup. It counts against the sponsor, the hospital that admitted the patient.
+// Errors: Reject::backups_full.
+[[nodiscard]] Checked<void> reserve_backup(WriteSet& step, const BackupLimits& limits, const Bytes32& locator, const Identity& patient,
+                                           const Identity& sponsor);
+void drop_backup_below(WriteSet& step, const Bytes32& locator, std::uint64_t number);
 
 }  // namespace caduceus::roles

@@ -61,5 +61,23 @@ TEST_F(hospital_sealed_backups, stay_when_nobody_renews_them) {
   EXPECT_EQ(number_of(bea), 1U);
 }
 
+TEST_F(hospital_sealed_backups, a_patient_has_room_however_much_strangers_have_stored) {
+  limits = {SealedBackup::least, 1, 2};
+  ASSERT_TRUE(keep(backup(bea, 1)));
+  EXPECT_EQ(keep(backup(ann, 1)).error(), Reject::backups_full);
+  WriteSet step(tables);
+  const auto reserve = [&](const Bytes32& locator, const char* patient, const char* sponsor) {
+    return reserve_backup(step, limits, locator, {Role::patient, {patient}, 1}, {Role::hospital, {sponsor}, 1});
+  };
+  EXPECT_TRUE(reserve(ann.locator(), "ann", "h1"));
+  EXPECT_EQ(reserve({1}, "ann", "h1").error(), Reject::backups_full);
+  EXPECT_TRUE(reserve({2}, "cy", "h1"));
+  EXPECT_EQ(reserve({3}, "dan", "h1").error(), Reject::backups_full);
+  EXPECT_TRUE(reserve({4}, "eve", "h2"));
+  tables.apply(step);
+  EXPECT_TRUE(keep(backup(ann, 1)));
+  EXPECT_TRUE(keep(backup(bea, 2))) << "what is there is still renewed at its size";
+}
+
 }  // namespace
 }  // namespace caduceus::roles

@@ -21,7 +21,7 @@ struct OwnRoundKey {
   static auto fields(auto& self, auto visit) { return visit(self.round, self.secret); }
 };
 
-// OwnShares is what a hospital keeps on its disk, and in no backup: a share that was erased has to be gone.
+// OwnShares is what a hospital keeps on its disk. A backup has it only encrypted to an offline key.
 struct OwnShares {
   std::optional<OwnRoundKey> round_key;
   List<RoundShares, 8> held;  // of the sharing in force, and of one that waits for receipts

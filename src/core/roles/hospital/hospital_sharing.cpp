@@ -2,6 +2,7 @@
 #include "core/roles/hospital/hospital_sharing.h"
 
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -33,6 +34,13 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
 
 void revoke_grant(WriteSet& step, const RevokeGrant& revocation) {
   const PolicyKey key{revocation.patient, revocation.policy};
+  if (!is_revoked(step, key)) queue_ending(step, GrantRevoked{revocation.patient, revocation.policy});
+  end_grant(step, key);
+}
+
+bool is_revoked(const WriteSet& step, const PolicyKey& key) { return memory_of(step, key).revoked; }
+
+void end_grant(WriteSet& step, const PolicyKey& key) {
   GrantMemory memory = memory_of(step, key);
   memory.revoked = true;
   step.put(grant_memories, key, memory);

@@ -34,6 +34,9 @@ std::optional<LogEntry> record_sharing(WriteSet& step, const GrantRequest& reque
 
 // Ends a policy of the patient's, whether it was ever used or not. REQUIRES: her signature was verified.
 void revoke_grant(WriteSet& step, const RevokeGrant& revocation);
+// Does the same, but queues nothing for the journal on SUP.
+void end_grant(WriteSet& step, const PolicyKey& key);
+[[nodiscard]] bool is_revoked(const WriteSet& step, const PolicyKey& key);
 
 // Licences whose signature a hospital has verified: for as long as they are in force, it need not be verified again.
 // Which are in force, and not revoked, is asked each time.

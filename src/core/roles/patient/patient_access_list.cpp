@@ -111,6 +111,18 @@ Access access_of(const WriteSet& step, const TransactionHash& htxu, const FoundE
   return access;
 }
 
+Access access_of(const WriteSet& step, const ReportedAccess& reported) {
+  Access access;
+  access.doctor = reported.doctor;
+  access.hospital = reported.hospital;
+  access.time = reported.report.time;
+  access.records = names(reported.hospital, reported.report.records.items);
+  access.grant = reported.report.grant;
+  if (const auto grant = step.get(grants, reported.report.grant)) access.purpose = grant->policy.purpose.value;
+  if (reported.is_compared) access.concern = AccessConcern::not_logged;
+  return access;
+}
+
 }  // namespace
 
 const Licence& LoggedAccess::licence() const {
@@ -131,6 +143,19 @@ std::vector<LoggedAccess> logged_accesses(const WriteSet& step) {
   return all;
 }
 
+std::vector<ReportedAccess> unlogged_reports(const WriteSet& step) {
+  std::set<Bytes32> logged;
+  for (const LoggedAccess& entry : logged_accesses(step)) {
+    if (const auto* const request = entry.consented()) logged.insert(request_hash(*request));
+  }
+  std::vector<ReportedAccess> all;
+  step.for_each_under(reported_accesses, {}, [&](const auto& /*key*/, ReportedAccess one) {
+    if (!logged.contains(one.report.request)) all.push_back(std::move(one));
+    return true;
+  });
+  return all;
+}
+
 std::vector<Access> accesses_of(const WriteSet& step) {
   std::multimap<Time, Access> by_time;
   const auto add = [&](Access one) { by_time.emplace(one.time, std::move(one)); };
@@ -146,6 +171,7 @@ std::vector<Access> accesses_of(const WriteSet& step) {
     if (is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
     add(std::move(one));
   }
+  for (const ReportedAccess& one : unlogged_reports(step)) add(access_of(step, one));
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {
     if (!in_log.contains(htxu)) add(access_of(step, htxu, found));
     return true;

@@ -24,6 +24,8 @@ struct LoggedAccess {  // SignedLogEntry
 
 // Lists the entries of every log, as entries_of() does.
 [[nodiscard]] std::vector<LoggedAccess> logged_accesses(const WriteSet& step);
+// Lists what doctors have reported, and no hospital's log has.
+[[nodiscard]] std::vector<ReportedAccess> unlogged_reports(const WriteSet& step);
 
 enum class AccessConcern : std::uint8_t {
   none,
@@ -36,6 +38,7 @@ enum class AccessConcern : std::uint8_t {
   other_records,     // a hospital gave out records that her grant does not name (R25)
   not_in_force,      // a hospital answered before her grant began, or after it had ended (R25)
   too_many_uses,     // a hospital answered by a grant whose uses were all used before (R25)
+  not_logged,        // the doctor has reported it, and the hospital's log lacks it
 };
 
 struct Access {

@@ -76,5 +76,19 @@ TEST_F(AccessListTest, a_record_that_she_did_not_grant_shows) {
   EXPECT_EQ(concerns(), (std::vector{AccessConcern::none, AccessConcern::other_records}));
 }
 
+TEST_F(AccessListTest, an_access_that_only_the_doctor_reports_shows) {
+  const GrantRequest request = request_by(content);
+  const AccessReport report{request.policy.id, caduceus::request_hash(request), request.time, request.records};
+  change([&](WriteSet& one) {
+    EXPECT_EQ(take_report(one, {Role::doctor, {"other"}, 1}, report).error(), Reject::letter_parties);
+    EXPECT_TRUE(take_report(one, doctor_id, report));
+  });
+  EXPECT_EQ(concerns(), std::vector{AccessConcern::none}) << "the hospital's message may be on its way";
+  change([&](WriteSet& one) { compare_reports(one, request.policy.hospital); });
+  EXPECT_EQ(concerns(), std::vector{AccessConcern::not_logged});
+  answered(request);
+  EXPECT_EQ(concerns(), std::vector{AccessConcern::none});
+}
+
 }  // namespace
 }  // namespace caduceus::roles::patient

@@ -90,6 +90,24 @@ Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const Verifica
   return true;
 }
 
+Checked<void> take_report(WriteSet& step, const Identity& doctor, const AccessReport& report) {
+  const auto grant = step.get(grants, report.grant);
+  if (!grant || step.get(reported_accesses, {report.grant, report.request})) return {};
+  if (grant->policy.doctor != doctor) return reject(Reject::letter_parties);
+  std::uint32_t room = 2 * grant->policy.uses;  // a restored hospital counts uses anew
+  step.for_each_under(reported_accesses, report.grant, [&](const auto& /*key*/, const ReportedAccess& /*one*/) { return --room > 0; });
+  if (room == 0) return reject(Reject::grant_used_up);
+  step.put(reported_accesses, {report.grant, report.request}, ReportedAccess{doctor, grant->policy.hospital, report, false});
+  return {};
+}
+
+void compare_reports(WriteSet& step, const Identity& hospital) {
+  for (ReportedAccess& one : unlogged_reports(step)) {
+    if (one.hospital != hospital || std::exchange(one.is_compared, true)) continue;
+    step.put(reported_accesses, {one.report.grant, one.report.request}, one);
+  }
+}
+
 std::vector<SignedLogEntry> entries_of(const WriteSet& step) {
   std::vector<SignedLogEntry> all;
   const auto add = [&](const auto& /*place*/, SignedLogEntry entry) {

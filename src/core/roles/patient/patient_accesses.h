@@ -27,6 +27,23 @@ inline constexpr Table<Byte, Height> scanned_up_to{74};  // one, under 0: SUP's 
 inline constexpr Table<std::pair<Identity, Bytes32>, SignedLogEntry> other_entries{83};  // by H(entry): those that are not of the same log
 inline constexpr Table<Bytes32, bool> verified_requests{84};  // by H(entry): whether the doctor signed the request in it
 
+// An access that a doctor's agent has reported.
+struct ReportedAccess {
+  Identity doctor;
+  Identity hospital;
+  AccessReport report;
+  bool is_compared = false;  // the hospital's log was read to its end since
+
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.hospital, self.report, self.is_compared); }
+};
+inline constexpr Table<std::pair<ByteArray<16>, Bytes32>, ReportedAccess> reported_accesses{140};  // by grant and H(request)
+
+// Keeps a doctor's report. One about a grant that another device made is passed over. Errors: Reject::letter_parties for
+// another doctor's grant; grant_used_up for far more reports than a grant has uses.
+[[nodiscard]] Checked<void> take_report(WriteSet& step, const Identity& doctor, const AccessReport& report);
+// Notes that a hospital's log was read to its end.
+void compare_reports(WriteSet& step, const Identity& hospital);
+
 // Takes a hospital's entry of her chain, by letter or by AskAccesses, in any order. True: it is new. An entry that stands in another's place, or
 // does not follow the one before it, is kept beside the others: the hospital was restored from a backup, or shows one log to her and another
 // elsewhere. Errors: Reject::access_log (about somebody else), signature_….

@@ -79,6 +79,12 @@ struct Receiver {
     return LetterOutcome::question;
   }
 
+  Checked<LetterOutcome> operator()(const AccessReport& report) {
+    if (!is_from(Role::doctor)) return reject(Reject::letter_kind);
+    TRY_VOID(take_report(step, letter.from, report));
+    return LetterOutcome::report;
+  }
+
   Checked<LetterOutcome> operator()(const RecordNotice& notice) {
     if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
     TRY(const bool is_new, take_notice(step, letter.from, notice));

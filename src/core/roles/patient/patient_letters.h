@@ -29,7 +29,18 @@ inline constexpr Table<QuestionId, HeldQuestion> questions{69};
 inline constexpr Table<std::pair<Identity, TransactionHash>, RecordNote> early_notes{89};
 
 // What a letter came to. same_opening is a further holder's entry of an opening that she knows of.
-enum class LetterOutcome : std::uint8_t { agreement, question, record, access, erasure, dispute_reply, nothing_new, note, same_opening };
+enum class LetterOutcome : std::uint8_t {
+  agreement,
+  question,
+  record,
+  access,
+  erasure,
+  dispute_reply,
+  nothing_new,
+  note,
+  same_opening,
+  report
+};
 
 // Verifies the letter against who wrote it, as SUP has him, and does what it says; answers stand in the outbox.
 // Errors: letter_parties; letter_kind (nobody of this role writes such a one); note_records (of another hospital's record); signature_…;

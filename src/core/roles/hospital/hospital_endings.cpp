@@ -1,0 +1,112 @@
+#include "core/roles/hospital/hospital_endings.h"
+
+#include "core/crypto/aead.h"
+#include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_sealed_backups.h"
+#include "core/roles/hospital/hospital_sharing.h"
+
+namespace caduceus::roles {
+namespace {
+
+using NumberedEnding = std::pair<std::uint64_t, Ending>;
+
+constexpr std::size_t padded_ending_size = std::tuple_size_v<sup::EncryptedEnding> - aead_nonce_size - aead_tag_size;
+
+sup::EncryptedEnding encrypt_ending(const SecretKey& key, const NumberedEnding& ending, Rng& rng) {
+  Bytes plain = encode(ending);
+  CHECK(plain.size() <= padded_ending_size);
+  plain.resize(padded_ending_size);
+  sup::EncryptedEnding entry{};
+  std::ranges::copy(seal(key, {}, plain, rng), entry.begin());
+  return entry;
+}
+
+Checked<NumberedEnding> decrypt_ending(const SecretKey& key, const sup::EncryptedEnding& entry) {
+  TRY(const SecretBytes plain, open(key, {}, entry));
+  Reader reader(plain.expose());
+  NumberedEnding ending;
+  TRY_VOID(caduceus::read(reader, ending));
+  return ending;
+}
+
+// Repeats an ending in tables that may or may not have it.
+struct EndingRepeater {
+  WriteSet& step;
+  const G1& ppub;
+  const SigningKey& hospital;
+  Time now;
+  Rng& rng;
+  std::vector<Bytes32>& bodies;
+
+  void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
+  void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
+  void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
+
+  void operator()(const AgreementReplaced& ending) const {
+    const auto visit = active_visit_of(step, ending.patient);
+    if (visit && agreement_hash(*visit) == ending.agreement) end_agreement(step, ending.patient);
+  }
+
+  void operator()(const RecordErased& ending) const {
+    constexpr std::string_view reason = "Erased again after a restore from a backup. / 从备份恢复后再次删除。";
+    const auto body = body_to_erase(step, ending.htxm).value_or(std::nullopt);
+    if (!body) return;
+    record_erasure(step, sign_erasure(ppub, hospital, ending.htxm, ending.time, reason, rng));
+    step.put(bodies_in_doubt, *body, Doubt::erasure);
+    bodies.push_back(*body);
+  }
+};
+
+}  // namespace
+
+JournalPosition position_in_journal(const WriteSet& step) { return step.get(journal_position, Byte{0}).value_or(JournalPosition{}); }
+
+void set_restored(WriteSet& step, bool is_restored) {
+  JournalPosition position = position_in_journal(step);
+  position.is_restored = is_restored;
+  step.put(journal_position, Byte{0}, position);
+}
+
+Bytes32 agreement_hash(const Visit& visit) { return hash({encode(visit.agreement.reply())}); }
+
+void queue_ending(WriteSet& step, const Ending& ending) {
+  JournalPosition position = position_in_journal(step);
+  step.put(queued_endings, ++position.queued, ending);
+  step.put(journal_position, Byte{0}, position);
+}
+
+EndingsJournal::EndingsJournal(const G1& ppub, const SigningKey& hospital, const SecretKey& tables)
+    : ppub_(ppub), hospital_(hospital), key_(derive_key(KeyHash::hsk, "endings", {tables.expose()})) {}
+
+std::optional<sup::AppendEndings> EndingsJournal::next_entries(const WriteSet& step, Rng& rng) const {
+  sup::AppendEndings word;
+  step.for_each_under(queued_endings, {}, [&](std::uint64_t number, const Ending& ending) {
+    word.entries.items.push_back(encrypt_ending(key_, {number, ending}, rng));
+    return word.entries.items.size() < sup::AppendEndings::most;
+  });
+  return word.entries.items.empty() ? std::nullopt : std::optional(word);
+}
+
+EndingsJournal::Replayed EndingsJournal::replay(WriteSet& step, const TrieDraft& sup, std::size_t most, Time now, Rng& rng) const {
+  Replayed replayed;
+  for (std::size_t i = 0; i < most; ++i) {
+    JournalPosition position = position_in_journal(step);
+    const auto entry = sup.record<sup::EncryptedEnding>(sup::StateKey::ending(hospital_.identity, position.read++));
+    replayed.is_all = !entry;
+    if (!entry) break;
+    step.put(journal_position, Byte{0}, position);
+    const auto numbered = decrypt_ending(key_, *entry);
+    if (!numbered) continue;
+    const auto& [number, ending] = *numbered;
+    // A restored hospital gives numbers out again, so the number alone does not tell an ending.
+    if (const auto queued = step.get(queued_endings, number); queued && encode(*queued) == encode(ending)) {
+      step.erase(queued_endings, number);
+    } else {
+      std::visit(EndingRepeater{step, ppub_, hospital_, now, rng, replayed.bodies}, ending);
+    }
+  }
+  return replayed;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,153 @@
+// Tests at the records port that what has ended stays ended when the tables go back to a backup.
+#include "host/records/record_endings.h"
+
+#include "core/roles/hospital/hospital_publishing.h"
+#include "test/node/records_world.h"
+
+namespace caduceus {
+namespace {
+
+class RecordEndingsTest : public RecordsWorld {
+ protected:
+  void SetUp() override {
+    visit();
+    const roles::Deliver made = write(doctor(), {text(1), text(2)});
+    get<roles::Delivered>(doctor().identity(), made);
+    hashes_ = record_hashes(hospital().identity(), made.group.group);
+    granted_ = grant(policy({{1, 1}, {1, 2}}, 9), 2);
+    const auto level = [](ChainAccess& chains) { return sup::network_level(TrieDraft(chains.sup().state())); };
+    ASSERT_TRUE(until([&] { return ask_chains(level) == sup::newest_level; }));
+    stop();
+    for_each_row([&](ByteView key, ByteView value) { backup_.put(RecordContext::tables_column, key, value); });
+    start();
+  }
+  void for_each_row(const auto& take) {
+    ASSERT_TRUE(store_.for_each_from(RecordContext::tables_column, {}, [&](ByteView key, ByteView value) {
+      take(key, value);
+      return true;
+    }));
+  }
+  void restore() {
+    stop();
+    store::Batch emptied;
+    for_each_row([&](ByteView key, ByteView /*value*/) { emptied.erase(RecordContext::tables_column, key); });
+    ASSERT_TRUE(store_.write(emptied) && store_.write(backup_));
+    change_tables([&](roles::WriteSet& step) { roles::after_restore(step, {.net = net()}, NodeClock::wall()); });
+    start();
+  }
+  [[nodiscard]] std::string reading(const Grant& by, const RecordPlace& place = {1, 1}) {
+    return refusal(guest().identity(), sealed(request(by, {place}).request()));
+  }
+  [[nodiscard]] const SigningKey& patients_key() const { return patient_.value().member.keys.signing; }
+  [[nodiscard]] std::string revoke() {
+    return refusal(patient(), roles::sign_revocation(ppub(), patients_key(), hospital().identity(), policy_hash(granted_.policy),
+                                                     NodeClock::wall(), world().rng));
+  }
+  // Makes a new identity the patient, and returns the one of before.
+  SupWorld::Person enrol_anew() {
+    SupWorld::Person before = std::exchange(patient_.value(), world().enrol_patient());
+    commit(world().registration(patient_.value().known));
+    return before;
+  }
+  [[nodiscard]] std::string order_replacement(const SigningKey& before) {
+    roles::Readmit order{patient(), before.identity, {std::string(roles::own_order)}};
+    get<roles::Done>(patient(), order);
+    order.signature = {roles::sign_replacement(ppub(), before, hospital().identity(), patient(), world().rng)};
+    return refusal(before.identity, order);
+  }
+  [[nodiscard]] std::string meeting() {
+    const auto begun = Initiator::begin(patients_key().verification_key(), hospital().keys.signing.verification_key(), world().rng);
+    return refusal(patient(), roles::Meet{card(), begun.value().hello()});
+  }
+  [[nodiscard]] roles::EndedRights ended_for(const SupWorld::Member& asker) {
+    return get<roles::EndedRights>(asker.identity(), roles::AskEnded{{{{patient(), policy_hash(granted_.policy)}}}});
+  }
+
+  std::vector<TransactionHash> hashes_;
+  Grant granted_;
+  store::Batch backup_;
+};
+
+TEST_F(RecordEndingsTest, ARevocationAndAnErasureOutlastARestore) {
+  const Grant other = grant(policy({{1, 1}}), 2);
+  EXPECT_EQ(revoke(), "");
+  get<roles::ErasureReceipt>(hospital().identity(), roles::EraseRecord{hashes_[1], {"on request"}});
+  restore();
+  EXPECT_EQ(reading(granted_), name_of(Reject::grant_revoked));
+  EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).erased.items, std::vector{hashes_[1]});
+  EXPECT_EQ(reading(other), "");
+}
+
+TEST_F(RecordEndingsTest, WithoutSupAnEndingHoldsAtOnceAndIsNotAcknowledged) {
+  sup_is_late_ = hour;
+  EXPECT_EQ(revoke(), name_of(Reject::sup_behind));
+  EXPECT_EQ(ended_for(guest()).revoked.items.size(), 1U);
+  sup_is_late_ = 0;
+  EXPECT_EQ(revoke(), "");
+}
+
+TEST_F(RecordEndingsTest, ARestoredHospitalServesOnlyItsOperatorUntilItHasANewBlock) {
+  sup_is_late_ = hour;
+  restore();
+  EXPECT_EQ(refusal(patient(), roles::AskOwn{{1, 1}, {}}), name_of(Reject::sup_behind));
+  get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{});
+  sup_is_late_ = 0;
+  EXPECT_EQ(refusal(patient(), roles::AskOwn{{1, 1}, {}}), "");
+}
+
+TEST_F(RecordEndingsTest, RecordsFollowTwoReplacementsOfTheKeysOverARestore) {
+  const Identity stolen = patient();
+  for (int i = 0; i < 2; ++i) {
+    EXPECT_EQ(order_replacement(enrol_anew().member.keys.signing), "");
+    visit();
+  }
+  restore();
+  EXPECT_EQ(reading(granted_), name_of(Reject::grant_forged));
+  EXPECT_EQ(refusal(stolen, roles::AskOwn{{1, 1}, {}}), name_of(Reject::visit_unknown));
+  EXPECT_EQ(refusal(stolen, roles::TellAgain{}), name_of(Reject::visit_unknown));
+  EXPECT_TRUE(get<roles::MailList>(stolen, roles::AskLetters{{hashes_}}).envelopes.items.empty());
+  visit();
+  EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).records.items.size(), 2U);
+}
+
+TEST_F(RecordEndingsTest, AnAgreementThatTheFrontDeskReplacedStaysEnded) {
+  const roles::Readmit order{patient(), patient(), {"passport shown"}};
+  get<roles::Done>(hospital().identity(), order);
+  visit();
+  restore();
+  EXPECT_EQ(reading(granted_), name_of(Reject::grant_forged));
+  EXPECT_EQ(meeting(), name_of(Reject::agreement_pinned));
+  get<roles::Done>(hospital().identity(), order);
+  visit();
+  EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).records.items.size(), 3U) << "with the notice";
+}
+
+TEST_F(RecordEndingsTest, AReplacedNameEndsWhereItHasNeverBeen) {
+  enrol_anew();
+  SupWorld::Person other = enrol_anew();
+  const SigningKey& stolen = other.member.keys.signing;
+  const auto meeting_by_thief = [&] {
+    std::swap(other, patient_.value());
+    const std::string outcome = meeting();
+    std::swap(other, patient_.value());
+    return outcome;
+  };
+  EXPECT_EQ(order_replacement(world().enrol(stolen.identity, stolen.identity).keys.signing), name_of(Reject::visit_unknown));
+  EXPECT_EQ(meeting_by_thief(), "") << "an order under another L ends nothing";
+  EXPECT_EQ(order_replacement(stolen), name_of(Reject::visit_unknown));
+  EXPECT_EQ(meeting_by_thief(), name_of(Reject::name_replaced));
+  restore();
+  EXPECT_EQ(meeting_by_thief(), name_of(Reject::name_replaced));
+}
+
+TEST_F(RecordEndingsTest, ADoctorHearsOnlyOfErasedRecordsThatTheyReadOrWrote) {
+  EXPECT_EQ(reading(granted_), "");
+  for (const TransactionHash& htxm : hashes_) get<roles::ErasureReceipt>(hospital().identity(), roles::EraseRecord{htxm, {"on request"}});
+  EXPECT_EQ(ended_for(guest()).erased.items, std::vector{hashes_[0]});
+  EXPECT_EQ(ended_for(doctor()).erased.items.size(), 2U);
+  EXPECT_TRUE(ended_for(guest()).revoked.items.empty());
+  EXPECT_EQ(log().size(), 1U) << "asking is no access";
+}
+
+}  // namespace
+}  // namespace caduceus
