@@ -7,7 +7,7 @@ import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { call, type Doctor, useReport } from "./operations.ts";
 
-type Change = "revoke" | "reinstate" | "reset-pin";
+type Change = "renew" | "revoke" | "reinstate" | "reset-pin";
 
 export function Doctors() {
   const { report, again, ...rest } = useReport("doctors", {});
@@ -31,7 +31,7 @@ export function Doctors() {
       <List
         of={found}
         keyOf={(one) => one.doctor}
-        each={(one) => <DoctorCard of={one} ask={(what) => setChange({ what, doctor: one })} hire={() => setHiring(true)} />}
+        each={(one) => <DoctorCard of={one} ask={(what) => setChange({ what, doctor: one })} />}
       />
       <div class="actions">
         <Button onPress={() => setHiring(true)}>{say("new_licence")}</Button>
@@ -51,7 +51,7 @@ export function Doctors() {
   );
 }
 
-function DoctorCard({ of, ask, hire }: { of: Doctor; ask: (what: Change) => void; hire: () => void }) {
+function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
   const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
     <Card
@@ -59,13 +59,13 @@ function DoctorCard({ of, ask, hire }: { of: Doctor; ask: (what: Change) => void
       tone={of.state === "in_force" ? undefined : "warning"}
       actions={
         <>
+          {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
           {of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>}
           {of.state === "in_force" && (
             <Button kind="danger" onPress={() => ask("revoke")}>
               {say("revoke")}
             </Button>
           )}
-          {of.state === "expired" && <Button onPress={hire}>{say("new_licence")}</Button>}
           {of.state === "revoked" && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
         </>
       }
@@ -76,6 +76,7 @@ function DoctorCard({ of, ask, hire }: { of: Doctor; ask: (what: Change) => void
 }
 
 const texts = {
+  renew: { title: "renew_title", why: "renew_why", send: "renew" },
   revoke: { title: "revoke_title", why: "revoke_why", send: "revoke" },
   reinstate: { title: "reinstate_title", why: "reinstate_why", send: "reinstate" },
   "reset-pin": { title: "reset_pin_title", why: "reset_pin_why", send: "reset_pin" },
@@ -96,7 +97,7 @@ function Confirm({ what, doctor, close }: { what: Change; doctor: Doctor; close:
   );
 }
 
-// A licence by hand: for a doctor whose last one ends, or who has another computer.
+// A licence by hand: for a doctor who has another computer.
 function Licence({ close }: { close: () => void }) {
   const [file, setFile] = useState<File>();
   const [device, setDevice] = useState("");

@@ -1,6 +1,6 @@
 // The access log by day: who was given what of whom, and by what right.
 import { useState } from "preact/hooks";
-import { formatClock, formatDate } from "../format.ts";
+import { formatClock, formatDate, formatTime } from "../format.ts";
 import { Button, Empty, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
@@ -46,9 +46,11 @@ export function Log() {
 // Whether the log holds, against what all hospitals know together.
 function Audit() {
   const [found, setFound] = useState("");
+  const [lost, setLost] = useState<string[]>([]);
   const audit = async () => {
-    const { report } = await call("audit", {});
-    setFound(say("log_holds", { ...report }));
+    const { lost: periods, ...counts } = (await call("audit", {})).report;
+    setFound(say("log_holds", counts));
+    setLost(periods.map((one) => `${formatTime(one.from)} – ${formatTime(one.until)}`));
   };
   return (
     <div class="actions">
@@ -56,6 +58,7 @@ function Audit() {
         {say("audit")}
       </Button>
       {found && <Notice tone="good">{found}</Notice>}
+      {lost.length > 0 && <Notice tone="warning">{say("log_lost", { periods: lost.join("; ") })}</Notice>}
     </div>
   );
 }

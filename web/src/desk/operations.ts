@@ -89,6 +89,7 @@ export type DeskOperations = {
     report: { licence: string; doctor: string; expires: number };
   };
   revoke: { input: { doctor: string }; report: object };
+  renew: { input: { doctor: string }; report: object };
   reinstate: { input: { doctor: string }; report: object };
   "reset-pin": { input: { doctor: string }; report: object };
   patients: { input: object; report: { patients: Patient[] } };
@@ -101,7 +102,7 @@ export type DeskOperations = {
   answer: { input: { dispute: string; words: string }; report: { first_answer_stands: boolean } };
   readmit: { input: { patient: string; before?: string; reason: string }; report: { patient: string } };
   log: { input: { newest: number }; report: { entries: LogEntry[] } };
-  audit: { input: object; report: { entries: number; consented: number; emergencies: number } };
+  audit: { input: object; report: { entries: number; consented: number; emergencies: number; lost: { from: number; until: number }[] } };
   members: { input: object; report: Membership };
   admit: { input: { application?: string; hospital?: string; fingerprint?: string; withdraw?: boolean }; report: object };
   expel: { input: { hospital: string; withdraw?: boolean }; report: object };

@@ -12,7 +12,7 @@ export function usePeople(): People {
 }
 
 export function nameIn(people: People, patient: string): string {
-  return people.get(patient)?.known_as || say("nameless", { id: shortId(patient) });
+  return people.get(patient)?.known_as || say("unnamed_patient", { id: shortId(patient) });
 }
 
 // Returns a sentence of the program with people's names in the place of their numbers.

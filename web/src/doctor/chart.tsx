@@ -8,10 +8,11 @@ import { type ChartScope, type HeldChart, useReport } from "./operations.ts";
 import { nameOf, RecordPane, SideBySide } from "./reading.tsx";
 
 // Follows the chart of all that the agent holds in this scope. Without records there is no `chart`: its empty sections
-// could be taken to mean that the patient has no allergies.
+// could be taken to mean that the patient has no allergies. `withOwn` is there for the doctor's own records alone, too.
 export function useChart(scope: ChartScope | undefined) {
   const { report, error } = useReport("chart", scope && { ...scope, offline: true });
-  return { chart: report?.records.length ? report : undefined, isLoading: !report && !error, error };
+  const chart = report?.records.length ? report : undefined;
+  return { chart, withOwn: report?.summary.read ? report : chart, isLoading: !report && !error, error };
 }
 
 export function ConsentedChart({ of: chart, patient }: { of: HeldChart; patient: string }) {
@@ -19,7 +20,7 @@ export function ConsentedChart({ of: chart, patient }: { of: HeldChart; patient:
 }
 
 export function ChartPage({ patient }: { patient: string }) {
-  const { chart, isLoading, error } = useChart({ known: patient });
+  const { withOwn: chart, isLoading, error } = useChart({ known: patient });
   return (
     <Page title={patientName(chart?.summary.patient.name, patient)} up={["patients", patient]}>
       <Troubles of={{ error }} />

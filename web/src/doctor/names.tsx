@@ -5,7 +5,7 @@ import { shortId } from "./identity.ts";
 import { titled } from "./title.ts";
 
 export function patientName(name: string | null | undefined, patient: string): string {
-  return name || say("nameless", { id: shortId(patient) });
+  return name || say("unnamed_patient", { id: shortId(patient) });
 }
 
 export function RecordTitle({ text }: { text: string }) {

@@ -102,7 +102,7 @@ export type Check = {
 
 // The records that a chart covers: those of an emergency, or all that the doctor may read of a patient.
 export type ChartScope = { case: string } | { known: string };
-export type HeldChart = { summary: Chart; records: ReceivedRecord[] };
+export type HeldChart = { summary: Chart & { read: number }; records: ReceivedRecord[] };
 
 // What the emergency index, or a hospital's list, says of a record.
 export type IndexEntry = {

@@ -22,7 +22,7 @@ export function usePatient(patient: string): { name: string; isKnown: boolean } 
 export function PatientPage({ patient }: { patient: string }) {
   const { name, isKnown } = usePatient(patient);
   const { report, ...rest } = useReport("grants", { offline: true });
-  const { chart } = useChart(isKnown ? { known: patient } : undefined);
+  const { withOwn: chart } = useChart(isKnown ? { known: patient } : undefined);
   const grants = report?.grants.filter((one) => one.patient === patient) ?? [];
   const questions = report?.questions.filter((one) => one.patient === patient && one.state !== "granted") ?? [];
   const current = grants.filter((one) => one.state === "in_force" || one.state === "not_yet");

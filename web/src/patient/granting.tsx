@@ -283,6 +283,7 @@ function TermsFields({ asked, value, onChange }: TermsInput) {
         options={uses}
         onValue={(chosen) => onChange({ ...value, uses: Number(chosen) })}
       />
+      <p>{say("seen_stays")}</p>
     </>
   );
 }

@@ -77,7 +77,8 @@ export type Concern =
   | "other_log"
   | "other_records"
   | "not_in_force"
-  | "too_many_uses";
+  | "too_many_uses"
+  | "not_logged";
 
 export interface Access {
   time: number;

@@ -9,7 +9,7 @@ export const { say, tell, table } = wordsOf({
   log: ["Accesses", "访问日志"],
   patient: ["Patient", "患者"],
   doctor: ["Doctor", "医生"],
-  nameless: ["Patient {id}", "患者 {id}"],
+  unnamed_patient: ["Patient {id}", "患者 {id}"],
   untitled: ["Without a title", "无标题"],
 
   // The first screen.
@@ -33,7 +33,7 @@ export const { say, tell, table } = wordsOf({
   backup: ["Last backup", "上次备份"],
   no_backup: ["never", "从未备份"],
   other_hospitals: ["Other hospitals", "其他医院"],
-  heard: ["in touch, {age}", "联系正常，{age}"],
+  heard: ["last in touch {age}", "最近联系：{age}"],
   not_heard: ["not in touch yet", "尚未联系上"],
   public_chain: ["Public chain", "公开链"],
   on_the_way: ["{n} {n|record is|records are} on the way there", "{n} 份病历正在登记"],
@@ -99,6 +99,9 @@ export const { say, tell, table } = wordsOf({
   reinstate: ["Let him work again", "恢复工作"],
   reinstate_title: ["Let {name} work again?", "恢复 {name} 的工作？"],
   reinstate_why: ["What patients granted him, and has not ended, works again at once.", "患者给予且尚未到期的授权将立即恢复。"],
+  renew: ["Renew licence", "续期"],
+  renew_title: ["Renew the licence of {name}?", "为 {name} 的工作证续期？"],
+  renew_why: ["The new licence is valid for a year from today. The doctor's app collects it by itself.", "新工作证自今日起一年内有效，医生的应用会自动领取。"],
   reset_pin: ["New PIN", "重置 PIN"],
   reset_pin_title: ["Let {name} choose another PIN?", "允许 {name} 重新设置 PIN？"],
   reset_pin_why: [
@@ -106,7 +109,7 @@ export const { say, tell, table } = wordsOf({
     "仅在医生本人要求时操作：PIN 可防止他人以其名义打开病历。",
   ],
   new_licence: ["Give a licence", "签发工作证"],
-  new_licence_why: ["For a doctor whose licence ends, or who has another computer.", "用于工作证即将到期或使用另一台电脑的医生。"],
+  new_licence_why: ["For a doctor who has another computer.", "用于使用另一台电脑的医生。"],
   public_file: ["The doctor's file", "医生的文件"],
   public_file_hint: ["It is called “member”, and lies in his folder.", "位于其文件夹中，名为“member”。"],
   device: ["Which of his computers?", "哪台电脑？"],
@@ -194,6 +197,7 @@ export const { say, tell, table } = wordsOf({
   none_in_log: ["Not among the newest {n}.", "最新 {n} 条中没有。"],
   older_entries: ["Older ones", "更早的记录"],
   audit: ["Check the log", "核查日志"],
+  log_lost: ["A restore has lost the accesses of these periods: {periods}.", "以下时段的查看记录因恢复备份而丢失：{periods}。"],
   log_holds: [
     "The log holds: {entries} {entries|entry|entries}, {consented} with the patient's consent, {emergencies} in an emergency.",
     "日志无误：共 {entries} 条，其中经患者同意 {consented} 条，急诊 {emergencies} 条。",

@@ -8,7 +8,7 @@ export const { say, tell, table } = wordsOf({
   hospital: ["Hospital", "医院"],
 
   // Names.
-  nameless: ["Patient {id}", "患者 {id}"],
+  unnamed_patient: ["Patient {id}", "患者 {id}"],
   untitled: ["Without a title", "无标题"],
   records: ["Records", "病历"],
 

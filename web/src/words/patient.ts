@@ -85,6 +85,10 @@ export const { say, tell, table } = wordsOf({
     "{hospital} gave this out at a time that you had not allowed. Ask it why.",
     "{hospital} 在授权时间之外提供了病历。请向该医院询问原因。",
   ],
+  not_logged: [
+    "The doctor told you of this, and the log of {hospital} does not have it. It was restored from a backup, or left it out: ask it.",
+    "医生告知了这次查看，但 {hospital} 的日志中没有记录：可能是从备份恢复，也可能有所遗漏。请向该医院询问。",
+  ],
   too_many_uses: [
     "{hospital} gave this out more often than you had allowed. Ask it why.",
     "{hospital} 提供病历的次数超过了您的授权。请向该医院询问原因。",
@@ -170,8 +174,8 @@ export const { say, tell, table } = wordsOf({
   sharing_title: ["Who may read", "谁可以查看"],
   sharing_lead: ["Nobody else reads your records, except in an emergency.", "除紧急情况外，其他人都不能查看您的病历。"],
   sharing_why: [
-    "A hospital cannot open them for others either: they are locked for the doctor whom you choose.",
-    "医院也无法替他人打开病历：它们只为您选定的医生解锁。",
+    "Only the hospital that keeps a record and the doctor who wrote it have it, too. What you share is locked for the doctor whom you choose.",
+    "除您之外，只有保存病历的医院和书写病历的医生持有它。您共享的内容只为您选定的医生解锁。",
   ],
   own_card: ["Show your card to a doctor or a hospital's desk", "向医生或医院服务台出示就诊卡"],
   own_card_why: [
@@ -189,7 +193,8 @@ export const { say, tell, table } = wordsOf({
   grant_over: ["{doctor}: {n} {n|record|records} of {hospital}", "{doctor}：{hospital} 的 {n} 份病历"],
   and_more: ["and {n} more", "以及另外 {n} 份"],
   take_back: ["Take back", "收回"],
-  taken_back: ["{doctor} can no longer read it. {hospital} has confirmed that.", "{doctor} 不能再查看，{hospital} 已确认。"],
+  taken_back: ["By this permission {doctor} can no longer read it. {hospital} has confirmed that. Other permissions and emergency access are not affected. What the doctor has already seen or saved cannot be taken back.", "凭此授权，{doctor} 不能再查看，{hospital} 已确认。其他授权和紧急访问不受影响。医生已经看过或另存的内容无法收回。"],
+  seen_stays: ["You can end this at any time, but what the doctor has seen or saved by then stays with them.", "您可以随时终止授权，但医生届时已经看过或另存的内容无法收回。"],
   being_revoked: [
     "You took this back. {hospital} does not answer, and gets your word as soon as it does.",
     "您已收回。{hospital} 暂无响应，恢复后会立即收到通知。",
