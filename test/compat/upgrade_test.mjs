@@ -175,7 +175,10 @@ await runAndReset(after, async () => {
   await upgrade('h2');
   if (before.hasHandedOver) await sharedSecretsWorkInMixedNetwork();
   await upgrade('h3');
+  const level = async () => (await after.of('h1', 'hospital', 'members')).level;
+  assert.equal(await level(), 2);
   await upgrade('h4');
+  await until('the network reaches level 3', async () => (await level()) === 3);
   await rotateAllKeys();
   // Whoever has a quorum now has it by the new program alone.
   await after.daemon('h1').stop();

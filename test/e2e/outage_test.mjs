@@ -1,5 +1,5 @@
 // No single hospital and no slow link stops an emergency. Prints how long each opening took.
-//   node outage_test.mjs BUILD
+//   node outage_test.mjs BUILD [ROUNDS]    each round is nine more openings over slow links, of one more patient
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -13,7 +13,13 @@ const scan = net.path('scan');
 // h1 is the hospital that fails, so none of its doctors asks.
 const doctors = ['dr-chen', 'dr-garcia', 'dr-okafor'];
 
+const newcomers = Array.from({ length: Number(process.argv[3] ?? 0) }, (_, i) => `newcomer-${i}`);
+
 async function prepare(patient) {
+  if (newcomers.includes(patient)) {
+    const { invitation } = await net.of('h3', 'hospital', 'invite', '--role', 'patient');
+    await net.of(patient, 'patient', 'start', invitation);
+  }
   for (const [hospital, doctor] of [
     ['h1', 'dr-lee'],
     ['h2', 'dr-chen'],
@@ -97,6 +103,7 @@ async function survivesSlowLinks() {
   await moveDoctors(await networkWith('slow.json', (_, address) => delayed(address, link)));
   for (const [i, delay] of [100, 250, 400].entries()) {
     link.delay = delay;
+    for (const patient of newcomers) await Promise.all(doctors.map((doctor) => opens(`${delay} ms`, patient, true, [doctor])));
     await opens(`${delay} ms`, 'pat-a', true, [doctors[i]]);
     const opened = await opens(`${delay} ms`, 'pat-b', true, [doctors[i]]);
     const read = await net.of(
@@ -143,8 +150,8 @@ async function survivesTheFirstHospital() {
 await runAndReset(net, async () => {
   await net.up();
   assert.equal((await run(net.lab, ['scan', '--new', '--out', scan])).status, 0);
-  for (const patient of patients) await prepare(patient);
-  await Promise.all(patients.map(isIndexed));
+  for (const patient of [...patients, ...newcomers]) await prepare(patient);
+  await Promise.all([...patients, ...newcomers].map(isIndexed));
   await survivesSlowLinks();
   await survivesTheFirstHospital();
   await net.down();

@@ -4,32 +4,19 @@
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
+import { goToDay, untilPublished, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('years'));
 const card = ['--patient', net.path('pat-a', 'card')],
   scan = net.path('scan');
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
-const day = 86_400_000;
 
 async function write(doctor, text) {
-  writeFileSync(net.path(`${text}.txt`), text);
-  const { records } = await net.of(doctor, 'doctor', 'write', ...card, net.path(`${text}.txt`));
-  await until(`${text} is published`, async () => (await net.of(net.hospitalOf(doctor), 'hospital', 'status')).unpublished === 0);
-  return records[0].place;
-}
-
-async function goToDay(days) {
-  await net.down();
-  const now = Date.now() + days * day;
-  Object.assign(process.env, {
-    LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
-    FAKETIME: `+${days}d`,
-    FAKETIME_DONT_FAKE_MONOTONIC: '1',
-  });
-  await Promise.all([...hospitals, ...miners].map((name) => net.start(name)));
-  await net.waitForSup(now);
+  const { place } = await writeNote(net, doctor, 'pat-a', text);
+  await untilPublished(net, net.hospitalOf(doctor));
+  return place;
 }
 
 async function renewLicence(doctor) {
@@ -51,7 +38,7 @@ async function main() {
   await write('dr-chen', 'third');
   await net.of('dr-lee', 'doctor', 'withdraw', ...card, '--record', first, '--reason', "another patient's");
   await write('dr-lee', 'fourth');
-  await goToDay(731);
+  await net.waitForSup(await goToDay(net, 731));
 
   await renewLicence('dr-okafor');
   const { entries } = await net.of('dr-okafor', 'doctor', 'emergency', 'open', ...card, '--scan', scan, '--reason', '1', ...net.withPin);

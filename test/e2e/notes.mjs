@@ -1,0 +1,26 @@
+// Steps that the stories about time, restores and ended rights share.
+import { writeFileSync } from 'node:fs';
+import { hospitals, miners } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+export const untilPublished = (net, hospital) =>
+  until(`${hospital} has published its records`, async () => (await net.of(hospital, 'hospital', 'status')).unpublished === 0);
+
+/** Writes a note of this text, and returns its record. */
+export async function writeNote(net, doctor, patient, text) {
+  writeFileSync(net.path(`${text}.txt`), text);
+  const { records } = await net.of(doctor, 'doctor', 'write', '--patient', net.path(patient, 'card'), net.path(`${text}.txt`));
+  return records[0];
+}
+
+/** Stops the network, and starts these servers so many days from today. libfaketime moves the clock of every later command, too. */
+export async function goToDay(net, days, servers = [...hospitals, ...miners]) {
+  await net.down();
+  Object.assign(process.env, {
+    LD_PRELOAD: '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1',
+    FAKETIME: `+${days}d`,
+    FAKETIME_DONT_FAKE_MONOTONIC: '1',
+  });
+  await Promise.all(servers.map((name) => net.start(name)));
+  return Date.now() + days * 86_400_000;
+}
