@@ -74,6 +74,8 @@ async function newPassphrase() {
 async function expiredLicence() {
   const { cookie, token } = await gainAccess();
   const { expires } = await net.of(doctor, 'doctor', 'status', '--offline');
+  // The portal would take the hospital's copy for a renewal.
+  renameSync(net.path('h1', 'licences'), net.path('licences'));
   // No command issues a licence for less than a day, so its date is overwritten.
   const licence = readFileSync(net.path(doctor, 'licence'));
   licence.writeBigUInt64BE(BigInt(Date.now()), licence.indexOf(expires.toString(16).padStart(16, '0'), 'hex'));
@@ -83,7 +85,8 @@ async function expiredLicence() {
   await sessionEnds(cookie, 'expired', '到期');
   await soon(403, 'expired', trySignIn);
   await assert.rejects(agent.token('late', 'read'), /expired/);
-  await net.of(doctor, 'doctor', 'init', ...net.where, '--licence', net.path(`${doctor}.licence`));
+  renameSync(net.path('licences'), net.path('h1', 'licences'));
+  await soon(200, doctor, trySignIn);
   await agent.must(200, 'Patient', { token });
 }
 
