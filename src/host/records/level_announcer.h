@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "core/sup/seating.h"
 #include "host/records/record_context.h"
 
 namespace caduceus {

@@ -144,23 +144,23 @@ TEST_F(RecordCallersTest, AnIssuedCertificateCountsOnlyForTheKeyThatItsMemberHas
 }
 
 TEST_F(RecordCallersTest, AHospitalsIssuedCertificateCountsOnlyForItsKeyOnSup) {
-  const Identity self = hospital().identity(), elsewhere = world().hospital(1).identity();
+  const Identity caller = hospital().identity(), elsewhere = world().hospital(1).identity();
   const auto key_of = [](const TlsCredentials& credentials) { return caller_key(credentials.certificate, {}); };
-  const CallerKey genuine = key_of(consortium_.credentials(self)), second = key_of(issued_again(self));
+  const CallerKey genuine = key_of(consortium_.credentials(caller)), second = key_of(issued_again(caller));
   const auto connects = [&](const CallerKey& key) {
-    return ask_chains([&](ChainAccess& chains) { return may_be_genuine(chains.sup(), elsewhere, self, key); });
+    return ask_chains([&](ChainAccess& chains) { return may_be_genuine(chains.sup(), elsewhere, caller, key); });
   };
   ASSERT_TRUE(until([&] {
     return ask_chains([&](ChainAccess& chains) {
       chains.speak(encode(sup::CustodyWord(sup::RegisterTlsKey{genuine.tls})), [](const sup::Reply& /*reply*/) {});
-      return sup::tls_key_of(TrieDraft(chains.sup().state()), self).has_value();
+      return sup::tls_key_of(TrieDraft(chains.sup().state()), caller).has_value();
     });
   }));
   EXPECT_TRUE(connects(genuine));
   EXPECT_FALSE(connects(second));
   EXPECT_FALSE(ask_chains([&](ChainAccess& chains) {
     TrieDraft state(chains.sup().state());
-    return sup::register_tls_key(state, self, {second.tls}).has_value();
+    return sup::register_tls_key(state, caller, {second.tls}).has_value();
   }));
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/hospital_endings.h"
+#include "core/sup/seating.h"
 #include "host/records/daily_budget.h"
 #include "host/records/record_context.h"
 

@@ -2,6 +2,9 @@
 // (docs/protocol.md §16).
 #pragma once
 
+#include <map>
+#include <set>
+
 #include "core/roles/doctor/doctor_grants.h"
 
 namespace caduceus::roles {

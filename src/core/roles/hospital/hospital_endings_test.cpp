@@ -1,6 +1,8 @@
 // Tests the protocol levels and a hospital's journal of endings on SUP's real state.
 #include "core/roles/hospital/hospital_endings.h"
 
+#include <gtest/gtest.h>
+
 #include "core/roles/hospital/hospital_sharing.h"
 #include "test/custody_steps.h"
 #include "test/own_certificates.h"
