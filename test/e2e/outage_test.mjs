@@ -1,5 +1,5 @@
 // No single hospital and no slow link stops an emergency. Prints how long each opening took.
-//   node outage_test.mjs BUILD [ROUNDS]    each round is nine more openings over slow links, of one more patient
+//   node outage_test.mjs BUILD [ROUNDS]    with 1 to 6 rounds only slow links are tried, each round with three more openings a delay
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -17,7 +17,7 @@ const newcomers = Array.from({ length: Number(process.argv[3] ?? 0) }, (_, i) =>
 
 async function prepare(patient) {
   if (newcomers.includes(patient)) {
-    const { invitation } = await net.of('h3', 'hospital', 'invite', '--role', 'patient');
+    const { invitation } = await net.of('h2', 'hospital', 'invite', '--role', 'patient');
     await net.of(patient, 'patient', 'start', invitation);
   }
   for (const [hospital, doctor] of [
@@ -153,6 +153,7 @@ await runAndReset(net, async () => {
   for (const patient of [...patients, ...newcomers]) await prepare(patient);
   await Promise.all([...patients, ...newcomers].map(isIndexed));
   await survivesSlowLinks();
-  await survivesTheFirstHospital();
+  // Six rounds use up the doctors' openings of a day (R21).
+  if (newcomers.length === 0) await survivesTheFirstHospital();
   await net.down();
 });
