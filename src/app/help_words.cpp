@@ -56,7 +56,7 @@ constexpr auto help_words = std::to_array<HelpWords>({
     {"a hospital that kept its disk; repeat the option for each one", "磁盘完好的医院；每家写一次此选项"},
     {"continue with so few survivors that they may lack the newest committed blocks", "磁盘完好的医院过少、可能缺少最新提交的区块时仍继续"},
     {"how long to wait for the hospital to vote again", "等待本院恢复投票的秒数"},
-    {"confirm that the system clock is right after it jumped ahead", "系统时钟突然变快后，确认当前时间正确"},
+    {"confirm that the system clock is right, after it jumped or SUP's time ran ahead", "系统时钟突变或 SUP 时间超前后，确认当前时间正确"},
     {"create the offline key to which backups encrypt the hospital's shares", "生成离线密钥，用于加密备份中的本院份额"},
     {"replace the offline key; earlier backups still need the old one", "更换离线密钥；此前的备份仍需旧密钥"},
     {"decrypt a restored hospital's shares with its offline key", "从备份恢复医院后，用离线密钥解密其份额"},

@@ -44,13 +44,13 @@ std::string list_of(std::span<const FaultName<Faults>> names, const Faults& faul
 }
 
 using Field = FaultName<SupFaults>;
-constexpr std::array<Field, 16> sup_words{
-    Field{"loss", &SupFaults::loss},         Field{"delay", &SupFaults::delay},     Field{"partition", &SupFaults::partition},
-    Field{"crash", &SupFaults::crash},       Field{"torn", &SupFaults::torn},       Field{"prune", &SupFaults::prune},
-    Field{"twins", &SupFaults::twins},       Field{"down", &SupFaults::down},       Field{"lying", &SupFaults::lying},
-    Field{"restored", &SupFaults::restored}, Field{"leaving", &SupFaults::leaving}, Field{"large", &SupFaults::large},
-    Field{"power", &SupFaults::power},       Field{"members", &SupFaults::members}, Field{"disaster", &SupFaults::disaster},
-    Field{"clocks", &SupFaults::clocks}};
+constexpr std::array<Field, 17> sup_words{
+    Field{"loss", &SupFaults::loss},         Field{"delay", &SupFaults::delay},      Field{"partition", &SupFaults::partition},
+    Field{"crash", &SupFaults::crash},       Field{"torn", &SupFaults::torn},        Field{"prune", &SupFaults::prune},
+    Field{"twins", &SupFaults::twins},       Field{"down", &SupFaults::down},        Field{"lying", &SupFaults::lying},
+    Field{"restored", &SupFaults::restored}, Field{"leaving", &SupFaults::leaving},  Field{"large", &SupFaults::large},
+    Field{"power", &SupFaults::power},       Field{"members", &SupFaults::members},  Field{"disaster", &SupFaults::disaster},
+    Field{"clocks", &SupFaults::clocks},     Field{"believed", &SupFaults::believed}};
 
 constexpr std::array<FaultName<MedFaults>, 6> med_words{{{"loss", &MedFaults::loss},
                                                          {"delay", &MedFaults::delay},
@@ -105,6 +105,7 @@ SupSetup draw_setup(std::uint64_t seed) {
   setup.faults.members = rng.below(3) == 0 && !setup.real_ledger;
   setup.faults.disaster = rng.below(2) == 0 && !setup.faults.prune;
   setup.faults.clocks = rng.below(4) == 0;
+  setup.faults.believed = setup.faults.clocks && rng.below(2) == 0;
   return setup;
 }
 

@@ -46,9 +46,10 @@ enum class Plant : std::uint8_t {
   resume_on_one_survivor,
   follow_clock_jump,
   forget_clock_jump,
+  keep_future_time,
 };
 
-constexpr std::array<std::string_view, 27> plant_names{"double-vote",
+constexpr std::array<std::string_view, 28> plant_names{"double-vote",
                                                        "commit-non-consecutive",
                                                        "vote-after-timeout",
                                                        "forget-vote-on-crash",
@@ -74,7 +75,8 @@ constexpr std::array<std::string_view, 27> plant_names{"double-vote",
                                                        "resume-from-old-view",
                                                        "resume-on-one-survivor",
                                                        "follow-clock-jump",
-                                                       "forget-clock-jump"};
+                                                       "forget-clock-jump",
+                                                       "keep-future-time"};
 
 constexpr std::optional<Plant> plant_named(std::string_view name) {
   for (std::size_t i = 0; i < plant_names.size(); ++i) {
@@ -106,6 +108,9 @@ struct SupFaults {
   // effect together with `prune`, where too few may be left to offer a snapshot.
   bool disaster = false;
   bool clocks = false;  // the clocks of some or all running replicas jump days ahead, and are corrected later
+  // With `clocks`, replicas believe the false time, as after a start, and their operators take SUP's time back later. This has
+  // no effect with the real ledger, which stays at level 2 here, or together with lost disks.
+  bool believed = false;
 };
 // If several of twins, down, lying and leaving are set, they share the f places.
 

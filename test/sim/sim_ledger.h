@@ -61,6 +61,8 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   [[nodiscard]] Checked<sup::StateRef> execute(const sup::StateRef& parent, const sup::BlockPlace& place, ByteView body) override;
   [[nodiscard]] Bytes assemble(const sup::StateRef& parent, const sup::BlockPlace& place) override;
   [[nodiscard]] sup::Pooled pooled() const override;
+  void let_time_go_back() { lets_time_go_back_ = true; }
+  [[nodiscard]] bool lets_time_go_back(const sup::StateRef& /*state*/) const override { return lets_time_go_back_; }
   [[nodiscard]] bool has_news() const override { return false; }
   [[nodiscard]] bool may_vote(const sup::StateRef& /*parent*/, const sup::BlockPlace& /*place*/, ByteView /*body*/) override {
     return true;
@@ -82,6 +84,7 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   const std::vector<SeatChange>* changes_ = nullptr;
   std::set<std::uint64_t> pool_;
   std::vector<Equivocation> evidence_;
+  bool lets_time_go_back_ = false;
 };
 
 // SignedTransactions are those of a small consortium, which the product's ledger is fed with. They are signed once and

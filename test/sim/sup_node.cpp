@@ -96,7 +96,11 @@ void SupNode::start() {
 }
 
 std::unique_ptr<SimLedger> SupNode::make_ledger() {
-  if (!cluster_.setup_.real_ledger) return std::make_unique<CountingLedger>(cluster_.members_.changes());
+  if (!cluster_.setup_.real_ledger) {
+    auto ledger = std::make_unique<CountingLedger>(cluster_.members_.changes());
+    ledger->let_time_go_back();
+    return ledger;
+  }
   return std::make_unique<RealLedger>(sup::SupTerms{cluster_.net_, *roster().committee, sitting_->rules, {}, {}}, states_,
                                       [this] { return wall(); });
 }
@@ -135,10 +139,20 @@ void SupNode::resume(const sup::Resumption& resumption) {
 Time SupNode::wall() {
   const Tick now = cluster_.kernel_.now();
   const Time system(1'000'000 + now.value() + skew_ + clock_ahead_);
-  if (has(Plant::follow_clock_jump)) return system;
+  if (has(Plant::follow_clock_jump) || believes_clock()) return system;
   const Time time = clock_guard_.read(now, system, disk_.newest ? disk_.newest->block.time : Time());
   disk_.clock_jump = clock_guard_.jump();
   return time;
+}
+
+bool SupNode::believes_clock() const {
+  const SupFaults& faults = cluster_.setup_.faults;
+  return faults.believed && !faults.restored && !faults.disaster && !cluster_.setup_.real_ledger;
+}
+
+void SupNode::tell_time() {
+  replica_->trust_clock(believes_clock() && clock_ahead_ == 0 && !has(Plant::keep_future_time));
+  replica_->tick(cluster_.kernel_.now(), wall());
 }
 
 void SupNode::set_clock_ahead(std::uint64_t milliseconds) {
@@ -151,7 +165,7 @@ void SupNode::receive(const sup::Verified<sup::Message>& message) {
     const auto is_late = [&](const auto* with_vote) { return with_vote != nullptr && with_vote->view < replica_->view(); };
     if (is_late(std::get_if<sup::Vote>(&message.value())) || is_late(std::get_if<sup::Timeout>(&message.value()))) return;
   }
-  replica_->tick(cluster_.kernel_.now(), wall());
+  tell_time();
   const auto* vote = std::get_if<sup::Vote>(&message.value());
   if (vote != nullptr && vote->voter == message.sender()) {
     votes_.add(*vote);
@@ -173,12 +187,12 @@ void SupNode::certify() {
 void SupNode::pool(std::uint64_t transaction) {
   if (!is_running()) return;
   ledger_->pool(transaction);
-  replica_->tick(cluster_.kernel_.now(), wall());
+  tell_time();
   flush();
 }
 
 void SupNode::tick() {
-  replica_->tick(cluster_.kernel_.now(), wall());
+  tell_time();
   flush();
 }
 

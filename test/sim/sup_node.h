@@ -68,6 +68,8 @@ class SupNode {
   void lie();
 
  private:
+  [[nodiscard]] bool believes_clock() const;
+  void tell_time();
   void tick();
   void clear_disk();
   // Takes this hospital's place and key in the newest epoch.

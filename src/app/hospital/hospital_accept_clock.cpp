@@ -13,7 +13,8 @@ struct AcceptClockOptions : MemberOptions {
 
 Result<void> accept_clock(const AcceptClockOptions& options) {
   TRY_VOID(options.open_member(Phrase::hospitals_passphrase));
-  const std::filesystem::path file = clock_jump_file(HospitalFolder(options.directory).sup().store());
+  const std::filesystem::path store = HospitalFolder(options.directory).sup().store(), file = clock_jump_file(store);
+  TRY_VOID(vouch_for_clock(store));
   std::error_code error;
   const bool had_jumped = std::filesystem::remove(file, error);
   if (error) return failure("{0}: {1}", {file.string(), Failure(error.message())});
@@ -26,7 +27,8 @@ Result<void> accept_clock(const AcceptClockOptions& options) {
 }  // namespace
 
 void add_hospital_accept_clock(const Command& hospital) {
-  add_command<AcceptClockOptions>(hospital, "accept-clock", "confirm that the system clock is right after it jumped ahead",
+  add_command<AcceptClockOptions>(hospital, "accept-clock",
+                                  "confirm that the system clock is right, after it jumped or SUP's time ran ahead",
                                   "hospital accept-clock --dir h1", accept_clock);
 }
 

@@ -188,7 +188,9 @@
   X(warn_another,                                                                                                                                                                               \
     "ALARM: another machine votes in this hospital's name. Turn that machine off for good: two of them contradict each other.",                                                                 \
     "警报：另一台机器正以本院名义投票。请将其永久关闭：两台机器会自相矛盾。")                                                                                                                   \
-  X(warn_clock, "This machine's clock is {0} s behind that of the other hospitals: set it.", "本机时钟比其他医院慢 {0} 秒：请校准。")                                                           \
+  X(warn_clock,                                                                                                                                                                                 \
+    "This machine's clock is {0} s behind that of the other hospitals: set it. If it is right and SUP's time ran ahead, run this at each hospital: caduceus hospital accept-clock",             \
+    "本机时钟比其他医院慢 {0} 秒：请校准。如果本机时间正确而 SUP 时间超前，请在每家医院运行 caduceus hospital accept-clock")                                                                    \
   X(warn_silence,                                                                                                                                                                               \
     "For {0} minutes the hospitals have agreed on nothing, and none gives out records meanwhile. Look whether this machine's clock is right, and then whether it reaches the other hospitals.", \
     "各医院已有 {0} 分钟未能达成一致，其间都不提供病历。请先检查本机时钟是否正确，再检查与其他医院的网络连接。")                                                                                \

@@ -64,7 +64,7 @@ Checked<const HeldBlock*> BlockTree::insert(Ledger& ledger, const Rules& rules, 
   const HeldBlock* parent = find(block.header.parent());
   CHECK(parent != nullptr);
   if (block.header.height != parent->height() + 1) return reject(Reject::block_height);
-  if (block.header.time < parent->block.header.time) return reject(Reject::block_time);
+  if (block.header.time < parent->block.header.time && !ledger.lets_time_go_back(parent->state)) return reject(Reject::block_time);
   const auto closing = closing_above(ledger, *parent, epoch_of(block.header.view));
   if (is_closing(block.header) || (closing && rules.must_close(block.header))) {
     if (!is_closing(block.header) || block.body.value != closing) return reject(Reject::block_closing);

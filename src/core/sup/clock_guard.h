@@ -1,5 +1,5 @@
-// Keeps a forward jump of the system clock out of SUP's blocks (docs/protocol.md §8, "Clock jumps"). Block times never go
-// back, so one certified block from the future would stop SUP until that time has come.
+// Keeps a forward jump of the system clock out of SUP's blocks (docs/protocol.md §8, "Clock jumps"). One certified block
+// from the future stops SUP until the operators of a quorum take its time back.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/sup/catching_up.h"
+#include "core/sup/clock_guard.h"
 
 namespace caduceus::sup {
 namespace {
@@ -282,6 +283,10 @@ Tick Replica::proposal_due() const {
   return pacemaker_.entered() + me_.timing.idle;
 }
 
+bool Replica::takes_time_back(const HeldBlock& parent) const {
+  return is_clock_trusted_ && parent.block.header.time > wall_ + ClockGuard::tolerance && ledger_.lets_time_go_back(parent.state);
+}
+
 void Replica::propose() {
   const HeldBlock* parent = tree_.find(safety_.high_qc.block);
   CHECK(parent != nullptr);
@@ -291,7 +296,7 @@ void Replica::propose() {
   header.view = view();
   header.justify = safety_.high_qc;
   if (header.justify.view + 1 != header.view) header.tc = safety_.tc;
-  header.time = std::max(wall_, parent->block.header.time);
+  header.time = takes_time_back(*parent) ? wall_ : std::max(wall_, parent->block.header.time);
   const BlockPlace place{parent->hash, header.height, header.time};
   const auto closing = closing_above(ledger_, *parent, me_.committee.epoch());
   block.body.value = closing ? *closing : ledger_.assemble(parent->state, place);
@@ -317,7 +322,9 @@ void Replica::vote() {
     const VoteQuestion question{view(), block->view(), block->block.header.justify.view, BlockTree::extends(*block, safety_.lock.block)};
     if (!me_.rules.may_vote(safety_, question)) continue;
     CHECK(block->parent != nullptr);
-    const BlockPlace place{block->parent->hash, block->height(), block->block.header.time};
+    const Time time = block->block.header.time;
+    if (time < block->parent->block.header.time && (!takes_time_back(*block->parent) || time + ClockGuard::tolerance < wall_)) continue;
+    const BlockPlace place{block->parent->hash, block->height(), time};
     if (!is_closing(block->block.header) && !ledger_.may_vote(block->parent->state, place, block->block.body.value)) continue;
     const Vote vote{block->view(), block->hash, me_.self, me_.key.sign(vote_statement(me_.net, block->view(), block->hash))};
     candidate.has_vote = true;

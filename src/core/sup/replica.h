@@ -107,6 +107,8 @@ class Replica {
   }
   // Tells the replica the time. `now` never goes back; the wall clock may.
   void tick(Tick now, Time wall);
+  // Says whether an operator vouches for the wall clock. Only then does the replica help to take SUP's time back to it.
+  void trust_clock(bool is_trusted) { is_clock_trusted_ = is_trusted; }
   // Tells the replica that the ledger's pool has something new.
   void pool_changed();
   // Lets a replica that abstains follow the survivors' time-outs until it can vote again. REQUIRES: the instruction is
@@ -171,6 +173,7 @@ class Replica {
 
   void enter(View view);
   void act();  // does what the state now allows: fetch, propose, vote
+  [[nodiscard]] bool takes_time_back(const HeldBlock& parent) const;
   void propose();
   void vote();
   void time_out();
@@ -219,6 +222,7 @@ class Replica {
   const Archive& archive_;
   Tick now_;
   Time wall_;
+  bool is_clock_trusted_ = false;
 
   SafetyState safety_;
   std::optional<Abstention> abstention_;

@@ -302,6 +302,27 @@ TEST_F(replica, refuses_blocks_whose_roots_or_heights_are_wrong) {
   EXPECT_TRUE(out_.held.empty());
 }
 
+TEST_F(replica, takes_the_time_back_only_to_a_clock_that_its_operator_vouches_for) {
+  ledger_->let_time_go_back();
+  Proposal future = propose(View(1), nullptr, genesis_);
+  future.block.header.time = wall() + 86'400'000;
+  sign(future);
+  hear(1, future);
+  Proposal back = propose(View(2), &future.block.header, certify(future.block.header));
+  back.block.header.time = wall();
+  sign(back);
+  hear(2, back);
+  EXPECT_TRUE(sent<Vote>().empty());
+
+  replica_->trust_clock(true);
+  replica_->tick(now_, wall() + 30'001);
+  hear(2, back);
+  EXPECT_TRUE(sent<Vote>().empty()) << "the block goes back too far";
+  replica_->tick(now_, wall());
+  hear(2, back);
+  EXPECT_FALSE(sent<Vote>().empty());
+}
+
 TEST_F(replica, refuses_a_block_that_is_earlier_than_its_parent) {
   const Proposal a = propose(View(1), nullptr, genesis_);
   hear(1, a);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/sup/levels.h"
 #include "core/trie/merkle_tree.h"
 
 namespace caduceus::sup {
@@ -206,5 +207,7 @@ Checked<StateRef> SnapshotRestorer::finish(const SupRoots& roots) {
   if (roots.state != state_.root() || roots.revocations != revocations_.root()) return reject(Reject::snapshot_roots);
   return std::make_shared<const SupState>(roots, std::move(state_), std::move(revocations_));
 }
+
+bool SupState::lets_time_go_back() const { return network_level(TrieDraft(state())) >= time_back_level; }
 
 }  // namespace caduceus::sup

@@ -55,6 +55,8 @@ class SupState final : public LedgerState {
   [[nodiscard]] std::optional<Equivocation> evidence(Place replica, EpochNumber epoch = 0) const;
   // Returns the change of the committee by which this epoch begins, once a block has it.
   [[nodiscard]] std::optional<SeatChange> change_into(EpochNumber epoch) const;
+  // Returns true if the network's level allows a block that is earlier than its parent.
+  [[nodiscard]] bool lets_time_go_back() const;
   // Returns the change by which a hospital left, or was expelled.
   [[nodiscard]] std::optional<SeatChange> departure(const Identity& hospital) const;
 

@@ -132,6 +132,7 @@ enum class Table : Byte {
   level = 19,
   ending = 20,
   tls_key = 21,
+  expired = 22,
 };
 
 // StateKey makes keys of up to 63 bytes, so that a snapshot's cursor has room for one more.
@@ -146,6 +147,7 @@ struct StateKey {
   static Bytes disputed_by(const TransactionHash& htxu, const Identity& account);
   // Makes a key in the order of time: what the next Sblock has to take off the list stands first.
   static Bytes expiry(Time expires, const Bytes32& revocation);
+  static Bytes expired(Time expires, const Bytes32& revocation);
   static Bytes evidence(Place replica, EpochNumber epoch = 0);
   static Bytes observed(std::uint64_t number);
   static Bytes tip() { return table(Table::tip); }

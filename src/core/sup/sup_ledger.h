@@ -88,6 +88,7 @@ class SupLedger : public Ledger {
   [[nodiscard]] bool may_vote(const StateRef& parent, const BlockPlace& place, ByteView body) override;
   void tick(Tick now) override { now_ = now; }
   [[nodiscard]] std::optional<Tick> next_tick() const override { return observations_.next_due(); }
+  [[nodiscard]] bool lets_time_go_back(const StateRef& state) const override { return as_sup(state).lets_time_go_back(); }
   [[nodiscard]] std::optional<SeatChange> change_into(const StateRef& state, EpochNumber epoch) const override {
     return as_sup(state).change_into(epoch);
   }

@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/sup/custody.h"
+#include "core/sup/levels.h"
 #include "core/trie/merkle_tree.h"
 
 namespace caduceus::sup {
@@ -21,6 +22,7 @@ Transition::Transition(const SupState& parent, const BlockPlace& place, const An
       tip_(parent.tip()),
       observed_(parent.observed()),
       anchor_(parent.anchor()) {
+  if (place_.time < tip_.time && parent.lets_time_go_back()) go_back();
   expire();
   tick(rules.fresh_step);
   anchor(rules);
@@ -36,7 +38,33 @@ void Transition::expire() {
     return true;
   });
   for (Bytes& key : over) {
+    if (network_level(state_) >= time_back_level) {
+      Bytes kept = key;
+      kept[0] = static_cast<Byte>(Table::expired);
+      state_.put(std::move(kept), {1});
+    }
     revocations_.remove(Bytes(key.begin() + 9, key.end()));
+    state_.remove(std::move(key));
+  }
+}
+
+// Undoes what the passing of a time did that has not come yet: a dismissed doctor's licence would be good again.
+void Transition::go_back() {
+  tip_.beacon.stepped = std::min(tip_.beacon.stepped, place_.time);
+  std::vector<Bytes> early;
+  state_.base().for_each_from(StateKey::expired(place_.time + 1, {}), [&](ByteView key, ByteView /*value*/) {
+    if (key[0] != static_cast<Byte>(Table::expired)) return false;
+    early.emplace_back(key.begin(), key.end());
+    return true;
+  });
+  std::ranges::reverse(early);  // of several revocations of one doctor, the longest counts
+  for (Bytes& key : early) {
+    const auto expires = as_record<Time>(ByteView(key).subspan(1, 8));
+    const Bytes doctor(key.begin() + 9, key.end());
+    if (!revocations_.contains(doctor)) {
+      revocations_.put(doctor, encode_entry({expires, place_.height}));
+      state_.put(StateKey::expiry(expires, as_record<Bytes32>(doctor)), {1});
+    }
     state_.remove(std::move(key));
   }
 }

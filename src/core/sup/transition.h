@@ -67,6 +67,7 @@ class Transition {
   [[nodiscard]] Checked<const Signer*> signer(const Identity& identity);
 
   void expire();
+  void go_back();
   void tick(std::uint64_t fresh_step);
   void anchor(const AnchorRules& rules);
   void forget_sblocks();

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "core/crypto/hash.h"
+#include "core/sup/levels.h"
 #include "test/attacks/refusal.h"
 #include "test/sup_steps.h"
 
@@ -167,6 +168,28 @@ TEST_F(transition, redundant_revocations_are_refused) {
   steps.time = expires + 1;
   steps.block();
   EXPECT_FALSE(is_revoked(0));
+}
+
+TEST_F(transition, a_revocation_that_ended_by_a_false_time_returns_when_the_time_goes_back) {
+  TrieDraft draft(steps.state->state());
+  draft.put(StateKey::level(), encode(time_back_level));
+  SupRoots roots = steps.state->roots;
+  const PatriciaTrie raised = draft.updated();
+  roots.state = raised.root();
+  steps.state = std::make_shared<const SupState>(roots, raised, steps.state->revocations());
+  ASSERT_THAT(steps.block(revocation(0, RevocationAction::add)), accepted());
+  ASSERT_THAT(steps.block(revocation(1, RevocationAction::add, expires + 1)), accepted());
+  steps.time = expires + 86'400'000;
+  steps.block();
+  ASSERT_FALSE(is_revoked(1));
+
+  steps.time = expires;
+  steps.block();
+  EXPECT_FALSE(is_revoked(0));
+  EXPECT_TRUE(is_revoked(1));
+  steps.time = expires + 1;
+  steps.block();
+  EXPECT_FALSE(is_revoked(1));
 }
 
 TEST_F(transition, a_revocation_ends_with_the_block_of_its_expiry) {

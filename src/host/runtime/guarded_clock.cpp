@@ -18,6 +18,8 @@ Tick since_boot() {
   return Tick(static_cast<std::uint64_t>(time.tv_sec * 1000 + time.tv_nsec / 1'000'000));
 }
 
+std::filesystem::path vouching_file(const std::filesystem::path& store) { return store / "clock-accepted"; }
+
 }  // namespace
 
 std::optional<sup::ClockJump> stored_clock_jump(const std::filesystem::path& store) {
@@ -50,6 +52,20 @@ void GuardedClock::store_jump() const {
     std::error_code ignored;
     std::filesystem::remove(clock_jump_file(store_), ignored);
   }
+}
+
+Result<void> vouch_for_clock(const std::filesystem::path& store) {
+  return write_durably(vouching_file(store), encode(wall_clock()), IfExists::replace);
+}
+
+bool GuardedClock::is_vouched_for() {
+  constexpr std::uint64_t day = 86'400'000;
+  if (const Tick now = since_boot(); !store_.empty() && now >= next_look_) {
+    next_look_ = now + 1000;
+    const auto stored = load<Time>(vouching_file(store_), "a time");
+    vouched_ = stored ? std::optional(*stored) : std::nullopt;
+  }
+  return vouched_ && wall_clock() >= *vouched_ && wall_clock() < *vouched_ + day;
 }
 
 }  // namespace caduceus

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "core/base/result.h"
 #include "core/sup/clock_guard.h"
 
 namespace caduceus {
@@ -12,6 +13,9 @@ namespace caduceus {
 // Returns the jump that the node of this store does not follow, if there is one.
 [[nodiscard]] std::optional<sup::ClockJump> stored_clock_jump(const std::filesystem::path& store);
 
+// Notes for the node of this store that its operator has found the system clock right. That counts for a day.
+[[nodiscard]] Result<void> vouch_for_clock(const std::filesystem::path& store);
+
 class GuardedClock {
  public:
   // With an empty path a jump is kept in memory only.
@@ -19,12 +23,16 @@ class GuardedClock {
 
   // Returns the time by which to propose and vote. Halts the node if a jump cannot be stored.
   [[nodiscard]] Time read(Time committed);
+  // Returns true while vouch_for_clock() counts. It looks at the disk once a second.
+  [[nodiscard]] bool is_vouched_for();
 
  private:
   void store_jump() const;
 
   std::filesystem::path store_;
   sup::ClockGuard guard_;
+  Tick next_look_;
+  std::optional<Time> vouched_;
 };
 
 }  // namespace caduceus

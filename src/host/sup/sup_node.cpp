@@ -291,6 +291,7 @@ void SupNode::pool_changed() {
 }
 
 void SupNode::tick() {
+  replica_->trust_clock(wall_.is_vouched_for());
   replica_->tick(clock_.now(), wall_.read(replica_->committed().block.header.time));
   look_for_resumption();
 }

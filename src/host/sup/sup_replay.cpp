@@ -154,7 +154,6 @@ Checked<void> SupReplay::follows(const SupHeader& parent, const SupHeader& heade
   const bool is_first = is_first_of_epoch(header.justify.view) && epoch_of(header.view) == epoch_of(parent.view) + 1;
   if (header.justify.view != parent.view && !is_first) return reject(Reject::block_justification);
   if (header.height != parent.height + 1) return reject(Reject::block_height);
-  if (header.time < parent.time) return reject(Reject::block_time);
   return {};
 }
 
@@ -162,6 +161,7 @@ Result<SupReplay::State> SupReplay::after(const SupHeader& parent, const State& 
   const SupHeader& header = block.header;
   if (const auto good = follows(parent, header); !good) return wrong(header, good.error());
   if (!before) return State();
+  if (header.time < parent.time && !before->lets_time_go_back()) return wrong(header, Reject::block_time);
   if (is_closing(header) != before->change_into(epoch_of(header.view) + 1).has_value()) return wrong(header, Reject::block_closing);
   if (is_closing(header)) return before;
   auto state = sup::execute(terms_, *before, {header.parent(), header.height, header.time}, block.body.value);
