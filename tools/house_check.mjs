@@ -7,19 +7,20 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // What each folder may include beside itself.
-const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold'];
+const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold', 'finger'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
-const host = ['store', 'net', 'fhir', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
+const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
 const client = [...words, 'client/consortium', 'client/network', 'client/patient', 'client/doctor', 'client/hospital'];
-const person = [...runtime, 'fhir', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/consortium', 'client/network'];
+const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/consortium', 'client/network'];
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
   base: [], clinical: ['base'], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
+  finger: ['base'], picture: ['base', 'finger'],
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
   store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
@@ -46,6 +47,7 @@ function layer(path) {
 const confined = [
   { library: /^blst(_aux)?\.h$/, to: /^(src\/core\/crypto\/blst_access\.h$|bench\/)/, reason: 'blst is seen only by core/crypto/blst_access.h and bench/' },
   { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|point_list\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table,point_list} and bench/' },
+  { library: /^(png|tiffio|turbojpeg)\.h$/, to: /^src\/host\/picture\//, reason: 'picture libraries are seen only by host/picture' },
   { library: /^rocksdb\//, to: /^src\/host\/store\//, reason: 'RocksDB is seen only by host/store' },
   { library: /^boost\/beast\b/, to: /^src\/http\/http_(server\.cpp|stream\.h)$/, reason: 'Boost.Beast is seen only by http/http_server.cpp and http_stream.h' },
   { library: /^valijson\//, to: /^src\/host\/fhir\/validate\.cpp$/, reason: 'valijson is seen only by host/fhir/validate.cpp' },
