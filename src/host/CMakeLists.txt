@@ -28,6 +28,17 @@ caduceus_test(fhir
   USES fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 
+find_package(PNG 1.6 REQUIRED)
+find_package(TIFF 4.5 REQUIRED)
+find_library(TURBOJPEG turbojpeg REQUIRED)
+
+caduceus_library(picture
+  HEADERS picture/picture_file.h
+  SOURCES picture/bmp_file.cpp picture/formats.cpp picture/formats.h picture/jpeg_file.cpp picture/pgm_file.cpp picture/picture_file.cpp
+          picture/png_file.cpp picture/tiff_file.cpp
+  USES finger
+  PRIVATE_USES PNG::PNG TIFF::TIFF ${TURBOJPEG})
+
 find_library(ROCKSDB rocksdb REQUIRED)
 find_package(pugixml REQUIRED)
 
