@@ -8,10 +8,10 @@ add_dependencies(caduceus-lab caduceus)  # it runs it: bench share
 set_target_properties(caduceus-lab PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 # caduceus-demo: what ./dev demo and the tests of commands need of the laboratory, without its benchmarks and simulators.
-caduceus_unit(cheats scanner_and_cheats attack.cpp scan.cpp weaken.cpp)
+caduceus_unit(cheats scanner_and_cheats attack.cpp finger.cpp scan.cpp weaken.cpp)
 add_library(scanner_and_cheats OBJECT ${cheats})
 target_include_directories(scanner_and_cheats PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(scanner_and_cheats PUBLIC commands CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(scanner_and_cheats PUBLIC commands picture CLI11::CLI11 nlohmann_json::nlohmann_json)
 add_executable(caduceus-demo demo.cpp)
 target_link_libraries(caduceus-demo PRIVATE scanner_and_cheats)
 set_target_properties(caduceus-demo PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})

@@ -9,6 +9,7 @@ int main(int argc, char** argv) {
   app.require_subcommand(1);
   int status = 0;
   add_scan(app, status);
+  add_finger(app, status);
   add_attacks(app, status);
   add_weaken(app, status);
   CLI11_PARSE(app, argc, argv);

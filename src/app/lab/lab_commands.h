@@ -27,6 +27,9 @@ void add_kill(CLI::App& app, int& status);
 // it is not, and why.
 void add_scan(CLI::App& app, int& status);
 
+// Adds `finger`: pictures of an invented finger. When it runs it sets `status`: 0 the files are written, 1 they are not.
+void add_finger(CLI::App& app, int& status);
+
 // Adds `weaken`: a keystore at Argon2id's least cost, for tests. When it runs it sets `status`: 0 done, 1 it could not,
 // and why.
 void add_weaken(CLI::App& app, int& status);

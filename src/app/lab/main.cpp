@@ -7,11 +7,13 @@
 #include <functional>
 #include <iostream>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "app/lab/lab_commands.h"
 #include "bench/benchmarks.h"
+#include "bench/fingerprints.h"
 #include "bench/measure.h"
 #include "bench/selfish/selfish.h"
 #include "bench/share/share.h"
@@ -101,6 +103,23 @@ void add_bench_biometrics(CLI::App& parent) {
   biometrics.callback([templates] { bench::print_biometric_rates(*templates, std::cout); });
 }
 
+void add_bench_fingerprints(CLI::App& parent, int& status) {
+  CLI::App& command = *parent.add_subcommand("fingerprints", "error rates on real fingerprints, four touches enrolled and two scanned");
+  command.footer("docs/fingerprints.md says what each figure means. Example: caduceus-lab bench fingerprints DB1_B --json");
+  const CLI::Option* folder = command.add_option("FOLDER", "pictures named FINGER_TOUCH.ext, six or more of each finger")->required();
+  const CLI::Option* json = command.add_flag("--json")->description("one JSON object on one line");
+  command.callback([folder, json, &status] {
+    const auto report = bench::measure_fingerprints(folder->as<std::string>());
+    if (!report) {
+      status = complain(report.error().message, 1);
+    } else if (*json) {
+      std::cout << report->dump() << '\n';
+    } else {
+      for (const auto& figure : report->items()) std::cout << figure.key() << ": " << figure.value() << '\n';
+    }
+  });
+}
+
 void add_bench_sup(CLI::App& parent, int& status) {
   CLI::App& sup = *parent.add_subcommand("sup", "hospitals as processes, over TLS: what they order or execute in a second");
   const auto options = std::make_shared<bench::SupBenchOptions>();
@@ -166,12 +185,14 @@ int run_lab(int argc, char** argv) {
   add_bench_suites(benchmarks, status);
   add_bench_store(benchmarks, status);
   add_bench_biometrics(benchmarks);
+  add_bench_fingerprints(benchmarks, status);
   add_bench_sup(benchmarks, status);
   add_bench_selfish(benchmarks);
   add_kill(app, status);
   add_sim(app, status);
   add_selfish_miner(app, status);
   add_scan(app, status);
+  add_finger(app, status);
   add_attacks(app, status);
   add_weaken(app, status);
 
