@@ -1,5 +1,7 @@
 // Compares every message of docs/protocol.md §12 and §13 with the one that @noble/curves makes from the same draws.
 #include "core/chain/sup_signing.h"
+#include "core/roles/scan_codes.h"
+#include "core/roles/vault_request.h"
 #include "core/sup/custody.h"
 #include "test/threshold_world.h"
 #include "test/vectors.h"
@@ -19,6 +21,30 @@ class CountingRng final : public Rng {
   std::uint32_t next_ = 0;
 };
 
+std::map<std::string, Bytes> lock_messages(const Vaulted& ann, Rng& rng) {
+  const Scan finger = Scan::of({ScanKind::finger, 2}, rng.bytes<256>());
+  const roles::EmergencyCard card{the_patient, 1000, Secret(rng.bytes<10>())};
+  const Scan of_card = card.scan();
+  const LockSlot slot = ann.locked_by({&finger, &of_card}, rng);
+  const LoadedSlot lock = ann.load(slot, card.lock()).value();
+  const Compared opened(ann.holders, {1, 2}, lock, make_guess(lock, the_doctor, of_card.templates, rng).value(), rng);
+  const roles::Handle by_number = roles::handle_of_number({7}, "AB 123-456").value();
+  const roles::EmergencyChoices choices{1000, Time(5), by_number, roles::handle_of_name({7}, "Müller, Ann", "1948-01-31").value()};
+  const Signature signature =
+      sign(ann.world.issuers.parameters.signing, ann.patient.keys.signing, roles::SetChoices::purpose, encode(choices), rng);
+  const auto plain = [](const SecretBytes& code) { return Bytes(code.expose().begin(), code.expose().end()); };
+  return {{"lock_slot", encode(slot)},
+          {"card_request", encode(opened.request)},
+          {"card_nonce", encode(opening_nonce(card.lock(), opened.request.guess.id()))},
+          {"card_part", encode(opened.parts[1])},
+          {"card_vault_key", encode(opened.outcome.value().expose())},
+          {"card_code", plain(roles::card_code(card))},
+          {"finger_code", plain(roles::finger_code(finger))},
+          {"signed_choices", encode(std::pair(choices, signature))},
+          {"sought", encode(roles::sought_by(by_number))},
+          {"candidates", encode(roles::Candidates{{{the_patient}}, true})}};
+}
+
 TEST(threshold_vectors, every_message) {
   CountingRng rng;
   const Vaulted ann(1, 1536, rng);
@@ -31,7 +57,7 @@ TEST(threshold_vectors, every_message) {
     const BlsKey key{Secret<Scalar>(Scalar(5)), Scalar(5) * G2::generator()};
     return encode(SupTransaction(sign_custody_word({7}, encode(word), hospital_at(1), key)));
   };
-  const std::map<std::string, Bytes> made{
+  std::map<std::string, Bytes> made{
       {"tx_begin_hand_over", signed_word(sup::BeginHandOver{1, ann.world.issuers.secrets[3].public_key()})},
       {"tx_already_enrolled", signed_word(sup::AlreadyEnrolled{{{the_doctor}}})},
       {"tx_join_round", signed_word(sup::JoinRound{2, anew.terms.recipients.items[0].round_key, true})},
@@ -60,6 +86,7 @@ TEST(threshold_vectors, every_message) {
       {"doctor_account_signature",
        encode(Newcomer(ann.world, the_doctor, hospital_at(1), {2, 4}, rng).finish(ann.world, rng).account_signature)},
   };
+  made.merge(lock_messages(ann, rng));
   const Json& expected = load_vectors("threshold").at("messages");
   ASSERT_EQ(expected.size(), made.size());
   for (const auto& [what, bytes] : made) {

@@ -105,11 +105,21 @@ PendingGuess Vaulted::guess(std::size_t wrong, Rng& rng) const {
   return make_guess(loaded, the_doctor, std::array{rescanned(templates.front(), least_compared, wrong)}, rng).value();
 }
 
+LockSlot Vaulted::locked_by(std::initializer_list<const Scan*> scans, Rng& rng, Locks locks) const {
+  for (const Scan* const scan : scans) CHECK(locks.put(make_lock(the_patient, holders.secret.public_key(), *scan, rng)).has_value());
+  return make_slot(world.issuers.parameters.signing, patient.keys.signing, holders.secret.public_key(), vault, std::move(locks), rng);
+}
+
+Checked<LoadedSlot> Vaulted::load(const LockSlot& other, const LockName& lock) const {
+  TRY_VOID(verify_capsule(world.issuers.parameters.signing, patient.keys.signing.verification_key(), other));
+  return load_lock(world.issuers.parameters.signing, patient.keys.signing.verification_key(), other, lock);
+}
+
 Compared::Compared(const Held& held, const Numbers& holders, const LoadedSlot& slot, const PendingGuess& pending, Rng& rng)
     : request{pending.guess, prove_scan(slot, pending, rng)}, comparison(Comparison::of(held.secret, slot, pending.guess).value()) {
   std::vector<ComparisonSession> sessions;
   for (const HolderNumber j : holders) {
-    CommittedOpening committed = committed_for(pending.guess);
+    CommittedOpening committed = committed_for(pending.guess, slot.lock);
     sessions.push_back(begin_comparison(held.secret, held.of(j), slot, committed, request, rng).value());
     blindings.items.push_back(sessions.back().blinding);
     blinded.push_back(comparison.verify(sessions.back().blinding).value());

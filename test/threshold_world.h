@@ -6,6 +6,7 @@
 #include "core/threshold/comparison.h"
 #include "core/threshold/dealing.h"
 #include "core/threshold/issuing.h"
+#include "core/threshold/lock_slot.h"
 
 namespace caduceus::threshold {
 
@@ -83,9 +84,14 @@ struct Vaulted {
   [[nodiscard]] Checked<LoadedSlot> load(const MatchingSlot& other) const;
   // Returns a guess by the fewest positions that are allowed, which is the quickest to compare.
   [[nodiscard]] PendingGuess guess(std::size_t wrong, Rng& rng) const;
+  // Makes a slot of version 4 around the same vault key, with a lock for each scan beside those that are given.
+  [[nodiscard]] LockSlot locked_by(std::initializer_list<const Scan*> scans, Rng& rng, Locks locks = {}) const;
+  [[nodiscard]] Checked<LoadedSlot> load(const LockSlot& other, const LockName& lock) const;
 };
 
-inline CommittedOpening committed_for(const Guess& guess) { return {guess.doctor, opening_hash(the_patient, guess), 0}; }
+inline CommittedOpening committed_for(const Guess& guess, const LockName& lock = {}) {
+  return {guess.doctor, opening_hash(the_patient, guess, lock), 0};
+}
 
 // Compared is a whole opening, with every check.
 struct Compared {

@@ -12,12 +12,12 @@ const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
 const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
-const client = [...words, 'client/consortium', 'client/network', 'client/patient', 'client/doctor', 'client/hospital'];
-const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/consortium', 'client/network'];
+const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/patient', 'client/doctor', 'client/hospital'];
+const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network'];
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
-  base: [], clinical: ['base'], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain'],
+  base: [], clinical: ['base'], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain', 'finger'],
   med: ['base', 'crypto', 'trie', 'chain'], sup: ['base', 'crypto', 'trie', 'chain', 'threshold'], roles: core,
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   finger: ['base'], picture: ['base', 'finger'],
@@ -26,6 +26,7 @@ const arrows = {
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
+  'client/scan': [...core, 'store', 'picture', ...words],
   'client/patient': person, 'client/doctor': person, 'client/hospital': [...person, 'records', 'roles/hospital'],
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],
   fhir_service: [...person, 'client/doctor', 'http'],

@@ -112,11 +112,13 @@ Result<std::vector<Fields>> emergency_rows(Devnet& net, double seconds) {
   const auto end = Clock::now() + std::chrono::duration<double>(seconds);
   for (std::size_t i = 0; i < most_a_day && (i < 2 || Clock::now() < end); ++i) {
     const auto& patient = *net.patients()[i % net.patients().size()];
-    std::vector<Template> scans;
-    scans.push_back(patient.scan(net.doctor().random()));
+    threshold::Scan scan;
+    scan.templates.push_back(patient.scan(net.doctor().random()));
     MatchingReport report;
-    TRY(const roles::EmergencyCase opened,
-        opening.run([&] { return open_case(net.doctor(), patient.identity(), reason, scans, {}, report); }));
+    TRY(const roles::EmergencyCase opened, opening.run([&] {
+      HospitalWatch watch(net.doctor().chains());
+      return open_case(net.doctor(), {patient.identity(), scan, reason, {}, watch}, report);
+    }));
     if (opened.entries.items.size() != patient.records()) return failure("an index does not have all of its patient's records");
     const IndexEntry& wanted = opened.entries.items[i % opened.entries.items.size()];
     const PlacesByHospital places{{wanted.hospital, {wanted.place}}};

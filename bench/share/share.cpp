@@ -60,6 +60,14 @@ Result<std::size_t> run_share(const Options& options, std::ostream& out) {
       ++measured;
     }
   }
+  net.reset();
+  if (is_asked("emergency.whole")) {
+    say("emergency.whole");
+    TRY(const Fields row, whole_emergency_row());
+    if (options.progress) std::cerr << "\r\033[K" << std::flush;
+    print_fields(out, row, options.json);
+    ++measured;
+  }
   return measured;
 }
 

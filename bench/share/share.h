@@ -29,6 +29,8 @@ double taka_us(const std::string& row, double seconds);
 [[nodiscard]] Result<Fields> consented_row(Devnet& net, double seconds);
 // Measures emergency.open and emergency.read.
 [[nodiscard]] Result<std::vector<Fields>> emergency_rows(Devnet& net, double seconds);
+// Measures emergency.whole, on a network of its own.
+[[nodiscard]] Result<Fields> whole_emergency_row();
 // Measures hospital.throughput and wire.
 [[nodiscard]] Result<std::vector<Fields>> throughput_rows(Devnet& net, double seconds);
 // Measures the same for `seconds`, and what memory and descriptors each hospital's process takes.

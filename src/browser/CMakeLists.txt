@@ -59,10 +59,10 @@ wallet_unit(core chains
     sup_transaction
   core/med/ anchored_client emr_index receipt signing state
   core/sup/ anchoring genesis query state_entries
-  core/threshold/ issuing proof shared_secret
-  core/roles/ access_log history_request letter mailbox newcomer record_request record_status sealed_backup tables vault_request
+  core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
+  core/roles/ access_log history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
-    patient_recovery patient_slot_upkeep)
+    patient_locks patient_matching patient_recovery patient_slot_upkeep)
 wallet_unit(core clinical
   core/base/ json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_view
@@ -81,7 +81,8 @@ wallet_unit(linked member
   client/consortium/ enrolling enrolment member member_backup
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
-  client/patient/ access_report emergency_index own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+  client/scan/ lock_words lookup_input
+  client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
   browser/ connection folder module system words)
 

@@ -93,8 +93,9 @@ Result<Report> content(const std::string& what) {
 Result<Report> operate(std::string_view name, const std::string& input) {
   static std::vector<Operation<Wallet>> table;
   if (table.empty()) {
-    for (const auto add : {add_status, add_visits, add_sync, add_records, add_receipts, add_summary, add_requests, add_granting, add_grants,
-                           add_accesses, add_disputes, add_exclusions, add_backup, add_recovery}) {
+    for (const auto add :
+         {add_status, add_visits, add_sync, add_records, add_receipts, add_summary, add_requests, add_granting, add_grants, add_accesses,
+          add_disputes, add_exclusions, add_emergency_setup, add_emergency_lookup, add_backup, add_recovery}) {
       add(table);
     }
   }
@@ -104,6 +105,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   const auto run = found->begin(command);
   TRY_VOID(fill_input(command, input, wallet->language(), Files()));
   auto done = run(*wallet);
+  remove_secret_uploads(command);
   wallet->med().leave();
   return done;
 }

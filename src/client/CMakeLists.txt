@@ -4,7 +4,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
   HEADERS words/chart_phrases.h words/columns.h words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
-          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h
+          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
   SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
@@ -26,16 +26,22 @@ caduceus_library(network_client
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
+caduceus_library(scan_client
+  HEADERS scan/lock_words.h scan/lookup_input.h scan/scan_input.h scan/touch_operation.h
+  SOURCES scan/lock_words.cpp scan/lookup_input.cpp scan/scan_input.cpp scan/touch_operation.cpp
+  USES operation roles store finger picture)
+
 caduceus_library(patient_client
   HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
+          patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
-          patient/patient_exclusions.cpp patient/record_history.cpp
-  USES operation network_client patient_roles fhir nlohmann_json::nlohmann_json)
+          patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
+  USES operation scan_client network_client patient_roles fhir nlohmann_json::nlohmann_json)
 
 find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
@@ -44,7 +50,7 @@ caduceus_library(doctor_client
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
-          doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h
+          doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h doctor/reason_input.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
@@ -52,8 +58,8 @@ caduceus_library(doctor_client
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
-          doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp
-  USES operation network_client doctor_roles fhir nlohmann_json::nlohmann_json
+          doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
+  USES operation scan_client network_client doctor_roles fhir nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client
@@ -63,9 +69,9 @@ caduceus_library(hospital_client
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
-          hospital/lost_periods.cpp
+          hospital/lost_periods.cpp hospital/desk_fingers.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
-  USES operation network_client records nlohmann_json::nlohmann_json
+  USES operation scan_client network_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_test(client

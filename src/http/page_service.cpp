@@ -253,9 +253,10 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   wipe(request.body.data(), request.body.size());  // which may hold a PIN
   if (!filled) return answer(problem(400, filled.error().message));
 
-  auto job = [this, language, run, answer, is_change = operation.is_change](const Result<void>& taken) {
+  auto job = [this, language, command, run, answer, is_change = operation.is_change](const Result<void>& taken) {
     served_.session.speak(language);
     const Result<Report> done = taken ? without_throwing<Report>(run) : tl::unexpected(taken.error());
+    remove_secret_uploads(command);
     answer(done ? json_response(page_answer(*done)) : problem(409, done.error().message));
     // What failed half way may have changed something, too.
     if (taken && is_change) server_.tell(events_.news(), channel_);

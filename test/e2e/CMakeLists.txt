@@ -25,8 +25,8 @@ function(stories_of slice)
   endforeach()
 endfunction()
 stories_of(commands bad_input chart confirmation devnet identity index large_record readers reading recovery start try writing)
-stories_of(web access_end door house wallet)
-stories_of(custody enrolment hand_over members vault)
+stories_of(web access_end bedside door house wallet)
+stories_of(custody enrolment hand_over locks members vault)
 
 # Processes that are killed, disks that are full, clocks that are wrong, machines that are lost.
 stories_of(faults faults outage restore years)

@@ -2,11 +2,11 @@
 //   node outage_test.mjs BUILD [ROUNDS]    with 1 to 6 rounds only slow links are tried, each round with three more openings a delay
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, patients, runAndReset } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
+import { delayed, networkWith } from './slow_links.mjs';
 
 const net = new Devnet(forTest('outage'));
 const scan = net.path('scan');
@@ -62,45 +62,12 @@ async function opens(when, patient, hasFirst, by = doctors) {
   return opened;
 }
 
-/** Passes connections on to an address, with `link.delay` ms for each round trip. Returns its own address. */
-async function delayed(address, link) {
-  const server = createServer((near) => {
-    const far = connect(Number(address.split(':')[1]), '127.0.0.1');
-    const connected = Date.now() + link.delay;
-    for (const [from, to] of [
-      [near, far],
-      [far, near],
-    ]) {
-      let queue = Promise.resolve();
-      const later = (work) => {
-        const at = Math.max(Date.now(), connected) + link.delay / 2;
-        queue = queue.then(() => sleep(Math.max(0, at - Date.now()))).then(work);
-      };
-      from.setNoDelay(true);
-      from.on('data', (data) => later(() => to.write(data)));
-      from.on('error', () => from.destroy());
-      from.on('close', () => later(() => to.end()));
-    }
-  }).unref();
-  await new Promise((done) => server.listen(0, '127.0.0.1', done));
-  return `127.0.0.1:${server.address().port}`;
-}
-
-/** Returns the options of `init` for a network in which the hospitals have other addresses. */
-async function networkWith(name, addressOf) {
-  const { network } = net;
-  for (const [hospital, ports] of Object.entries(network.hospitals)) {
-    for (const port of Object.keys(ports)) ports[port] = await addressOf(hospital, ports[port]);
-  }
-  writeFileSync(net.path(name), JSON.stringify(network));
-  return ['--genesis', net.path('genesis'), '--network', net.path(name)];
-}
 const moveDoctors = (where) =>
   Promise.all(doctors.map((doctor) => net.of(doctor, 'doctor', 'init', ...where, '--licence', net.path(`${doctor}.licence`))));
 
 async function survivesSlowLinks() {
   const link = { delay: 0 };
-  await moveDoctors(await networkWith('slow.json', (_, address) => delayed(address, link)));
+  await moveDoctors(await networkWith(net, 'slow.json', (_, address) => delayed(address, link)));
   for (const [i, delay] of [100, 250, 400].entries()) {
     link.delay = delay;
     for (const patient of newcomers) await Promise.all(doctors.map((doctor) => opens(`${delay} ms`, patient, true, [doctor])));
@@ -140,7 +107,7 @@ async function survivesTheFirstHospital() {
   await opens('one is off', 'pat-a', false);
 
   // It dials the others, and finds nobody there.
-  const alone = await networkWith('alone.json', (hospital, address) => (hospital === 'h1' ? address : `127.0.0.1:${net.port + 48}`));
+  const alone = await networkWith(net, 'alone.json', (hospital, address) => (hospital === 'h1' ? address : `127.0.0.1:${net.port + 48}`));
   await net.of('h1', 'hospital', 'init', ...alone);
   await net.start('h1');
   await sleep(10_000);

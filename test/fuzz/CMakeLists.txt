@@ -66,5 +66,5 @@ caduceus_fuzz_targets(300
   med_message multi_signature notice open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
-  timeout_certificate vault_request verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message
+  timeout_certificate vault_request scan_code verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message
   authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)

@@ -9,7 +9,7 @@
 namespace caduceus::threshold {
 
 using AnyMessage = std::variant<DealTerms, Deal, Complaint, ShareReceipt, SharedSecret, KeyShare, Admission, NonceCommitments, KeyPart,
-                                MatchingSlot, OpeningRequest, Blindings, OpeningPart>;
+                                MatchingSlot, OpeningRequest, Blindings, OpeningPart, LockSlot>;
 
 struct HonestRun {
   SeededRng rng{1};
@@ -18,6 +18,8 @@ struct HonestRun {
   Complaint complaint = make_complaint(anew.deals[0], anew.keys[0], rng);
   ShareReceipt receipt = make_receipt(anew.terms, anew.of(1), rng);
   Compared opened{anew, {1, 3}, ann.loaded, ann.guess(100, rng), rng};
+  Scan card = Scan::of({ScanKind::card, 1}, rng.bytes<10>());
+  LockSlot locked = ann.locked_by({&card}, rng);
 };
 
 }  // namespace caduceus::threshold

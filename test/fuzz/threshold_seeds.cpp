@@ -1,3 +1,4 @@
+#include "core/roles/scan_codes.h"
 #include "core/roles/vault_request.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sharing_world.h"
@@ -52,6 +53,12 @@ void add_threshold(const Corpus& corpus) {
   ask("valid_bring", roles::BringSlot{request, {{3}}});
   ask("valid_begin", roles::BeginComparison{request, 1, run.opened.request});
   ask("valid_finish", roles::FinishComparison{{}, {run.opened.blindings.items}});
+  ask("valid_choices", roles::SetChoices{card, {1, Time(2), roles::Handle{3}, {}}, card.signature});
+  ask("valid_lookup", roles::LookUp{request});
+  add("valid_lock_slot", run.locked);
+  corpus.add("scan_code", "valid_card", roles::card_code({threshold::the_patient, 1, {}}).expose());
+  corpus.add("scan_code", "valid_finger", roles::finger_code(threshold::Scan::of({threshold::ScanKind::finger, 2}, Bytes(256))).expose());
+  corpus.add("scan_code", "date", as_bytes("1948-01-31"));
   run.anew.terms.threshold = 4;
   add("threshold_above_holders", run.anew.terms);
 

@@ -1,5 +1,6 @@
 // Fuzzes what passes to and between the holders of shared secrets (docs/protocol.md §12 and §13).
 #include "core/roles/newcomer.h"
+#include "core/roles/scan_codes.h"
 #include "core/roles/vault_request.h"
 #include "test/fuzz/mutator.h"
 #include "test/fuzz/threshold_run.h"
@@ -37,6 +38,7 @@ struct MessageJudge : HonestRun {
   void operator()(const NonceCommitments& m) const { only({asked.quorum}, m, check(asked.admission, m, asked.parts[0])); }
   void operator()(const KeyPart& m) const { only(asked.parts, m, check(asked.admission, asked.quorum, m)); }
   void operator()(const MatchingSlot& m) const { only({ann.slot}, m, ann.load(m)); }
+  void operator()(const LockSlot& m) const { only({locked}, m, ann.load(m, card.lock)); }
   void operator()(const OpeningRequest& m) const { only({opened.request}, m, verify_scan(ann.loaded, m.guess, m.proof)); }
   void operator()(const Blindings& m) const { only(opened.blindings.items, m.items.back(), opened.comparison.verify(m.items.back())); }
   void operator()(const OpeningPart& m) const { only(opened.parts, m, opened.comparison.verify(m, opened.blinded)); }
@@ -62,6 +64,16 @@ FUZZ_DECODER(issuing_message, IssuingMessage) {
   if (issued == nullptr) return;
   const auto taken = roles::Newcomer(run.network(), run.lee.pending, run.lee.admission.account).take(*issued);
   CHECK((taken && taken->has_value()) == (encode(*issued) == encode(run.issued())));
+}
+
+// What is read as a card or a finger is written as a code that is read again.
+FUZZ_TARGET(scan_code) {
+  const auto card = roles::read_card_code(input);
+  const auto finger = roles::read_finger_code(input);
+  if (card) CHECK(roles::read_card_code(roles::card_code(*card).expose()).value().patient == card->patient);
+  if (finger) CHECK(roles::read_finger_code(roles::finger_code(*finger).expose()).value().lock == finger->lock);
+  static_cast<void>(roles::birth_date_in(as_text(input)));
+  accepted = card || finger;
 }
 
 // Decodes what a holder is asked about keyslots of version 3. The target threshold_message verifies what these messages carry.

@@ -1,5 +1,6 @@
 // Follows the secrets of a vault: under a scan, and under keys that the hospitals share.
 #include "core/crypto/vault.h"
+#include "core/roles/scan_codes.h"
 #include "test/custody_steps.h"
 #include "test/secrets/secret_flow.h"
 #include "test/threshold_world.h"
@@ -52,6 +53,18 @@ void index(const VaultKey& key, Rng& rng) {
   CHECK(open_entry(key, index_key, sealed).error() == Reject::sealed_invalid);
 }
 
+// Makes the codes and the locks of a card and a finger, and opens the card's lock. A finger's differs only in its length.
+void locks(const threshold::Vaulted& ann, Rng& rng) {
+  const roles::EmergencyCard card{threshold::the_patient, 1000, Secret(rng.bytes<10>())};
+  const threshold::Scan of_card = card.scan(), finger = threshold::Scan::of({threshold::ScanKind::finger, 2}, rng.bytes<256>());
+  CHECK(is_poisoned(roles::card_code(card).expose().last(4)) && is_poisoned(roles::finger_code(finger).expose().last(4)));
+  const threshold::LockSlot slot = ann.locked_by({&of_card, &finger}, rng);
+  CHECK(!is_poisoned(encode(slot)));
+  const threshold::LoadedSlot lock = must(ann.load(slot, card.lock()));
+  const threshold::PendingGuess pending = must(make_guess(lock, threshold::the_doctor, of_card.templates, rng));
+  still_secret(threshold::Compared(ann.holders, {1, 2}, lock, pending, rng).outcome.value());
+}
+
 }  // namespace
 
 // Enrols a scan, makes the keyslot under it and an index entry, and opens all of them again.
@@ -94,6 +107,7 @@ void shared_secrets(Rng& rng) {
   const threshold::PendingGuess pending = ann.guess(100, rng);
   CHECK(is_poisoned(memory_of(pending.signs[0])));
   still_secret(threshold::Compared(anew, {1, 3}, ann.loaded, pending, rng).outcome.value());
+  locks(ann, rng);
 
   sup::CustodySteps hospitals;
   hospitals.hospitals_rng = &rng;

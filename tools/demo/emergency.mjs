@@ -9,7 +9,8 @@ const here = dirname(fileURLToPath(import.meta.url));
 
 export async function emergency(story, net) {
   story.chapter('emergency');
-  const scan = net.path('scan'), noisy = net.path('scan.noisy');
+  const [enrolled, scanned] = [await net.touches(1, '1-4'), await net.touches(1, '5-6')];
+  const emergencyCard = net.path('emergency-card');
   const card = ['--patient', net.path('pat-a', 'card')];
   const { record: wrong } = await story.step('mistake', async () => {
     const { records: [written] } = await net.of('dr-lee', 'doctor', 'write', ...card, join(here, 'wrong_chart.json'));
@@ -20,13 +21,12 @@ export async function emergency(story, net) {
     return { record: written.place };
   });
   await story.step('biometrics', async () => {
-    expect((await net.labCall('scan', '--new', '--out', scan)).status === 0, 'no scan');
-    const done = await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h1', '--holder', 'h3');
-    const { published } = await net.of('pat-a', 'patient', 'publish');
-    await story.until(() => net.of('pat-a', 'patient', 'records', '--verify'), ({ records }) => records.every((one) => one.indexed),
+    const done = await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', ...enrolled, '--finger', 'right-index');
+    await net.of('pat-a', 'patient', 'emergency', 'card', '--out', emergencyCard);
+    const { records } = await story.until(() => net.of('pat-a', 'patient', 'records', '--verify'), ({ records }) => records.every((one) => one.indexed),
       { show: ({ records }) => `${records.filter((one) => one.indexed).length} / ${records.length}`, patience: 90_000 });
-    expect(done.version === 3, `the keyslot has version ${done.version}`);
-    return { holders: done.holders.length, entries: published };
+    expect(done.version === 4, `the keyslot has version ${done.version}`);
+    return { holders: done.holders.length, entries: records.length };
   });
   // From here until the step "wakes" the wallet stays closed.
   await story.step('allergy', async () => {
@@ -38,17 +38,15 @@ export async function emergency(story, net) {
   const open = ['doctor', 'emergency', 'open', ...card, '--reason', '1'];
   await story.step('pin', async () => {
     writeFileSync(net.path('guessed-pin'), '000000\n', { mode: 0o600 });
-    const { status, err } = await net.attemptOf(doctor, ...open, '--scan', scan, '--pin-file', net.path('guessed-pin'), '--lang', 'en');
+    const { status, err } = await net.attemptOf(doctor, ...open, '--scan', ...scanned, '--pin-file', net.path('guessed-pin'), '--lang', 'en');
     expect(status === 1 && err.includes('not the PIN'), `a wrong PIN: status ${status}: ${err}`);
   });
   let opened;
   await story.step('open', async () => {
-    const drawn = await net.labCall('scan', '--noisy', scan, '--errors', '12', '--out', noisy, '--json');
-    expect(drawn.status === 0, drawn.err);
-    opened = await net.of(doctor, ...open, '--scan', noisy, ...net.withPin);
+    opened = await net.of(doctor, ...open, '--scan', ...scanned, ...net.withPin);
     expect(opened.entries.length === 25, `${opened.entries.length} entries`);
     expect(opened.entries.filter((one) => one.is_newer).length === 1 && opened.ended[0]?.place === wrong, JSON.stringify(opened));
-    return { changed: drawn.json?.changed, bits: drawn.json?.bits, entries: opened.entries.length };
+    return { entries: opened.entries.length };
   });
   await story.step('read', async () => {
     // Not a word of its title.
@@ -73,13 +71,18 @@ export async function emergency(story, net) {
     expect(!/insulin/i.test(JSON.stringify(json)) && !summary.is_complete, JSON.stringify(summary));
     return { records: records.length, missing: missing.length, allergy: summary.allergies[0].name };
   });
+  await story.step('card', async () => {
+    const { entries } = await net.of(doctor, 'doctor', 'emergency', 'open', '--card', emergencyCard, '--reason', '1', ...net.withPin);
+    expect(entries.length === 25, `${entries.length} entries`);
+    return {};
+  });
   let htxu;
   await story.step('wakes', async () => {
     await net.of('pat-a', 'patient', 'sync');
     // Of h2, which did not answer, SUP has the request alone.
     const { accesses, complete } = await net.of('pat-a', 'patient', 'accesses');
     const found = accesses.filter((access) => access.kind !== 'consented');
-    expect(complete && found.length === 5 && found.filter((access) => access.in_log).length === 4, JSON.stringify(accesses));
+    expect(complete && found.length === 6 && found.filter((access) => access.in_log).length === 5, JSON.stringify(accesses));
     htxu = found.find((access) => access.kind === 'read').htxu;
     expect(found.find((access) => access.kind === 'read').on_sup, 'the reading is not found on SUP');
     return { accesses: found.length, doctor: found[0].doctor };

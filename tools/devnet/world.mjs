@@ -157,6 +157,13 @@ export class Devnet {
     }
   }
 
+  // Draws touches of an invented finger, such as '1-4', and returns their files.
+  async touches(finger, touches) {
+    const drawn = await run(this.lab, ['finger', '--number', String(finger), '--touches', touches, '--out', this.path(`finger-${finger}-${touches}`)]);
+    if (drawn.status !== 0) throw new Error(`no finger was drawn: ${drawn.err}`);
+    return drawn.out.trim().split('\n');
+  }
+
   async makeGenesis() {
     await this.once('genesis', () => this.call('consortium', 'new', '--name', 'devnet', '--devnet', '--least-work', String(this.leastWork),
       '--authority', this.path('authority', 'authority'), ...hospitals.flatMap((name) => ['--hospital', this.path(name, 'member')]), '--out', this.path('genesis')));

@@ -143,6 +143,7 @@ void add_hospital(const Command& app) {
   add_hospital_share_backup(hospital);
   add_hospital_people(hospital);
   // A command that is there already does more than the page's operation of this name.
+  static_cast<void>(hospital.add_group("finger", "take a patient's fingerprint"));
   std::vector<Operation<Desk>> table = desk_operations();
   std::erase_if(table, [&](const Operation<Desk>& one) {
     return std::ranges::any_of(hospital.description().commands, [&](const Command& there) { return there.description().name == one.name; });

@@ -43,7 +43,8 @@ Result<void> serve_patient(const ServeOptions<Wallet>& options) {
   const Welcome welcome{Role::patient, "card", start_patient, {operation("recover", "a lost wallet, by its code", "", recover_on_page)}};
   Pages<Wallet> pages;
   pages.operations = patient_operations();
-  pages.changes = {"visit", "sync", "grant", "deny", "revoke", "dispute", "biometrics enrol", "publish", "backup", "exclude", "include"};
+  pages.changes = {"visit",  "sync",    "grant",   "deny",           "revoke",           "dispute",          "biometrics enrol", "publish",
+                   "backup", "exclude", "include", "emergency card", "emergency finger", "emergency remove", "emergency lookup"};
   pages.content = [](Wallet& wallet, const std::string& what) { return wallet.said(content_of(wallet, what)); };
   pages.round = [](Wallet& wallet) { return wallet.said(sync_round(wallet)); };
   return serve_pages<Wallet>(options, welcome, pages, [json = options.json](const Result<Report>& done) { show_round(json, done); });
@@ -95,6 +96,7 @@ void add_patient(const Command& app) {
   add_command<PatientInitOptions>(patient, "init", "make the wallet, and the card that hospitals and doctors get",
                                   "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init_patient);
   static_cast<void>(patient.add_group("biometrics", "what opens your index when you cannot"));
+  static_cast<void>(patient.add_group("emergency", "your emergency card, your fingers, and how doctors find you"));
   add_operations(patient, patient_operations());
   add_patient_serve(patient);
   add_patient_restore(patient);

@@ -62,7 +62,7 @@ std::string link_in(const std::filesystem::path& file) {
 }  // namespace
 
 Result<ChildProcess> ChildProcess::start(const std::vector<std::string>& arguments, const std::filesystem::path& path) {
-  const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
+  const std::string program = std::filesystem::canonical(program_).string();
   std::vector<char*> words{const_cast<char*>(program.c_str())};  // execv() promises not to change them
   for (const std::string& argument : arguments) words.push_back(const_cast<char*>(argument.c_str()));
   words.push_back(nullptr);

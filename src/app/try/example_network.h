@@ -33,6 +33,10 @@ class ChildProcess {
   // Errors: no further process, a file that cannot be made.
   [[nodiscard]] static Result<ChildProcess> start(const std::vector<std::string>& arguments, const std::filesystem::path& path);
 
+  // Runs this program from now on, in a process that is not `caduceus` itself.
+  static void use_program(std::filesystem::path program) { program_ = std::move(program); }
+
+  [[nodiscard]] pid_t id() const { return id_; }
   // Returns the first line that it says, for a server that says when it is ready. Errors: it ended before, and the
   // message has its last words; interrupt().
   [[nodiscard]] Result<std::string> first_line();
@@ -61,6 +65,7 @@ class ChildProcess {
   bool has_ended();
 
   static inline std::atomic<bool> is_interrupted_ = false;
+  static inline std::filesystem::path program_ = "/proc/self/exe";
   pid_t id_ = 0;  // 0: it has ended
   int status_ = 0;
   std::filesystem::path path_;
@@ -88,6 +93,8 @@ class ExampleNetwork {
   [[nodiscard]] Result<std::string> open_pages(const std::string& name, const std::string& party);
   // Returns where everybody may look at both chains: the door of h1.
   [[nodiscard]] std::string chains() const;
+  // Lists the servers that were started, by member.
+  [[nodiscard]] const std::vector<std::pair<std::string, ChildProcess>>& servers() const { return servers_; }
   // Ends all servers, in order.
   void stop();
 

@@ -3,7 +3,8 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "core/crypto/fuzzy_extractor.h"
+#include "core/finger/invented_finger.h"
+#include "host/picture/picture_file.h"
 #include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
@@ -36,14 +37,17 @@ std::vector<std::string_view> folders_of(const json& list) {
   return all;
 }
 
-// A scanner's picture of an eye: random bits, all of them usable.
-Result<void> draw_scan(const std::filesystem::path& path) {
-  if (std::filesystem::exists(path)) return {};
-  SystemRandom random;
-  Template scan;
-  random.fill(scan.value.expose());
-  scan.usable.fill(0xff);
-  return write_durably(path, encode_secret(scan).expose(), IfExists::fail);
+// Draws touches of an invented finger into a folder, and uploads them to a person's app.
+Result<json> upload_touches(ExampleNetwork& network, const std::string& person, const std::filesystem::path& folder, unsigned first,
+                            unsigned last) {
+  TRY_VOID(make_folder(folder));
+  json uploads = json::array();
+  for (unsigned touch = first; touch <= last; ++touch) {
+    const std::filesystem::path file = folder / ("right-index-" + std::to_string(touch) + ".png");
+    TRY_VOID(write_durably(file, to_png(finger::draw_touch(1, touch)).expose(), IfExists::replace));
+    TRY(uploads.emplace_back(), network.upload(person, file));
+  }
+  return uploads;
 }
 
 }  // namespace
@@ -149,21 +153,23 @@ Result<void> ExamplePeople::ask_again() {
 Result<void> ExamplePeople::wait_for_index() {
   for (;;) {
     TRY(const json synced, as_patient("sync", json::object()));
-    if (synced.at("not_in_index") == 0) return {};
+    if (synced.at("not_in_index") == 0 && synced.at("locks_pending") == false) return {};
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
 }
 
 Result<void> ExamplePeople::have_emergency() {
-  const std::filesystem::path scan = network_.path("eye.scan");
-  TRY_VOID(draw_scan(scan));
-  TRY(const std::string enrolled, network_.upload(heroine, scan));
-  TRY_VOID(as_patient("biometrics-enrol", {{"scan", json::array({enrolled})}, {"holder", json::array({"h1", "h3"})}}));
-  TRY_VOID(as_patient("publish", json::object()));
+  const std::filesystem::path folder = network_.path("emergency");
+  const json& person = find(all_->at("patients"), heroine);
+  TRY(const json made, as_patient("emergency-card", {{"patience", 0}}));
+  TRY(const json enrolled, upload_touches(network_, heroine, network_.path("files") / "enrolled-finger", 1, 4));
+  TRY_VOID(as_patient("biometrics-enrol", {{"scan", enrolled}, {"finger", "right-index"}}));
+  TRY_VOID(as_patient("emergency-lookup", {{"name", person.at("known_as")}, {"born", person.at("born")}}));
   TRY_VOID(wait_for_index());
   TRY(const std::string patient, network_.upload(emergency_doctor, card(heroine)));
-  TRY(const std::string scanned, network_.upload(emergency_doctor, scan));
-  TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", json::array({scanned})}, {"reason", "1"}}));
+  TRY(const json scanned, upload_touches(network_, emergency_doctor, folder, 5, 6));
+  TRY_VOID(write_durably(folder / "emergency-card.txt", as_bytes(made.at("code").get<std::string>()), IfExists::replace));
+  TRY(const json opened, as_doctor("emergency-open", {{"patient", patient}, {"scan", scanned}, {"reason", "1"}}));
   TRY_VOID(as_doctor("emergency-read", {{"case", opened.at("case")}, {"all", true}, {"out", "emergency"}}));
   return {};
 }

@@ -113,7 +113,7 @@ Result<void> run_try(const TryOptions& options) {
     std::cerr << "caduceus: " << options.say(Phrase::try_story_failed, {options.say(lived.error())}) << '\n';
   }
   if (lived && !options.json) {
-    std::cout << '\n' << options.say(Phrase::try_lived, {network.path("eye.scan").string()}) << '\n' << std::flush;
+    std::cout << '\n' << options.say(Phrase::try_lived, {network.path("emergency").string()}) << '\n' << std::flush;
   }
   while (!ChildProcess::is_interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(100));
   network.stop();

@@ -14,8 +14,9 @@ namespace {
 using ListAnswer = Result<std::optional<roles::EmergencyList>>;
 
 // Runs on a thread of its own, and does not use the session.
-ListAnswer list_from(RecordsClient client, const Identity& hospital, const roles::AskEmergencyList& ask,
+ListAnswer list_from(HospitalWatch& watch, const Identity& hospital, const roles::AskEmergencyList& ask,
                      const EmergencyRequester& requester, const IdentityKeys& keys) {
+  const auto [lock, client] = watch.lease(hospital);
   TRY(const bool is_known, client.has_protocol_3(hospital));
   if (!is_known) return std::nullopt;
   TRY(const roles::RecordResponse response, ask_until_committed(client, hospital, ask));
@@ -27,14 +28,14 @@ ListAnswer list_from(RecordsClient client, const Identity& hospital, const roles
   return *std::move(list);
 }
 
-Result<std::future<ListAnswer>> begin_asking(DoctorSession& session, const roles::EmergencyCase& opened, const roles::CaseHospital& of) {
+Result<std::future<ListAnswer>> begin_asking(DoctorSession& session, HospitalWatch& watch, const roles::EmergencyCase& opened,
+                                             const roles::CaseHospital& of) {
   TRY(const MemberAccount account, session.account_of(of.hospital));
   auto requester = roles::ask_keyslot(session.self(), opened, of.hospital, session.now(), session.random());
   if (!requester) return session.refused(Phrase::the_request, requester.error());
   roles::AskEmergencyList ask{roles::seal_request(requester->request(), account.sealing_key, session.random()),
                               roles::list_proof(of.token, requester->request())};
-  RecordsClient client(session.chains().network(), session.chains().member().credentials());
-  return std::async(std::launch::async, list_from, std::move(client), of.hospital, std::move(ask), *std::move(requester),
+  return std::async(std::launch::async, list_from, std::ref(watch), of.hospital, std::move(ask), *std::move(requester),
                     std::cref(session.self().keys));
 }
 
@@ -47,7 +48,7 @@ bool is_named_as_file(const std::string& title) {
 
 }  // namespace
 
-Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened,
+Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
                                                const std::set<Identity>& unreachable) {
   if (!opened.hospitals.value) return std::vector<std::string>();
   std::vector<roles::CaseHospital>& hospitals = opened.hospitals.value->items;
@@ -57,7 +58,7 @@ Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::Em
     if (unreachable.contains(one.hospital)) {
       answers.emplace_back(failure("{0}: {1}", {to_string(one.hospital), Failure("no answer in time")}));
     } else {
-      answers.push_back(begin_asking(session, opened, one));
+      answers.push_back(begin_asking(session, watch, opened, one));
     }
   }
   std::vector<std::string> troubles;

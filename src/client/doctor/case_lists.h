@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/hospital_watch.h"
 #include "core/clinical/chart.h"
 #include "core/roles/doctor/doctor_cases.h"
 
@@ -9,7 +10,7 @@ namespace caduceus {
 
 // Asks all hospitals that have an entry of their own at once, and keeps the case with what they list. Returns why
 // those that did not answer did not. The unreachable ones are not waited for. Errors: the disk fails.
-[[nodiscard]] Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened,
+[[nodiscard]] Result<std::vector<std::string>> ask_for_lists(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
                                                              const std::set<Identity>& unreachable);
 
 // Returns a case's entries without those that were corrected or withdrawn, the most urgent first.

@@ -38,12 +38,52 @@ Result<void> read_pin(const DoctorSession& session, const PinOptions& pin) {
 Result<std::optional<G1>> confirmation_of(DoctorSession& session, const TransactionHash& htxu, const PinOptions& pin) {
   const roles::WriteSet view = session.step();
   if (!roles::has_pin(view)) return std::nullopt;
+  if (pin.key) return sign_part(*pin.key, htxu);
   TRY_VOID(read_pin(session, pin));
-  const auto confirmation = roles::confirm(view, *pin.typed, htxu);
-  if (confirmation) return *confirmation;
+  auto key = roles::pin_key(view, *pin.typed);
+  if (key) return sign_part(pin.key.emplace(*std::move(key)), htxu);
   pin.typed.reset();
-  if (confirmation.error() == Reject::keystore_passphrase) return session.fail(Phrase::wrong_pin);
-  return session.refused(Phrase::the_pin, confirmation.error());
+  if (key.error() == Reject::keystore_passphrase) return session.fail(Phrase::wrong_pin);
+  return session.refused(Phrase::the_pin, key.error());
+}
+
+Result<roles::CompleteBacking> completed(DoctorSession& session, roles::BackingDraft draft, const roles::RecordResponse& response) {
+  const Identity& hospital = session.self().hospital();
+  const auto* const backing = std::get_if<roles::Backing>(&response);
+  if (backing == nullptr) {
+    const std::string why = session.say(RecordsClient::unexpected(hospital, response).value());
+    const auto* const refusal = std::get_if<Refusal>(&response);
+    const bool is_unconfirmed = refusal != nullptr && refusal->reason.value == name(Reject::backing_unconfirmed);
+    if (!is_unconfirmed) return failure(why);
+    TRY_VOID(remember_refusal(session));
+    return session.fail(Phrase::choose_pin, {why});
+  }
+  const auto complete = std::move(draft).complete(session.self(), *backing, session.random());
+  if (!complete) return session.refused(session.say(Phrase::answer_of, {hospital.name.value}), complete.error());
+  return *complete;
+}
+
+// Takes two round trips. Failure: what is wrong with all of the requests.
+Result<std::vector<Result<sup::Committed>>> back_together(DoctorSession& session, RecordsClient& client,
+                                                          std::span<const EmergencyTerms> requests, const PinOptions& pin) {
+  const Identity& hospital = session.self().hospital();
+  std::vector<roles::BackingDraft> drafts;
+  std::vector<roles::RecordRequest> first, second;
+  for (const EmergencyTerms& terms : requests) {
+    TRY(const auto confirmation, confirmation_of(session, hash_of(terms), pin));
+    first.emplace_back(drafts.emplace_back(session.self(), terms, session.random(), confirmation).request());
+  }
+  TRY(const auto nonces, client.exchange_all(hospital, std::move(first)));
+  for (std::size_t i = 0; i < drafts.size(); ++i) {
+    TRY(second.emplace_back(), completed(session, std::move(drafts[i]), nonces[i]));
+  }
+  TRY(const auto answers, client.exchange_all(hospital, std::move(second)));
+  std::vector<Result<sup::Committed>> outcomes;
+  for (const roles::RecordResponse& answer : answers) {
+    const auto* const committed = std::get_if<sup::Committed>(&answer);
+    outcomes.push_back(committed != nullptr ? Result<sup::Committed>(*committed) : RecordsClient::unexpected(hospital, answer));
+  }
+  return outcomes;
 }
 
 struct PinInput {
@@ -80,23 +120,22 @@ Result<Report> choose_pin(DoctorSession& session, const PinInput& input) {
 
 }  // namespace
 
-Result<sup::Committed> back(DoctorSession& session, const EmergencyTerms& terms, const PinOptions& pin) {
-  const Identity& hospital = session.self().hospital();
-  TRY(const auto confirmation, confirmation_of(session, hash_of(terms), pin));
-  roles::BackingDraft draft(session.self(), terms, session.random(), confirmation);
-  TRY(const roles::RecordResponse response, session.hospitals().exchange(hospital, draft.request()));
-  const auto* const backing = std::get_if<roles::Backing>(&response);
-  if (backing == nullptr) {
-    const std::string why = session.say(RecordsClient::unexpected(hospital, response).value());
-    const auto* const refusal = std::get_if<Refusal>(&response);
-    const bool is_unconfirmed = refusal != nullptr && refusal->reason.value == name(Reject::backing_unconfirmed);
-    if (!is_unconfirmed) return failure(why);
-    TRY_VOID(remember_refusal(session));
-    return session.fail(Phrase::choose_pin, {why});
+Result<sup::Committed> back(DoctorSession& session, HospitalWatch& watch, const EmergencyTerms& terms, const PinOptions& pin) {
+  TRY(const auto outcomes, back_together(session, watch.lease(session.self().hospital()).client, {&terms, 1}, pin));
+  return outcomes.front();
+}
+
+std::vector<Result<sup::Committed>> back_all(DoctorSession& session, std::span<const EmergencyTerms> requests, const PinOptions& pin) {
+  constexpr std::size_t at_once = 8;  // a hospital keeps at most 16 unfinished backings of one doctor
+  std::vector<Result<sup::Committed>> outcomes;
+  while (outcomes.size() < requests.size()) {
+    const auto rest = requests.subspan(outcomes.size());
+    const auto some = back_together(session, session.hospitals(), rest.first(std::min(at_once, rest.size())), pin);
+    // What is wrong with these is wrong with the next: a PIN is not tried again.
+    if (!some) outcomes.resize(requests.size(), tl::unexpected(some.error()));
+    if (some) outcomes.insert(outcomes.end(), some->begin(), some->end());
   }
-  const auto completed = std::move(draft).complete(session.self(), *backing, session.random());
-  if (!completed) return session.refused(session.say(Phrase::answer_of, {hospital.name.value}), completed.error());
-  return session.hospitals().ask<sup::Committed>(hospital, *completed);
+  return outcomes;
 }
 
 bool is_pin_wanted(const roles::WriteSet& view) { return view.get(refused_keys, Byte{0}) == hash_of_key(view); }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/hospital_watch.h"
 #include "client/operation/command.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "host/store/passphrase.h"
@@ -14,6 +15,7 @@ struct PinOptions {
   // What the doctor typed, so that a command asks him once for all of its requests. Who has no terminal, as a page,
   // fills it in.
   mutable std::optional<SecretBytes> typed;
+  mutable std::optional<BlsKey> key;  // that the PIN has opened
 
   void declare(const Command& command) { command.add_option("--pin-file", file, "the file that has your PIN; without it you are asked"); }
 };
@@ -21,7 +23,10 @@ struct PinOptions {
 // Returns when SUP has committed the request, which the doctor and his hospital have signed. Reads the PIN if the
 // doctor has chosen one.
 // Errors: there is no PIN to read, or it is another one; the hospital refuses, or does not answer.
-[[nodiscard]] Result<sup::Committed> back(DoctorSession& session, const EmergencyTerms& terms, const PinOptions& pin);
+[[nodiscard]] Result<sup::Committed> back(DoctorSession& session, HospitalWatch& watch, const EmergencyTerms& terms, const PinOptions& pin);
+// Does the same with several requests at a time, and returns the outcome of each.
+[[nodiscard]] std::vector<Result<sup::Committed>> back_all(DoctorSession& session, std::span<const EmergencyTerms> requests,
+                                                           const PinOptions& pin);
 
 // Whether the doctor's hospital refused him an emergency that no PIN confirmed, and he has chosen none since.
 [[nodiscard]] bool is_pin_wanted(const roles::WriteSet& view);

@@ -11,12 +11,15 @@
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
+#include "client/doctor/reason_input.h"
 #include "client/operation/chart_report.h"
 #include "client/operation/operation.h"
+#include "client/scan/scan_input.h"
+#include "client/scan/touch_operation.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/doctor_statuses.h"
 #include "core/roles/doctor/patient_names.h"
-#include "core/roles/emergency_reasons.h"
+#include "core/roles/scan_codes.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -24,25 +27,20 @@ namespace {
 
 using nlohmann::json;
 
-// "1 unconscious, 2 injury, …"
-std::string all_reasons() {
-  std::string all;
-  for (const roles::EmergencyReason& one : roles::emergency_reasons) {
-    all += (all.empty() ? "" : ", ") + std::to_string(one.code) + " " + std::string(one.word);
-  }
-  return all;
-}
-
 struct OpenInput {
   CardInput patient;
-  std::vector<std::filesystem::path> scans;
-  std::string reason;
+  ScanInput scan;
+  std::filesystem::path card;
+  ReasonInput reason;
   TypedPin pin;
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--scan", scans, "what the scanner read; of several fingers, in the order in which they were enrolled").required();
-    command.add_option("--reason", reason, "why, by number or word; the patient sees it: " + all_reasons()).required();
+    const Option by_scan = scan.declare(command);
+    command.add_option("--card", card, "a file with the code of the emergency card, which also names the patient")
+        .excludes(by_scan)
+        .is_secret();
+    reason.declare(command);
     pin.declare(command);
   }
 };
@@ -135,8 +133,9 @@ void say_entries(const DoctorSession& session, const roles::EmergencyCase& opene
 }
 
 // Asks the hospitals for their lists, and reports the case with them.
-Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened, const std::set<Identity>& unreachable = {}) {
-  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened, unreachable));
+Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
+                           const std::set<Identity>& unreachable = {}) {
+  TRY(std::vector<std::string> troubles, ask_for_lists(session, opened, watch, unreachable));
   const std::string id = to_hex(opened.htxu());
   Report report{{"case", "", id},
                 {"htxu", "", id},
@@ -155,19 +154,29 @@ json comparison_of(const MatchingReport& matching) {
   return {{"holders", std::move(holders)}, {"sent", matching.sent}, {"received", matching.received}, {"ms", matching.took.count()}};
 }
 
-Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
-  const auto reason = roles::emergency_reason(trimmed_id(input.reason));
-  if (!reason) return session.fail(Phrase::no_such_reason, {one_line(input.reason), all_reasons()});
-  TRY(const Identity patient, input.patient.read_identity(session));
-  std::vector<Template> scans;
-  for (const auto& path : input.scans) {
-    TRY(Template scan, load<Template>(path, "a scan"));
-    scans.push_back(std::move(scan));
+// Returns whose index is to be opened, and by what.
+Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& session, const OpenInput& input) {
+  if (input.card.empty()) {
+    if (input.scan.paths.empty()) return session.fail(Phrase::card_or_scan);
+    TRY(Identity patient, input.patient.read_identity(session));
+    TRY(threshold::Scan scan, input.scan.read(session, finger::Use::open));
+    return std::pair(std::move(patient), std::move(scan));
   }
+  if (!input.patient.card.empty() || !input.patient.known.empty()) return session.fail(Phrase::card_or_scan);
+  TRY(const SecretBytes code, read_whole(input.card, roles::longest_code));
+  const auto card = roles::read_card_code(code.expose());
+  if (card) return std::pair(card->patient, card->scan());
+  return card.error() == Reject::scan_kind ? session.fail(Phrase::not_an_emergency_card) : session.refused(Phrase::lock_card, card.error());
+}
+
+Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
+  TRY(const std::uint16_t reason, input.reason.read(session));
+  TRY(const auto shown, presented(session, input));
   TRY(const PinOptions pin, input.pin.confirming(session));
+  HospitalWatch watch(session.chains());
   MatchingReport matching;
-  TRY(roles::EmergencyCase opened, open_case(session, patient, *reason, scans, pin, matching));
-  TRY(Report report, listed_case(session, opened, matching.unreachable));
+  TRY(roles::EmergencyCase opened, open_case(session, {shown.first, shown.second, reason, pin, watch}, matching));
+  TRY(Report report, listed_case(session, opened, watch, watch.unreachable(opened.committed.value())));
   if (!matching.quorum.empty()) report.add({"comparison", "", comparison_of(matching)});
   report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
   return report;
@@ -184,7 +193,8 @@ Result<Report> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY_VOID(check_may_read(session));
   if (distance(opened.terms.ts3, session.now()) > emergency_life) return session.fail(Phrase::list_expired);
-  return listed_case(session, opened);
+  HospitalWatch none(session.chains(), {});
+  return listed_case(session, opened, none);
 }
 
 // Returns the cases whose index was opened, the newest first.
@@ -301,14 +311,15 @@ Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std:
 }
 
 void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("emergency open", "open the patient's index with a scan of her",
-                            "doctor emergency open --dir dr-lee --patient card --scan scan --reason unconscious", open_index));
+  table.push_back(operation("emergency open", "open a patient's index by their emergency card, or by a finger",
+                            "doctor emergency open --dir dr-lee --patient card --scan touches --reason unconscious", open_index));
   table.push_back(
       operation("emergency cases", "the indexes that are open, and which records they name", "doctor emergency cases --dir dr-lee", cases));
   table.push_back(operation("emergency refresh", "ask the patient's hospitals again for records that the index lacks",
                             "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
   table.push_back(operation("emergency read", "read records that the index names: a summary first, then the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
+  table.push_back(touch_operation<DoctorSession>("doctor finger touch --dir dr-lee --picture touch.png"));
 }
 
 }  // namespace caduceus

@@ -1,21 +1,57 @@
 #include "client/doctor/doctor_matching.h"
 
+#include <future>
 #include <thread>
 
 #include "client/network/custody_reader.h"
+#include "client/scan/lock_words.h"
+#include "core/med/state.h"
 
 namespace caduceus {
 namespace {
 
 using roles::HolderTrouble;
 using roles::VaultOpening;
+using threshold::LockName;
+using threshold::ScanKind;
+
+// Returns the lock that a scan is for. A patient's only finger need not be named, by the doctor or at enrolment.
+Result<LockName> lock_for(const DoctorSession& session, const std::vector<LockName>& locks, const LockName& wanted) {
+  const auto there = threshold::check_has(locks, wanted);
+  if (there) return wanted;
+  const std::string all = locks_in_words(session.language(), locks);
+  const auto fingers = wanted.kind == ScanKind::finger ? std::ranges::count(locks, ScanKind::finger, &LockName::kind) : 0;
+  const auto first = std::ranges::find(locks, ScanKind::finger, &LockName::kind);
+  if (fingers == 1 && (wanted.number == 0 || first->number == 0)) return *first;
+  if (fingers > 1 && wanted.number == 0) return session.fail(Phrase::which_finger, {all});
+  return session.fail(Phrase::lock_refused,
+                      {locks_in_words(session.language(), {&wanted, 1}), in_words(session.language(), there.error()), all});
+}
+
+// Reads the patient's account and the custody, and with them the hospitals' accounts that the agent lacks.
+Result<void> read_from_sup(DoctorSession& session, KnownVault& vault) {
+  std::vector<Identity> unknown = session.chains().hospitals();
+  std::erase_if(unknown, [&](const Identity& hospital) { return session.step().get(roles::proven_accounts, hospital).has_value(); });
+  std::vector<Bytes> keys{sup::StateKey::patient_account(vault.account), sup::StateKey::custody()};
+  for (const Identity& hospital : unknown) keys.push_back(sup::StateKey::account(hospital));
+  SupReader& sup = session.chains().sup();
+  return sup.together(keys, [&]() -> Result<void> {
+    TRY(const auto account, sup.patient_account(vault.account));
+    if (!account.value) return session.fail(Phrase::patient_not_found, {vault.patient.name.value});
+    vault.key_hash = account.value->key_hash;
+    TRY(vault.custody, read_custody(sup));
+    for (const Identity& hospital : unknown) static_cast<void>(session.account_of(hospital));  // who needs it reports a failure
+    return {};
+  });
+}
 
 class Matching {
  public:
-  Matching(DoctorSession& session, const WantedVault& wanted, sup::Custody custody)
-      : session_(session), wanted_(wanted), custody_(std::move(custody)), talks_(session) {}
+  // REQUIRES: the hospitals hold the vault's key.
+  Matching(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault)
+      : session_(session), watch_(watch), vault_(vault), custody_(vault.custody.value()), talks_(session, watch) {}
 
-  // Returns whether her slot is of version 3.
+  // Returns whether the slot is of version 3 or 4.
   Result<bool> fetch() {
     // A keeper that waits for its shares is no holder, and gives the slot all the same.
     std::vector<Identity> places = order();
@@ -31,14 +67,21 @@ class Matching {
     return session_.fail(Phrase::slot_not_had, {in_words(unhelpful_)});
   }
 
-  Result<OpenedVault> open(MatchingReport& report) {
-    TRY_VOID(guess());
+  // REQUIRES, as does the next: fetch() has returned true.
+  [[nodiscard]] Result<std::vector<LockName>> locks() const {
+    const auto all = roles::locks_of(guess_.encoded);
+    if (!all) return session_.refused(session_.say(Phrase::the_patient, {to_string(vault_.patient)}), all.error());
+    return all->names();
+  }
+
+  Result<OpenedVault> open(const WantedVault& wanted, MatchingReport& report) {
+    TRY_VOID(guess(wanted.scan));
     auto committed = [&] {
       const std::jthread prover([this] {
         SystemRandom random;
         guess_.proof = threshold::prove_scan(guess_.slot, guess_.pending, random, side_by_side);
       });
-      return commit_opening(session_, wanted_, guess_.pending.guess.id());
+      return commit_opening(session_, wanted, vault_, threshold::opening_nonce(guess_.slot.lock, guess_.pending.guess.id()));
     }();
     TRY(roles::EmergencyCase opened, std::move(committed));
     guess_.htxu = opened.htxu();
@@ -50,7 +93,7 @@ class Matching {
   }
 
  private:
-  [[nodiscard]] const std::vector<Identity>& keepers() const { return wanted_.slot.holders.items; }
+  [[nodiscard]] const std::vector<Identity>& keepers() const { return vault_.slot.holders.items; }
 
   // Whoever was silent when the slot was fetched, hangs, or lacks the committed request is asked last.
   [[nodiscard]] std::vector<Identity> order() const {
@@ -59,12 +102,12 @@ class Matching {
       return std::ranges::none_of(
           unhelpful_, [&](const HolderTrouble& one) { return one.holder == holder && one.kind == HolderTrouble::Kind::silent; });
     });
-    return wanted_.watch.ready_first(std::move(holders), custody_.threshold(), committed_);
+    return watch_.ready_first(std::move(holders), custody_.threshold(), committed_);
   }
 
   // The whole quorum is asked, since a holder decodes the slot when it gives it out.
   bool ask_for_slot(std::span<const Identity> holders) {
-    const roles::AskVaultHolder request = roles::about_slot(roles::AskSlot{wanted_.patient, wanted_.slot.slot, session_.self().licence});
+    const roles::AskVaultHolder request = roles::about_slot(roles::AskSlot{vault_.patient, vault_.slot.slot, session_.self().licence});
     std::vector<HolderTalks::Question> questions;
     for (const Identity& holder : holders) questions.push_back({holder, {request}});
     const std::vector<HolderTalks::Heard> answers = talks_.ask(questions);
@@ -80,22 +123,23 @@ class Matching {
     }
     const auto* const given = std::get_if<roles::HolderAnswer>(&*answer);
     roles::EncodedSlot slot{given == nullptr ? Bytes() : given->message.value};
-    if (roles::hash_of_slot(slot) != wanted_.slot.slot)
+    if (roles::hash_of_slot(slot) != vault_.slot.slot)
       return unhelpful_.push_back({holder, HolderTrouble::Kind::lied, Refusal::of(Reject::keyslot_other)});
     guess_.encoded = std::move(slot);
   }
 
   // What fails here costs no request.
-  Result<void> guess() {
-    TRY(const Bytes32 key_hash, key_hash_of(session_, wanted_));
-    auto slot = roles::load_slot_of(session_.self().ppub, wanted_.patient, key_hash, guess_.encoded, side_by_side);
+  Result<void> guess(const threshold::Scan& scan) {
+    TRY(const std::vector<LockName> all, locks());
+    TRY(const LockName lock, lock_for(session_, all, scan.lock));
+    auto slot = roles::load_slot_of(session_.self().ppub, vault_.patient, vault_.key_hash, guess_.encoded, lock, side_by_side);
     if (slot && slot->holders_key != custody_.vault().public_key()) slot = reject(Reject::keyslot_key);
-    if (!slot) return session_.refused(session_.say(Phrase::the_patient, {to_string(wanted_.patient)}), slot.error());
+    if (!slot) return session_.refused(session_.say(Phrase::the_patient, {to_string(vault_.patient)}), slot.error());
     guess_.slot = *std::move(slot);
     const std::size_t enrolled = guess_.slot.usable.items.size();
-    if (wanted_.scans.size() != enrolled)
-      return session_.fail(Phrase::other_scan_count, {std::to_string(enrolled), std::to_string(wanted_.scans.size())});
-    auto pending = threshold::make_guess(guess_.slot, session_.self().identity(), wanted_.scans, session_.random());
+    if (scan.templates.size() != enrolled)
+      return session_.fail(Phrase::other_scan_count, {std::to_string(enrolled), std::to_string(scan.templates.size())});
+    auto pending = threshold::make_guess(guess_.slot, session_.self().identity(), scan.templates, session_.random());
     if (!pending) return session_.refused(Phrase::the_scan, Reject::template_unusable);
     guess_.pending = *std::move(pending);
     return {};
@@ -120,10 +164,13 @@ class Matching {
     const Checked<VaultKey>& outcome = opening.outcome();
     if (outcome) return outcome->copy();
     // Of k holders that say so, one is honest.
-    const auto is_limit = [](const HolderTrouble& one) { return one.refusal.reason.value == name(Reject::emergency_limit); };
-    if (outcome.error() == Reject::holders_too_few &&
-        std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), is_limit), custody_.threshold()))
-      return session_.fail(Phrase::openings_used_up, {in_words(opening.troubles())});
+    const auto is_refused_as = [&](Reject reason) {
+      const auto says_so = [&](const HolderTrouble& one) { return one.refusal.reason.value == name(reason); };
+      return outcome.error() == Reject::holders_too_few &&
+             std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), says_so), custody_.threshold());
+    };
+    if (is_refused_as(Reject::card_cancelled)) return session_.refused(Phrase::lock_card, Reject::card_cancelled);
+    if (is_refused_as(Reject::emergency_limit)) return session_.fail(Phrase::openings_used_up, {in_words(opening.troubles())});
     if (outcome.error() == Reject::holders_too_few)
       return session_.fail(Phrase::too_few_holders, {std::to_string(custody_.threshold()), in_words(opening.troubles())});
     std::string why = session_.refused(Phrase::the_scan, outcome.error()).value().message;
@@ -142,7 +189,8 @@ class Matching {
   }
 
   DoctorSession& session_;
-  const WantedVault& wanted_;
+  HospitalWatch& watch_;
+  const KnownVault& vault_;
   sup::Custody custody_;
   HolderTalks talks_;
   VaultOpening::CommittedGuess guess_;
@@ -157,13 +205,6 @@ void side_by_side(std::size_t parts, const std::function<void(std::size_t)>& wor
   std::vector<std::jthread> threads;
   for (std::size_t part = 1; part < parts; ++part) threads.emplace_back(work, part);
   if (parts > 0) work(0);
-}
-
-Result<NodeClient*> HolderTalks::client_of(const Identity& holder) {
-  if (const auto found = clients_.find(holder); found != clients_.end()) return &found->second;
-  TRY(const std::string address, session_.chains().records_of(holder));
-  NodeClient client(session_.chains().member().credentials(), {{holder, address}}, roles::most_record_response);
-  return &clients_.emplace(holder, std::move(client)).first->second;
 }
 
 Result<roles::RecordResponse> HolderTalks::exchange(NodeClient& client, const roles::AskVaultHolder& request,
@@ -182,11 +223,10 @@ Result<roles::RecordResponse> HolderTalks::exchange(NodeClient& client, const ro
 }
 
 std::vector<HolderTalks::Heard> HolderTalks::ask(std::span<const Question> questions) {
-  std::vector<Result<NodeClient*>> clients;
-  for (const Question& question : questions) clients.push_back(client_of(question.holder));
   const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(15);
   const auto talk = [&](std::size_t i) -> Result<roles::RecordResponse> {
-    TRY(NodeClient* const client, clients[i]);
+    const HospitalWatch::Lease lease = watch_.lease(questions[i].holder);
+    TRY(NodeClient* const client, lease.client.client_of(questions[i].holder));
     for (const roles::AskVaultHolder& request : questions[i].requests) {
       TRY(roles::RecordResponse response, exchange(*client, request, until));
       if (!std::holds_alternative<roles::Done>(response)) return response;
@@ -211,31 +251,51 @@ std::string HolderTalks::in_words(const roles::HolderTrouble& trouble) const {
   return session_.say(RecordsClient::unexpected(trouble.holder, trouble.refusal).value());
 }
 
-Result<Bytes32> key_hash_of(DoctorSession& session, const WantedVault& wanted) {
-  TRY(const auto account, session.chains().sup().patient_account(wanted.account));
-  if (!account.value) return session.refused(session.say(Phrase::the_patient, {to_string(wanted.patient)}), Reject::patient_unknown);
-  return account.value->key_hash;
+Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient) {
+  KnownVault vault{patient, med_account(session.self().net, patient), {}, {}, 0, {}};
+  const std::array key{med::StateKey::storage(med::emr_index_name, med::index_record_key(vault.account.name.value))};
+  auto on_med = std::async(std::launch::async, [&] { return session.med().states(key); });
+  TRY_VOID(read_from_sup(session, vault));
+  TRY(const auto values, on_med.get());
+  const auto& value = values.front();
+  auto record = value ? decode<med::IndexRecord>(*value) : reject(Reject::keyslot_unknown);
+  if (!record) return session.refused(session.say(Phrase::no_index), record.error());
+  if (!record->slot) return session.refused(session.say(Phrase::no_biometrics), Reject::keyslot_unknown);
+  vault.slot = *std::move(record->slot);
+  vault.entries = record->entries;
+  return vault;
 }
 
-Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const Bytes32& nonce) {
+Result<std::vector<LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault) {
+  if (!vault.custody) return std::vector{LockName()};
+  Matching matching(session, watch, vault);
+  TRY(const bool is_matching, matching.fetch());
+  return is_matching ? matching.locks() : std::vector{LockName()};
+}
+
+Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,
+                                            const Bytes32& nonce) {
   roles::WriteSet begun = session.step();
   roles::EmergencyCase opened =
-      roles::begin_opening(begun, session.self(), wanted.patient, wanted.account, wanted.reason, session.now(), nonce);
+      roles::begin_opening(begun, session.self(), wanted.patient, vault.account, wanted.reason, session.now(), nonce);
   TRY_VOID(session.write(begun));
   session.tell(session.say(Phrase::hospital_backs));
-  TRY(opened.committed, back(session, opened.terms, wanted.pin));
+  TRY(opened.committed, back(session, wanted.watch, opened.terms, wanted.pin));
   session.tell(session.say(Phrase::index_opens));
   return opened;
 }
 
-Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,
+                                                    MatchingReport& report) {
   const auto began = std::chrono::steady_clock::now();
-  TRY(auto custody, read_custody(session.chains().sup()));
-  if (!custody) return std::nullopt;
-  Matching matching(session, wanted, *std::move(custody));
+  const auto is_older = [&] {
+    return lock_for(session, {LockName()}, wanted.scan.lock).map([](const LockName&) { return std::optional<OpenedVault>(); });
+  };
+  if (!vault.custody) return is_older();
+  Matching matching(session, wanted.watch, vault);
   TRY(const bool is_matching, matching.fetch());
-  if (!is_matching) return std::nullopt;
-  TRY(OpenedVault opened, matching.open(report));
+  if (!is_matching) return is_older();
+  TRY(OpenedVault opened, matching.open(wanted, report));
   report.took = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began);
   return opened;
 }

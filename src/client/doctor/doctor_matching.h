@@ -12,13 +12,13 @@ namespace caduceus {
 // Runs the parts of a threshold::Spread on a thread each.
 void side_by_side(std::size_t parts, const std::function<void(std::size_t)>& work);
 
-// Asks several holders side by side, each over a connection of its own that lasts for one opening.
+// Asks several holders side by side, over the connections of a watch.
 class HolderTalks {
  public:
   using Question = roles::VaultOpening::Question;
   using Heard = roles::VaultOpening::Heard;
 
-  explicit HolderTalks(DoctorSession& session) : session_(session) {}
+  HolderTalks(DoctorSession& session, HospitalWatch& watch) : session_(session), watch_(watch) {}
 
   // Returns an answer for each question. Nothing is sent twice, but for a request whose tx_ur a holder does not have yet.
   // A holder has 15 s for its whole question, so a slow one cannot make the sessions of the others end.
@@ -32,27 +32,29 @@ class HolderTalks {
   [[nodiscard]] std::size_t received() const { return received_; }
 
  private:
-  [[nodiscard]] Result<NodeClient*> client_of(const Identity& holder);
   [[nodiscard]] Result<roles::RecordResponse> exchange(NodeClient& client, const roles::AskVaultHolder& request,
                                                        std::chrono::steady_clock::time_point until);
 
   DoctorSession& session_;
-  std::map<Identity, NodeClient> clients_;
+  HospitalWatch& watch_;
   std::map<Identity, Failure> silences_;  // why each holder did not answer, when it last did not
   std::atomic<std::size_t> sent_ = 0;
   std::atomic<std::size_t> received_ = 0;
 };
 
-// WantedVault is whose vault a doctor wants to open, by what, and why.
-struct WantedVault {
-  const Identity& patient;
-  const Identity& account;  // hers on MED
-  const med::SetSlot& slot;
-  const std::vector<Template>& scans;
-  std::uint16_t reason = 0;
-  const PinOptions& pin;
-  HospitalWatch& watch;
+// KnownVault is what both chains say of a patient's index.
+struct KnownVault {
+  Identity patient;
+  Identity account;  // on MED
+  Bytes32 key_hash{};  // of the patient's key
+  med::SetSlot slot;
+  std::uint32_t entries = 0;
+  std::optional<sup::Custody> custody;
 };
+// Reads both chains side by side. Failure: nobody has this identity; the patient has set up no emergency access.
+[[nodiscard]] Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient);
+// Says what opens a vault. Nothing is committed. Failure: no hospital gives the slot.
+[[nodiscard]] Result<std::vector<threshold::LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault);
 
 struct OpenedVault {
   roles::EmergencyCase opened;  // committed, and without entries
@@ -63,11 +65,10 @@ struct OpenedVault {
 // of an older version. Failure: no hospital gives the slot, the scans are too few or do not fit, the hospital or SUP
 // refuses, too few holders take part.
 [[nodiscard]] Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, const WantedVault& wanted,
-                                                                  MatchingReport& report);
+                                                                  const KnownVault& vault, MatchingReport& report);
 
 // Has a case that was begun backed and committed. It is on disk before.
-[[nodiscard]] Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const Bytes32& nonce);
-// Returns the hash of the patient's key, as her account on SUP has it.
-[[nodiscard]] Result<Bytes32> key_hash_of(DoctorSession& session, const WantedVault& wanted);
+[[nodiscard]] Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,
+                                                          const Bytes32& nonce);
 
 }  // namespace caduceus

@@ -11,6 +11,7 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_doctor_grants(table);
   add_fetching(table);
   add_emergencies(table);
+  add_lookup(table);
   add_charts(table);
   add_pin(table);
   add_tokens(table);

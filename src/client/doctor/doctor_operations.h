@@ -15,6 +15,7 @@ void add_doctor_grants(std::vector<Operation<DoctorSession>>& table);
 void add_fetching(std::vector<Operation<DoctorSession>>& table);
 void add_writing(std::vector<Operation<DoctorSession>>& table);
 void add_corrections(std::vector<Operation<DoctorSession>>& table);
+void add_lookup(std::vector<Operation<DoctorSession>>& table);
 void add_emergencies(std::vector<Operation<DoctorSession>>& table);
 void add_charts(std::vector<Operation<DoctorSession>>& table);  // chart, show
 void add_pin(std::vector<Operation<DoctorSession>>& table);

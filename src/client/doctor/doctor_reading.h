@@ -6,9 +6,9 @@
 
 #include "client/doctor/doctor_backing.h"
 #include "client/doctor/fetched_records.h"
-#include "core/crypto/fuzzy_extractor.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/threshold/scan_kind.h"
 
 namespace caduceus {
 
@@ -42,21 +42,27 @@ struct MatchingReport {
   std::size_t sent = 0;           // bytes of the messages to holders
   std::size_t received = 0;
   std::chrono::milliseconds took{};  // from the first question about the custody to VK
-  std::set<Identity> unreachable;  // hospitals that hung, or were behind, all the while
 };
 
-// Opens a patient's index by scans of her, in the order in which they were enrolled: his hospital's backing, SUP, the
-// keyslot, her index. The case is kept for a day.
-// Failure: she has no index or no biometrics in it, the hospital or SUP refuses, no holder gives the keyslot, other
-// scans.
-[[nodiscard]] Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
-                                                     const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report);
+// WantedVault is whose index a doctor wants to open, by what, and why.
+struct WantedVault {
+  const Identity& patient;
+  const threshold::Scan& scan;
+  std::uint16_t reason = 0;
+  const PinOptions& pin;
+  HospitalWatch& watch;
+};
+
+// Opens a patient's index: the hospital's backing, SUP, the keyslot, the entries. The case is kept for a day.
+// Failure: nobody has this identity, the patient has no lock for the scan, the hospital or SUP refuses, no holder gives the
+// keyslot, the scan does not fit.
+[[nodiscard]] Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report);
 
 // Finds an open case by the beginning of its id. Errors: there is none, or there are several.
 [[nodiscard]] Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text);
 
 using PlacesByHospital = std::map<Identity, std::vector<RecordPlace>>;
-// Reads records of a case. Each hospital's are backed first, one after another; then all hospitals are asked at once.
+// Reads records of a case. All requests are backed first; then all hospitals are asked at once.
 // Failure: the folder cannot be made, the disk fails.
 [[nodiscard]] Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& opened, const PlacesByHospital& wanted,
                                         const std::filesystem::path& out, const PinOptions& pin = {});

@@ -11,18 +11,6 @@
 namespace caduceus {
 namespace {
 
-// Returns what the index has under the account, after the newest anchored block.
-Result<med::IndexRecord> index_record(DoctorSession& session, const Identity& account) {
-  const std::array key{med::StateKey::storage(med::emr_index_name, med::index_record_key(account.name.value))};
-  TRY(const auto values, session.med().states(key));
-  const auto& value = values.front();
-  if (!value) return session.refused(session.say(Phrase::no_index), Reject::keyslot_unknown);
-  auto record = decode<med::IndexRecord>(*value);
-  if (!record) return session.refused(session.say(Phrase::no_index), record.error());
-  if (!record->slot) return session.refused(session.say(Phrase::no_biometrics), Reject::keyslot_unknown);
-  return *std::move(record);
-}
-
 // Returns the keyslot that this holder has.
 Result<SecretBytes> keyslot_from(DoctorSession& session, const roles::EmergencyCase& opened, const Identity& holder) {
   TRY(const MemberAccount account, session.account_of(holder));
@@ -38,17 +26,17 @@ Result<SecretBytes> keyslot_from(DoctorSession& session, const roles::EmergencyC
 }
 
 // Opens a keyslot of version 1 or 2, which a holder gives out for a committed request.
-Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& wanted) {
-  TRY(roles::EmergencyCase opened, commit_opening(session, wanted, session.random().bytes<32>()));
-  TRY(const Bytes32 key_hash, key_hash_of(session, wanted));
+Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& wanted, const KnownVault& known) {
+  TRY(roles::EmergencyCase opened, commit_opening(session, wanted, known, session.random().bytes<32>()));
   std::string troubles;
-  for (const Identity& holder : wanted.watch.ready_first(wanted.slot.holders.items, 1, opened.committed.value().height)) {
+  for (const Identity& holder : wanted.watch.ready_first(known.slot.holders.items, 1, opened.committed.value().height)) {
     const auto keyslot = keyslot_from(session, opened, holder);
     if (!keyslot) {
       troubles += (troubles.empty() ? "" : "; ") + session.say(keyslot.error());
       continue;
     }
-    auto vault = roles::open_vault(session.self(), opened.patient, key_hash, wanted.slot.slot, keyslot->expose(), wanted.scans);
+    auto vault =
+        roles::open_vault(session.self(), opened.patient, known.key_hash, known.slot.slot, keyslot->expose(), wanted.scan.templates);
     if (vault) return OpenedVault{std::move(opened), *std::move(vault)};
     troubles += (troubles.empty() ? "" : "; ") +
                 session.refused(session.say(Phrase::keyslot_at, {holder.name.value}), vault.error()).value().message;
@@ -58,65 +46,69 @@ Result<OpenedVault> open_by_helpers(DoctorSession& session, const WantedVault& w
   return failure(troubles);
 }
 
-Bytes entry_key(const Identity& account, const roles::EntryId& id) {
-  return med::StateKey::storage(med::emr_index_name, med::index_entry_key(account.name.value, id));
-}
+// Reads an index into a case, mostly in one round trip. The ids of its entries follow from the vault key.
+class IndexReader {
+ public:
+  IndexReader(DoctorSession& session, const VaultKey& vault, roles::EmergencyCase& opened)
+      : session_(session), vault_(vault), opened_(opened), index_(decode<Bytes32>(from_hex(opened.account.name.value).value()).value()) {}
 
-// Returns the hospitals that have an entry of their own. Its id follows from the vault key and the hospital, so each
-// one that is or was a member is looked up.
-Result<std::vector<roles::CaseHospital>> linked_hospitals(DoctorSession& session, const VaultKey& vault, const Identity& account) {
-  session.chains().look_for_epochs();
-  const CommitteeChain committees = session.chains().committees();
-  std::set<Identity> members;
-  for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
-    for (const Seat& seat : committees.at(epoch).seats) members.insert(seat.hospital);
-  }
-  std::vector<Bytes> keys;
-  for (const Identity& hospital : members) keys.push_back(entry_key(account, roles::hospital_entry_id(vault, hospital)));
-  TRY(const auto values, session.med().states(keys));
-  const Bytes32 index = decode<Bytes32>(from_hex(account.name.value).value_or(Bytes())).value_or(Bytes32{});
-  std::vector<roles::CaseHospital> all;
-  auto next = values.begin();
-  for (const Identity& hospital : members) {
-    const auto& value = *next++;
-    const auto sealed = value ? decode<SealedEntry>(*value) : reject(Reject::record_unknown);
-    auto entry = sealed ? open_entry(vault, index, *sealed) : tl::unexpected(sealed.error());
-    if (!entry) continue;
-    roles::CaseHospital& one = all.emplace_back();
-    one.hospital = hospital;
-    one.token = std::move(entry->token);
-  }
-  return all;
-}
-
-// Returns the entries of all the patient's records. Their ids follow from the vault key; gaps are entries that she deleted.
-Result<std::vector<IndexEntry>> index_entries(DoctorSession& session, const VaultKey& vault, const Identity& account, std::uint32_t count) {
-  const std::uint32_t at_once = std::clamp<std::uint32_t>(2 * count, 16, 128);
-  const auto index_bytes = from_hex(account.name.value);
-  const auto index = index_bytes ? decode<Bytes32>(*index_bytes) : reject(Reject::too_short);
-  if (!index) return session.refused(session.say(Phrase::no_index), index.error());
-  std::vector<IndexEntry> entries;
-  std::set<std::pair<Identity, RecordPlace>> seen;
-  for (std::uint32_t first = 0, found = 0; found < count && first < roles::most_entries; first += at_once) {
-    std::vector<Bytes> keys;
-    for (std::uint32_t n = first; n < first + at_once; ++n) keys.push_back(entry_key(account, roles::entry_id(vault, n)));
-    TRY(const auto values, session.med().states(keys));
-    for (std::uint32_t i = 0; i < at_once; ++i) {
-      const auto& value = values[i];
-      if (!value) continue;
-      ++found;
-      const auto sealed = decode<SealedEntry>(*value);
-      auto entry = sealed ? open_entry(vault, *index, *sealed) : tl::unexpected(sealed.error());
-      if (!entry) {  // the others are worth having without it
-        session.tell(session.refused(session.say(Phrase::the_entry, {std::to_string(first + i)}), entry.error()).value().message);
-        continue;
+  // Looks up the entry of each hospital that is or was a member, and those of records until there are `count` in all. Gaps
+  // are entries that the patient deleted.
+  Result<void> read(std::uint32_t count) {
+    constexpr std::uint32_t spare = 16, at_once = 128;
+    std::vector<Identity> hospitals = members_ever();
+    std::vector<roles::CaseHospital>& linked = opened_.hospitals.value.emplace().items;
+    for (std::uint32_t next = 0, found = 0; found < count && next < roles::most_entries; hospitals.clear()) {
+      const std::uint32_t first = next;
+      std::vector<Bytes> keys;
+      for (const Identity& hospital : hospitals) keys.push_back(key_of(roles::hospital_entry_id(vault_, hospital)));
+      while (keys.size() < at_once && next < 2 * first + count + spare) keys.push_back(key_of(roles::entry_id(vault_, next++)));
+      TRY(const auto values, session_.med().states(keys));
+      for (std::size_t i = 0; i < values.size(); ++i) {
+        const auto& value = values[i];
+        if (!value) continue;
+        ++found;
+        auto entry = decode<SealedEntry>(*value).and_then([&](const SealedEntry& sealed) { return open_entry(vault_, index_, sealed); });
+        if (i >= hospitals.size()) {
+          add_record(first + i - hospitals.size(), std::move(entry));
+        } else if (entry) {
+          linked.emplace_back().hospital = hospitals[i];
+          linked.back().token = std::move(entry->token);
+        }
       }
-      // Two devices of one patient may each have added the record.
-      if (seen.emplace(entry->hospital, entry->place).second) entries.push_back(*std::move(entry));
     }
+    return {};
   }
-  return entries;
-}
+
+ private:
+  [[nodiscard]] Bytes key_of(const roles::EntryId& id) const {
+    return med::StateKey::storage(med::emr_index_name, med::index_entry_key(opened_.account.name.value, id));
+  }
+
+  // The proof of the patient's account has brought the committees up to date.
+  [[nodiscard]] std::vector<Identity> members_ever() const {
+    const CommitteeChain committees = session_.chains().committees();
+    std::set<Identity> members;
+    for (EpochNumber epoch = 0; epoch <= committees.epoch(); ++epoch) {
+      for (const Seat& seat : committees.at(epoch).seats) members.insert(seat.hospital);
+    }
+    return {members.begin(), members.end()};
+  }
+
+  void add_record(std::size_t number, Checked<IndexEntry> entry) {
+    // The others are worth having without it.
+    if (!entry)
+      return session_.tell(session_.refused(session_.say(Phrase::the_entry, {std::to_string(number)}), entry.error()).value().message);
+    // Two devices of one patient may each have added the record.
+    if (seen_.emplace(entry->hospital, entry->place).second) opened_.entries.items.push_back(*std::move(entry));
+  }
+
+  DoctorSession& session_;
+  const VaultKey& vault_;
+  roles::EmergencyCase& opened_;
+  Bytes32 index_;
+  std::set<std::pair<Identity, RecordPlace>> seen_;
+};
 
 // Records of one hospital that are asked for together.
 struct Group {
@@ -159,17 +151,20 @@ class CaseReader {
     std::vector<RecordsRequest> requests;
     std::vector<TransactionHash> htxus;
     std::vector<const Group*> asked;
-    std::string not_backed;  // what is wrong with one backing is wrong with the next: a PIN is not tried again
-    for (const Group& group : groups) {
+    std::set<Identity> hospitals;
+    for (const Group& group : groups) hospitals.insert(group.hospital);
+    Keepers keepers(session_, {hospitals.begin(), hospitals.end()});
+    const std::vector<Result<roles::EmergencyReading>> readings = backed(groups);
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+      const Group& group = groups[i];
+      const auto& reading = readings[i];
+      if (!reading) {
+        add_missing(group, session_.say(reading.error()), MissingRecord::not_backed);
+        continue;
+      }
       const auto account = session_.account_of(group.hospital);
       if (!account) {
         add_missing(group, session_.say(account.error()), MissingRecord::no_answer);
-        continue;
-      }
-      auto reading = not_backed.empty() ? backed(group) : failure(not_backed);
-      if (!reading) {
-        not_backed = session_.say(reading.error());
-        add_missing(group, not_backed, MissingRecord::not_backed);
         continue;
       }
       TRY(RecordsRequest request, request_of(*reading, *account));
@@ -177,7 +172,7 @@ class CaseReader {
       htxus.push_back(reading->htxu());
       asked.push_back(&group);
     }
-    TRY(std::vector<ReceivedRecords> received, ask_hospitals(session_, requests, out_));
+    TRY(std::vector<ReceivedRecords> received, keepers.ask(requests, out_));
     std::vector<Group> refused_for_one;
     roles::WriteSet over = session_.step();
     for (std::size_t i = 0; i < received.size(); ++i) {
@@ -242,16 +237,30 @@ class CaseReader {
 
   // Goes on with a reading of these records that the hospital did not answer; or has a new one backed, and committed on
   // SUP.
-  Result<roles::EmergencyReading> backed(const Group& group) {
+  std::vector<Result<roles::EmergencyReading>> backed(const std::vector<Group>& groups) {
+    std::vector<Result<roles::EmergencyReading>> readings;
+    std::vector<EmergencyTerms> unbacked;
+    std::vector<std::size_t> places;  // of these among the readings
+    for (const Group& group : groups) {
+      const auto before = roles::unanswered_reading(session_.step(), opened_.htxu(), group.hospital, group.places, session_.now());
+      readings.push_back(before ? *before : begin(group));
+      if (before || !readings.back()) continue;
+      unbacked.push_back(readings.back()->terms);
+      places.push_back(readings.size() - 1);
+    }
+    const auto outcomes = back_all(session_, unbacked, pin_);
+    for (std::size_t i = 0; i < outcomes.size(); ++i) {
+      if (!outcomes[i]) readings[places[i]] = tl::unexpected(outcomes[i].error());
+    }
+    return readings;
+  }
+
+  Result<roles::EmergencyReading> begin(const Group& group) {
     const TransactionHash of_case = opened_.htxu();
-    auto before = roles::unanswered_reading(session_.step(), of_case, group.hospital, group.places, session_.now());
-    if (before) return *std::move(before);
     roles::WriteSet begun = session_.step();
     auto reading = roles::begin_reading(begun, session_.self(), of_case, group.hospital, group.places, session_.now(), session_.random());
     if (!reading) return session_.refused(session_.say(Phrase::the_request), reading.error());
     TRY_VOID(session_.write(begun));
-    TRY(const sup::Committed committed, back(session_, reading->terms, pin_));
-    static_cast<void>(committed);
     return *std::move(reading);
   }
 
@@ -283,29 +292,21 @@ class CaseReader {
 
 }  // namespace
 
-Result<roles::EmergencyCase> open_case(DoctorSession& session, const Identity& patient, std::uint16_t reason,
-                                       const std::vector<Template>& scans, const PinOptions& pin, MatchingReport& report) {
-  HospitalWatch watch(session.chains());
-  const Identity account = med_account(session.self().net, patient);
-  // Nothing is asked of SUP for a patient who has no index that could be opened.
-  TRY(const med::IndexRecord record, index_record(session, account));
-
-  const WantedVault wanted{patient, account, *record.slot, scans, reason, pin, watch};
-  TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, report));
+Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault& wanted, MatchingReport& report) {
+  // Nothing is committed for a patient who has no index that could be opened.
+  TRY(const KnownVault known, find_vault(session, wanted.patient));
+  TRY(std::optional<OpenedVault> vault, open_by_matching(session, wanted, known, report));
   if (!vault) {
-    TRY(vault, open_by_helpers(session, wanted));
+    TRY(vault, open_by_helpers(session, wanted, known));
   }
   roles::EmergencyCase opened = std::move(vault->opened);
-  TRY(std::vector<roles::CaseHospital> hospitals, linked_hospitals(session, vault->key, account));
-  const std::uint32_t of_records = record.entries - std::min(record.entries, static_cast<std::uint32_t>(hospitals.size()));
-  opened.hospitals.value.emplace().items = std::move(hospitals);
-  TRY(opened.entries.items, index_entries(session, vault->key, account, of_records));
+  TRY_VOID(IndexReader(session, vault->key, opened).read(known.entries));
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
-  roles::note_access(change, opened.terms.ts3,
-                     {roles::AccessKind::opened, patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, reason, {}, {}});
+  roles::note_access(
+      change, opened.terms.ts3,
+      {roles::AccessKind::opened, opened.patient, opened.terms.hospital, {to_hex(opened.htxu())}, {}, wanted.reason, {}, {}});
   TRY_VOID(session.write(change));
-  report.unreachable = watch.unreachable(opened.committed.value());
   return opened;
 }
 

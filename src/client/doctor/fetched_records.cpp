@@ -19,6 +19,11 @@ struct Destination {
   const SecretKey* key = nullptr;  // null: the files are plain
 };
 
+Result<Destination> destination_at(const DoctorSession& session, const std::filesystem::path& out) {
+  TRY_VOID(make_folder(out));
+  return Destination{out, is_for_copies(session, out) ? &session.copies_key() : nullptr};
+}
+
 // A record that was opened, and is not believed yet.
 struct Arrived {
   RecordHead head;
@@ -42,6 +47,8 @@ struct Talk {
   std::optional<roles::RecordResponse> other;  // no records: a refusal
   std::optional<Bytes32> answer;
   std::vector<Opened> records;
+  Result<std::vector<std::optional<med::Place>>> places;  // on MED, of the records that arrived
+  Result<std::vector<roles::SignedStatuses>> statuses;
 };
 
 Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
@@ -93,7 +100,18 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
   return arrived;
 }
 
-Talk talk_to(RecordsClient& hospital, const RecordsRequest& request, const Destination& out) {
+// Asks MED for the records that arrived, and meanwhile the hospital for the statuses of all.
+void look_up(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, bool is_cut, Talk& talk) {
+  std::vector<TransactionHash> arrived, all;
+  for (std::size_t i = 0; i < talk.records.size(); ++i) {
+    const auto htxm = talk.records[i] ? arrived.emplace_back(talk.records[i]->head.htxm) : request.wanted[i].htxm;
+    if (htxm && !is_cut) all.push_back(*htxm);
+  }
+  const std::jthread asking([&] { talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, all); });
+  if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
+}
+
+Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, const Destination& out) {
   Talk talk;
   auto response = ask_until_committed(hospital, request.hospital, roles::AskRecords{request.sealed});
   if (!response) {
@@ -120,6 +138,7 @@ Talk talk_to(RecordsClient& hospital, const RecordsRequest& request, const Desti
     const Opened& last = talk.records.back();
     if (!last && last.error().reason == MissingRecord::no_answer) silence = last.error();
   }
+  look_up(hospital, med, request, silence.has_value(), talk);
   return talk;
 }
 
@@ -144,7 +163,7 @@ class Receiver {
     roles::note_dismissal(step, false);
     if (const auto noted = step.writes().empty() ? Result<void>() : session_.write(step); !noted)
       session_.tell(session_.say(noted.error()));
-    const auto found = look_up(talk.records, request.hospital);
+    const auto found = on_med(talk);
     for (std::size_t i = 0; i < talk.records.size(); ++i) {
       auto record = settle(request, request.wanted[i], std::move(talk.records[i]), found[i]);
       if (record) {
@@ -155,46 +174,31 @@ class Receiver {
       received.is_cut = received.is_cut || lost.reason == MissingRecord::no_answer;
       received.missing.push_back({request.hospital, request.wanted[i].place, request.wanted[i].title, session_.say(lost.why), lost.reason});
     }
-    if (!received.is_cut) add_statuses(request, received);
+    if (!received.is_cut) add_statuses(request, talk, received);
     return received;
   }
 
  private:
   // An emergency gets a withdrawn record as one that is not there, and only its status says why.
-  void add_statuses(const RecordsRequest& request, ReceivedRecords& received) {
-    std::vector<TransactionHash> hashes;
-    for (const FetchedRecord& one : received.records) hashes.push_back(one.file.htxm);
-    std::vector<std::pair<MissingRecord*, TransactionHash>> missing;
+  void add_statuses(const RecordsRequest& request, const Talk& talk, ReceivedRecords& received) {
+    const auto taken =
+        talk.statuses.and_then([&](const auto& all) { return take_statuses(session_, request.hospital, request.patient, all); });
+    if (!taken) session_.tell(session_.say(Phrase::statuses_not_asked, {request.hospital.name.value, session_.say(taken.error())}));
     for (MissingRecord& one : received.missing) {
       const auto& htxm = std::ranges::find(request.wanted, one.place, &WantedRecord::place)->htxm;
-      if (htxm) hashes.push_back(missing.emplace_back(&one, *htxm).second);
-    }
-    if (const auto asked = ask_statuses(session_, request.hospital, request.patient, hashes); !asked) {
-      session_.tell(session_.say(Phrase::statuses_not_asked, {request.hospital.name.value, session_.say(asked.error())}));
-    }
-    for (const auto& [record, htxm] : missing) {
-      if (roles::has_ended(session_.step(), request.hospital, htxm)) *record = withdrawn_record(session_, request.hospital, record->place);
+      if (htxm && roles::has_ended(session_.step(), request.hospital, *htxm)) one = withdrawn_record(session_, request.hospital, one.place);
     }
   }
 
   using Found = std::optional<med::Place>;
 
   // Returns what MED has of each record; nothing of one that did not arrive.
-  std::vector<Found> look_up(const std::vector<Opened>& records, const Identity& keeper) {
-    std::vector<Found> found(records.size());
-    std::vector<TransactionHash> hashes;
-    for (const Opened& one : records) {
-      if (one) hashes.push_back(one->head.htxm);
-    }
-    if (hashes.empty() || is_med_silent_) return found;
-    auto there = session_.med().find(hashes, keeper);
-    if (!there) {
-      is_med_silent_ = true;
-      session_.tell(session_.say(Phrase::nothing_verified, {session_.say(there.error())}));
-      return found;
-    }
-    for (std::size_t i = 0, next = 0; i < records.size(); ++i) {
-      if (records[i]) found[i] = std::move((*there)[next++]);
+  std::vector<Found> on_med(Talk& talk) {
+    std::vector<Found> found(talk.records.size());
+    if (!talk.places && !std::exchange(is_med_silent_, true))
+      session_.tell(session_.say(Phrase::nothing_verified, {session_.say(talk.places.error())}));
+    for (std::size_t i = 0, next = 0; talk.places && i < found.size(); ++i) {
+      if (talk.records[i]) found[i] = std::move((*talk.places)[next++]);
     }
     return found;
   }
@@ -295,24 +299,38 @@ Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, cons
 
 Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                    const std::filesystem::path& out) {
-  TRY_VOID(make_folder(out));
-  const Destination to{out, is_for_copies(session, out) ? &session.copies_key() : nullptr};
-  std::map<Identity, std::vector<std::size_t>> by_hospital;
-  for (std::size_t i = 0; i < requests.size(); ++i) by_hospital[requests[i].hospital].push_back(i);
+  TRY(const Destination to, destination_at(session, out));
   Receiver receiver(session);
-  std::vector<ReceivedRecords> received(requests.size());
-  if (by_hospital.size() <= 1) {  // over the connection that is there
-    for (std::size_t i = 0; i < requests.size(); ++i)
-      received[i] = receiver.receive(requests[i], talk_to(session.hospitals(), requests[i], to));
-    TRY_VOID(sync_folder(out));
-    return received;
+  std::vector<ReceivedRecords> received;
+  received.reserve(requests.size());
+  for (const RecordsRequest& one : requests)
+    received.push_back(receiver.receive(one, talk_to(session.hospitals(), session.med(), one, to)));
+  TRY_VOID(sync_folder(out));
+  return received;
+}
+
+Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals) : session_(session), watch_(session.chains(), hospitals) {
+  for (const Identity& hospital : hospitals) {
+    readers_[hospital] = std::async(std::launch::async, [&session, hospital] {
+      MedReader reader(session.folder(), session.chains());
+      reader.connect_to(hospital);
+      return reader;
+    });
   }
+}
+
+Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsRequest>& requests, const std::filesystem::path& out) {
+  TRY(const Destination to, destination_at(session_, out));
+  Receiver receiver(session_);
+  std::vector<ReceivedRecords> received(requests.size());
   DoneTalks done;
   std::vector<std::jthread> threads;
-  for (const auto& [hospital, own] : by_hospital) {
-    auto client = std::make_unique<RecordsClient>(session.chains().network(), session.chains().member().credentials());
-    threads.emplace_back([&requests, &to, &done, &own = own, client = std::move(client)] {
-      for (const std::size_t i : own) done.add(i, talk_to(*client, requests[i], to));
+  for (auto& keeper : readers_) {
+    threads.emplace_back([&] {
+      MedReader med = keeper.second.get();
+      for (std::size_t i = 0; i < requests.size(); ++i) {
+        if (requests[i].hospital == keeper.first) done.add(i, talk_to(watch_.lease(keeper.first).client, med, requests[i], to));
+      }
     });
   }
   for (std::size_t left = requests.size(); left > 0; --left) {
@@ -320,7 +338,8 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
     received[i] = receiver.receive(requests[i], std::move(talk));
     // Who waits for a slow hospital knows what lies in the folder already.
     const std::size_t here = received[i].records.size(), all = requests[i].wanted.size();
-    session.tell(session.say(Phrase::arrived_from, {requests[i].hospital.name.value, std::to_string(here), std::to_string(all)}));
+    if (readers_.size() > 1)
+      session_.tell(session_.say(Phrase::arrived_from, {requests[i].hospital.name.value, std::to_string(here), std::to_string(all)}));
   }
   TRY_VOID(sync_folder(out));
   return received;

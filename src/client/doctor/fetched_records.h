@@ -2,9 +2,11 @@
 // (docs/protocol.md §6), and put into files. Long ones come piece by piece, in constant memory.
 #pragma once
 
+#include <future>
 #include <nlohmann/json_fwd.hpp>
 
 #include "client/doctor/doctor_session.h"
+#include "client/doctor/hospital_watch.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_grants.h"
 
@@ -81,8 +83,8 @@ constexpr std::size_t most_alone = 16;
 [[nodiscard]] Result<roles::RecordResponse> ask_until_committed(RecordsClient& hospitals, const Identity& hospital,
                                                                 const roles::RecordRequest& request);
 
-// Asks all hospitals at once, so that one that is down costs its time once; requests to one hospital go one after
-// another. What arrives is in OUT/HOSPITAL-PLACE.ENDING at once, whatever the others do. A record that no block of MED
+// Sends the requests one after another, over the session's connections.
+// What arrives is in OUT/HOSPITAL-PLACE.ENDING at once, whatever the others do. A record that no block of MED
 // has yet, or when MED cannot be asked, is kept and not verified; one that is not what its doctor signed is missing.
 // Each hospital is then asked for the statuses of its records. The results are in the order of the requests. All files are on disk when this returns.
 // Failure: the folder cannot be made, or put on disk.
@@ -96,5 +98,20 @@ constexpr std::size_t most_alone = 16;
 void add_records(const DoctorSession& session, const std::vector<FetchedRecord>& records, Report& report);
 // Returns for Report::missing what names each record and why it is missing; nothing is missing: "".
 [[nodiscard]] std::string what_is_missing(const DoctorSession& session, const std::vector<MissingRecord>& missing);
+
+// Keepers does ask_hospitals() with several hospitals side by side. It connects to them from the start, while the requests
+// are still being backed.
+class Keepers {
+ public:
+  Keepers(DoctorSession& session, const std::vector<Identity>& hospitals);
+
+  // REQUIRES: it is called once, with requests to these hospitals.
+  [[nodiscard]] Result<std::vector<ReceivedRecords>> ask(const std::vector<RecordsRequest>& requests, const std::filesystem::path& out);
+
+ private:
+  DoctorSession& session_;
+  HospitalWatch watch_;
+  std::map<Identity, std::future<MedReader>> readers_;
+};
 
 }  // namespace caduceus

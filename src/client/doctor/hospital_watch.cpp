@@ -7,38 +7,46 @@ namespace {
 
 constexpr std::chrono::seconds probe_patience{5};
 
-std::optional<roles::ProtocolNumber> probe(Client& client) {
-  const auto bytes = client.call(*frame_of(Channel::request, roles::NumberedRequest{1, roles::protocol_probe()}), probe_patience);
-  const auto answer = bytes ? decode<roles::NumberedResponse>(ByteView(*bytes).subspan(1)) : reject(Reject::too_short);
+std::optional<roles::ProtocolNumber> probe(RecordsClient& client, const Identity& hospital) {
+  const auto answer = client.probe(hospital, probe_patience);
   if (!answer) return std::nullopt;
-  const auto* const standing = std::get_if<roles::ProtocolNumber>(&answer->response);
   // An earlier release refuses, and is taken to be up to date.
-  return standing != nullptr ? *standing : roles::ProtocolNumber{0, Height(UINT64_MAX), {}};
+  return answer->value_or(roles::ProtocolNumber{0, Height(UINT64_MAX), {}});
+}
+
+bool connect_abandonably(RecordsClient& client, const Identity& hospital, const std::stop_token& stop) {
+  const auto node = client.client_of(hospital);
+  if (!node) return false;
+  (*node)->abandon_when([stop] { return stop.stop_requested(); });
+  return (*node)->protocol().has_value();
 }
 
 }  // namespace
 
-HospitalWatch::HospitalWatch(const ChainReader& chains) {
-  const Network network = chains.network();
+HospitalWatch::HospitalWatch(const ChainReader& chains, const std::vector<Identity>& hospitals) : chains_(chains) {
   const std::scoped_lock lock(mutex_);
-  for (const Identity& hospital : chains.hospitals()) {
-    auto address = network.records_of(hospital);
-    if (!address) continue;
+  for (const Identity& hospital : hospitals) {
     standings_.try_emplace(hospital);
-    ClientOptions options{*std::move(address), chains.member().credentials(), Subject(hospital)};
-    threads_.emplace_back(
-        [this, hospital, options = std::move(options)](const std::stop_token& stop) mutable { watch(stop, hospital, std::move(options)); });
+    threads_.emplace_back([this, hospital](const std::stop_token& stop) { watch(stop, hospital); });
   }
 }
 
-void HospitalWatch::watch(const std::stop_token& stop, const Identity& hospital, ClientOptions options) {
+HospitalWatch::Lease HospitalWatch::lease(const Identity& hospital) {
+  const auto address_of = [this](const Identity& one) { return chains_.network().records_of(one); };
+  std::unique_lock lock(mutex_);
+  auto line = lines_.find(hospital);
+  if (line == lines_.end()) line = lines_.try_emplace(hospital, address_of, chains_.member().credentials()).first;
+  lock.unlock();
+  return {std::unique_lock(line->second.mutex), line->second.client};
+}
+
+void HospitalWatch::watch(const std::stop_token& stop, const Identity& hospital) {
   constexpr std::chrono::milliseconds pause{25};
-  options.is_abandoned = [stop] { return stop.stop_requested(); };
   const auto began = Clock::now();
-  auto client = Client::connect(options, probe_patience);
-  const bool is_down = !client && Clock::now() - began < probe_patience;
+  const bool is_connected = connect_abandonably(lease(hospital).client, hospital, stop);
+  const bool is_down = !is_connected && Clock::now() - began < probe_patience;
   while (true) {
-    const auto answer = client ? probe(*client) : std::nullopt;
+    const auto answer = is_connected ? probe(lease(hospital).client, hospital) : std::nullopt;
     std::unique_lock lock(mutex_);
     Standing& standing = standings_.at(hospital);
     standing = {answer ? answer : standing.answer, !answer, is_down, standing.is_late};

@@ -9,13 +9,24 @@
 #include <thread>
 
 #include "client/network/chain_reader.h"
+#include "client/network/node_client.h"
 
 namespace caduceus {
 
 class HospitalWatch {
  public:
   // Begins to probe every member, each on a thread of its own. The destructor waits for no answer.
-  explicit HospitalWatch(const ChainReader& chains);
+  // REQUIRES: `chains` outlives the watch.
+  explicit HospitalWatch(const ChainReader& chains) : HospitalWatch(chains, chains.hospitals()) {}
+  HospitalWatch(const ChainReader& chains, const std::vector<Identity>& hospitals);
+
+  // Lease is one thread's use of the connection over which a hospital is probed, so that no request waits for a handshake.
+  struct Lease {
+    std::unique_lock<std::mutex> lock;
+    RecordsClient& client;
+  };
+  // Any thread may call it, for any hospital. It waits for a probe or a lease that is under way.
+  [[nodiscard]] Lease lease(const Identity& hospital);
 
   // Returns the hospitals in their order, but first those that have SUP's block of this height. Waits until `count` of them
   // have it, and then a little longer for any that the order prefers.
@@ -32,11 +43,19 @@ class HospitalWatch {
     bool is_late = false;  // it was waited for in vain before
   };
 
-  void watch(const std::stop_token& stop, const Identity& hospital, ClientOptions options);
+  void watch(const std::stop_token& stop, const Identity& hospital);
   // REQUIRES: the mutex is held.
   [[nodiscard]] bool has(const Identity& hospital, Height height) const;
 
+  struct Line {
+    Line(RecordsClient::AddressOf address_of, TlsCredentials self) : client(std::move(address_of), std::move(self)) {}
+    std::mutex mutex;
+    RecordsClient client;
+  };
+
+  const ChainReader& chains_;
   std::mutex mutex_;
+  std::map<Identity, Line> lines_;
   std::condition_variable_any changed_;
   std::map<Identity, Standing> standings_;
   Height wanted_;

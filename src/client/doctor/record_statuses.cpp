@@ -6,16 +6,28 @@
 
 namespace caduceus {
 
+Result<std::vector<roles::SignedStatuses>> fetch_statuses(RecordsClient& client, const Identity& hospital, const Identity& patient,
+                                                          std::span<const TransactionHash> records) {
+  std::vector<roles::SignedStatuses> all;
+  if (records.empty()) return all;
+  TRY(const bool is_known, client.has_protocol_3(hospital));
+  for (; is_known && !records.empty(); records = records.subspan(std::min(records.size(), most_records_at_once))) {
+    const auto some = records.first(std::min(records.size(), most_records_at_once));
+    TRY(all.emplace_back(), client.ask<roles::SignedStatuses>(hospital, roles::AskStatuses{patient, {{some.begin(), some.end()}}}));
+  }
+  return all;
+}
+
 Result<void> ask_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
                           std::span<const TransactionHash> records) {
-  if (records.empty()) return {};
-  TRY(const bool is_known, session.hospitals().has_protocol_3(hospital));
-  if (!is_known) return {};
-  TRY(const MemberAccount account, session.account_of(hospital));
-  for (; !records.empty(); records = records.subspan(std::min(records.size(), most_records_at_once))) {
-    const auto some = records.first(std::min(records.size(), most_records_at_once));
-    TRY(const auto said,
-        session.hospitals().ask<roles::SignedStatuses>(hospital, roles::AskStatuses{patient, {{some.begin(), some.end()}}}));
+  TRY(const auto fetched, fetch_statuses(session.hospitals(), hospital, patient, records));
+  return take_statuses(session, hospital, patient, fetched);
+}
+
+Result<void> take_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
+                           std::span<const roles::SignedStatuses> fetched) {
+  for (const roles::SignedStatuses& said : fetched) {
+    TRY(const MemberAccount account, session.account_of(hospital));
     const auto is_good = said.patient == patient ? verify(session.self().ppub, account.key, said) : reject(Reject::letter_parties);
     if (!is_good) return session.refused(session.say(Phrase::answer_of, {hospital.name.value}), is_good.error());
     roles::WriteSet step = session.step();

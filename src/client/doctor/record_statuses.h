@@ -14,4 +14,10 @@ namespace caduceus {
 // Asks about those of the records that were fetched, have not ended, and were last asked about before `since`. Returns troubles.
 std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vector<ReadableRecord>& records, Time since);
 
+// These are the two halves of ask_statuses(). Any thread may do the first.
+[[nodiscard]] Result<std::vector<roles::SignedStatuses>> fetch_statuses(RecordsClient& client, const Identity& hospital,
+                                                                        const Identity& patient, std::span<const TransactionHash> records);
+[[nodiscard]] Result<void> take_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
+                                         std::span<const roles::SignedStatuses> fetched);
+
 }  // namespace caduceus

@@ -98,6 +98,7 @@ std::vector<Operation<Desk>> desk_operations() {
   std::vector<Operation<Desk>> table, of_node;
   add_hiring(table);
   add_doctors(table);
+  add_fingers(table);
   table.push_back(invite_operation());
   add_hospital_status(of_node);
   add_access_log(of_node);

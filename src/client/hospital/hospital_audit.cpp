@@ -10,6 +10,7 @@
 #include "client/hospital/record_search.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
+#include "core/roles/lookup.h"
 
 namespace caduceus {
 namespace {
@@ -90,14 +91,17 @@ class Audit {
 
   [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const EmergencyRequest& request) {
     ++audited_.emergencies;
-    if (request.scope.patient != entry.patient || request.scope.hospital != hospital_) return fail(Phrase::request_of_others);
+    const bool is_lookup = roles::is_lookup(request.scope);
+    if ((request.scope.patient != entry.patient && !is_lookup) || request.scope.hospital != hospital_)
+      return fail(Phrase::request_of_others);
     TRY(const auto record, sup_.emergency(request.htxu));
     if (!record.value) return fail(Phrase::request_not_on_sup, {to_hex(request.htxu)});
     const EmergencyTerms& terms = record.value->terms;
     const bool is_same = terms.kind == request.kind && terms.hur == emergency_hash(request.kind, request.scope) &&
                          terms.doctor == request.licence.licence.doctor && terms.hospital == request.licence.licence.hospital;
     if (!is_same) return fail(Phrase::request_differs, {to_hex(request.htxu)});
-    if (++uses_[request.htxu] > (request.kind == EmergencyKind::open ? EmergencyMemory::most_openings : 1)) {
+    const std::size_t most_openings = is_lookup ? roles::Candidates::most : EmergencyMemory::most_openings;
+    if (++uses_[request.htxu] > (request.kind == EmergencyKind::open ? most_openings : 1)) {
       return fail(Phrase::right_overused);
     }
     TRY(const VerificationKey* doctor, key_of(terms.doctor));
@@ -153,6 +157,8 @@ std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
   if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
     return desk.say(Phrase::desk_with_consent, {doctor, patient, records, one_line(consented->policy.purpose.value)});
   }
+  if (roles::is_lookup(std::get<EmergencyRequest>(entry.request).scope))
+    return desk.say(entry.patient.role == Role::patient ? Phrase::desk_looked_up : Phrase::desk_found_nobody, {doctor, patient});
   const bool is_opening = std::get<EmergencyRequest>(entry.request).kind == EmergencyKind::open;
   return is_opening ? desk.say(Phrase::desk_opened, {doctor, patient}) : desk.say(Phrase::desk_read, {doctor, patient, records});
 }
@@ -178,6 +184,7 @@ nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence
   } else {
     const auto& emergency = std::get<EmergencyRequest>(entry.request);
     json["kind"] = emergency.kind == EmergencyKind::open ? "opened" : "read";
+    if (roles::is_lookup(emergency.scope)) json["kind"] = "looked_up";
     json["htxu"] = to_hex(emergency.htxu);
   }
   return json;

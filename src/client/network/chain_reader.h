@@ -84,6 +84,8 @@ class MedReader {
   // Finds the blocks that have these records. `keeper`, which gave them, is asked first: if it proves them final, no other
   // hospital learns what was read. A block that is not final is one hospital's word. Errors: nobody answers.
   [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records, const Identity& keeper);
+  // Connects ahead of that find().
+  void connect_to(const Identity& keeper);
 
   // Return what a receipt needs, as AnchoredClient does. Errors: nobody shows it.
   [[nodiscard]] Result<CommitProof> certificate_above(Height height);
@@ -118,6 +120,7 @@ class MedReader {
   [[nodiscard]] Result<void> ask_around(const Step& step);
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
   [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
+  [[nodiscard]] Result<void> connect(Node& node);
   // Runs tasks 0 to count − 1, with their requests under way together.
   [[nodiscard]] Result<void> run_together(Node& node, std::size_t count, const Task& task);
   void prefer(const std::optional<Identity>& hospital);

@@ -12,4 +12,10 @@ namespace caduceus {
   return std::move(known.value);
 }
 
+// Says whether all members have reached a protocol level. Failure: as SupReader::read().
+[[nodiscard]] inline Result<bool> has_level(SupReader& sup, sup::Level level) {
+  TRY(const auto known, sup.read<sup::Level>(sup::StateKey::level()));
+  return known.value.value_or(sup::base_level) >= level;
+}
+
 }  // namespace caduceus

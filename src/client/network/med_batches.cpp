@@ -45,11 +45,24 @@ class Wave {
 
 }  // namespace
 
+Result<void> MedReader::connect(Node& node) {
+  if (!node.client) node.client.emplace(chains_.member().credentials(), std::vector{node.where}, med::most_message_bytes);
+  const auto connected = node.client->protocol();
+  if (connected) return {};
+  node.client.reset();
+  node.is_silent = true;
+  return tl::unexpected(connected.error());
+}
+
+void MedReader::connect_to(const Identity& keeper) {
+  if (!client_) begin();
+  prefer(keeper);
+  if (!nodes_.empty()) static_cast<void>(connect(nodes_.front()));
+}
+
 Result<std::vector<med::ClientResponse>> MedReader::ask_all(Node& node, const std::vector<med::ClientRequest>& requests) {
   // A node that does not answer costs one attempt to connect.
-  if (!node.client) {
-    if (const auto status = ask(node, med::AskStatus{}); !status) return tl::unexpected(status.error());
-  }
+  TRY_VOID(connect(node));
   auto answers = node.client.value().ask_all<med::ClientResponse>(requests, std::chrono::seconds(10));
   if (!answers) node.client.reset();
   node.is_silent = !answers;
@@ -98,7 +111,9 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
   const Height before = client_.value().known().height;
   std::vector<std::optional<Bytes>> values(keys.size());
   const Task read = [&](std::size_t i, const med::AnchoredClient::Ask& ask) -> Result<void> {
-    TRY(values[i], client_.value().state(ask, keys[i]));
+    auto value = client_.value().state(ask, keys[i]);
+    if (!value) static_cast<void>(client_.value().fetch_anchor(ask));  // in the same wave; state() reports what fails
+    TRY(values[i], std::move(value));
     return {};
   };
   const Step step = [&](const Asker& node) -> Result<bool> {

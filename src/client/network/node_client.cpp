@@ -29,7 +29,8 @@ Result<void> NodeClient::connect_to_first() {
   if (client_) return {};
   const PeerAddress& node = nodes_.front();
   TlsCredentials self = self_.copy();
-  TRY(client_, Client::connect({node.address, std::move(self), Subject(node.identity), answer_limit_}, connecting));
+  TRY(client_,
+      Client::connect({node.address, std::move(self), Subject(node.identity), answer_limit_, {}, false, is_abandoned_}, connecting));
   return {};
 }
 
@@ -49,8 +50,7 @@ Result<unsigned> NodeClient::protocol() {
   return client_->protocol();
 }
 
-void NodeClient::pipeline(const std::vector<Frame>& requests, const Take& take) {
-  constexpr std::chrono::seconds quiet{5};
+void NodeClient::pipeline(const std::vector<Frame>& requests, std::chrono::seconds quiet, const Take& take) {
   bool is_good = connect_to_first().has_value();
   for (std::size_t i = 0; is_good && i < requests.size(); ++i) is_good = client_->send(*requests[i], quiet).has_value();
   for (std::size_t i = 0; is_good && i < requests.size(); ++i) {
@@ -99,6 +99,34 @@ Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
   TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
   if (std::holds_alternative<roles::ProtocolNumber>(response)) upgraded_.insert(hospital);
   return upgraded_.contains(hospital);
+}
+
+Result<std::optional<roles::ProtocolNumber>> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
+  TRY(NodeClient* const client, client_of(hospital));
+  TRY(const auto answer, client->ask<roles::NumberedResponse>(roles::NumberedRequest{0, roles::protocol_probe()}, patience));
+  const auto* const standing = std::get_if<roles::ProtocolNumber>(&answer.response);
+  if (standing == nullptr) return std::nullopt;
+  upgraded_.insert(hospital);
+  return *standing;
+}
+
+Result<std::vector<roles::RecordResponse>> RecordsClient::exchange_all(const Identity& hospital,
+                                                                       std::vector<roles::RecordRequest> requests) {
+  TRY(NodeClient* const client, client_of(hospital));
+  std::vector<roles::RecordResponse> responses;
+  if (requests.size() < 2 || client->protocol().value_or(1) == 1) {
+    for (roles::RecordRequest& request : requests) {
+      TRY(responses.emplace_back(), exchange(hospital, std::move(request)));
+    }
+    return responses;
+  }
+  const std::chrono::seconds patience = patience_for(requests.front());
+  std::vector<roles::NumberedRequest> numbered;
+  for (roles::RecordRequest& request : requests) numbered.push_back({0, std::move(request)});
+  auto answers = client->ask_all<roles::NumberedResponse>(std::move(numbered), patience, patience);
+  if (!answers) return failure("{0}: {1}", {to_string(hospital), answers.error()});
+  for (roles::NumberedResponse& answer : *answers) responses.push_back(std::move(answer.response));
+  return responses;
 }
 
 void RecordsClient::bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng) {

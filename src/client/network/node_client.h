@@ -32,9 +32,10 @@ class NodeClient {
   }
 
   // The answers to several requests, in their order. They are under way at once; what a node does not answer that way (its queue for a client
-  // has a bound) is asked again alone. Failure as ask().
+  // has a bound) within `quiet` is asked again alone. Failure as ask().
   template <class Answer, class Request>
-  [[nodiscard]] Result<std::vector<Answer>> ask_all(std::vector<Request> requests, std::chrono::milliseconds patience) {
+  [[nodiscard]] Result<std::vector<Answer>> ask_all(std::vector<Request> requests, std::chrono::milliseconds patience,
+                                                    std::chrono::seconds quiet = std::chrono::seconds(5)) {
     std::vector<std::optional<Answer>> found(requests.size());
     std::vector<Frame> frames;
     const std::uint64_t first = number_ + 1;
@@ -43,7 +44,7 @@ class NodeClient {
       frames.push_back(frame_of(Channel::request, request));
     }
     if (frames.size() > 1) {
-      pipeline(frames, [&](ByteView bytes) {
+      pipeline(frames, quiet, [&](ByteView bytes) {
         auto decoded = decode<Answer>(bytes);
         if (!decoded || decoded->number < first || decoded->number > number_) return false;
         std::optional<Answer>& place = found[decoded->number - first];
@@ -71,13 +72,15 @@ class NodeClient {
   void move_on();
   // Makes this node the first one, if it is among them.
   void prefer(const Identity& node);
+  // Ends every later wait once this returns true, as ClientOptions::is_abandoned does.
+  void abandon_when(std::function<bool()> is_abandoned) { is_abandoned_ = std::move(is_abandoned); }
 
  private:
   using Take = std::function<bool(ByteView answer)>;
   Result<void> exchange(const Frame& request, std::chrono::milliseconds patience, const Take& take);
   Result<void> connect_to_first();
   // Of the first node, until all answers are there or none comes for a while.
-  void pipeline(const std::vector<Frame>& requests, const Take& take);
+  void pipeline(const std::vector<Frame>& requests, std::chrono::seconds quiet, const Take& take);
   Result<void> exchange_with_first(const Frame& request, std::chrono::milliseconds patience, const Take& take);
 
   TlsCredentials self_;
@@ -85,6 +88,7 @@ class NodeClient {
   std::size_t answer_limit_;
   std::optional<Client> client_;  // of the first node
   std::uint64_t number_ = 0;
+  std::function<bool()> is_abandoned_;
 };
 
 // Asks hospitals about records (core/roles/record_request.h), for a doctor's or a patient's command: at each one's records
@@ -108,6 +112,12 @@ class RecordsClient {
   template <class T>
   [[nodiscard]] Result<T> ask(const Identity& hospital, roles::RecordRequest request);
 
+  // Does exchange() with requests of one type, which are under way together. REQUIRES: they do not need protocol 3.
+  [[nodiscard]] Result<std::vector<roles::RecordResponse>> exchange_all(const Identity& hospital,
+                                                                        std::vector<roles::RecordRequest> requests);
+
+  // Sends the protocol probe once. Returns nothing if the hospital runs an earlier release. Failure: no answer in time.
+  [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);
   // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
   [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
 
@@ -118,9 +128,10 @@ class RecordsClient {
   // Makes a failure of a response that is not the wanted one: the hospital refused, or answered something else.
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
 
- private:
+  // Returns the connection, for requests that must not go out twice. Failure: nobody says where the hospital is.
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
 
+ private:
   AddressOf address_of_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked

@@ -156,9 +156,21 @@ Result<std::vector<Proven>> SupClient::prove(std::span<const sup::AskProof> ques
 }
 
 Result<Proven> SupReader::prove(const sup::AskProof& question) {
-  auto proven = client_.prove(question, seen_, refuses_old_state_ ? Time(wall_clock().value() - request_window) : Time());
-  if (proven) seen_ = proven->height;
+  const Time since = refuses_old_state_ ? Time(wall_clock().value() - request_window) : Time();
+  const auto there = fetched_.find(encode(question));
+  auto proven = there != fetched_.end() && there->second.time >= since ? there->second : client_.prove(question, seen_, since);
+  if (proven) have_seen(proven->height);
   return proven;
+}
+
+Result<void> SupReader::together(std::span<const Bytes> keys, const std::function<Result<void>()>& reads) {
+  std::vector<sup::AskProof> questions;
+  for (const Bytes& key : keys) questions.push_back(in_state(key));
+  TRY(std::vector<Proven> all, client_.prove(questions, seen_));
+  for (std::size_t i = 0; i < all.size(); ++i) fetched_.emplace(encode(questions[i]), std::move(all[i]));
+  auto done = reads();
+  fetched_.clear();
+  return done;
 }
 
 Result<Known<std::optional<MemberAccount>>> SupReader::account(const Identity& identity) {

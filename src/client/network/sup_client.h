@@ -118,6 +118,8 @@ class SupReader {
     known.value = *std::move(value);
     return known;
   }
+  // Does `reads`, for which these keys are fetched in one round trip. What does not come that way is asked for as usual.
+  [[nodiscard]] Result<void> together(std::span<const Bytes> keys, const std::function<Result<void>()>& reads);
   // From now on no block counts that is older than hospitals allow for their own state.
   void refuse_old_state() { refuses_old_state_ = true; }
   // Makes later answers wait for this block.
@@ -132,6 +134,7 @@ class SupReader {
 
   SupClient client_;
   Height seen_;
+  std::map<Bytes, Proven> fetched_;  // during together()
   bool refuses_old_state_ = false;
 };
 

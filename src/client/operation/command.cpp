@@ -266,4 +266,20 @@ Result<void> fill_input(const Command& command, const std::string& body, Languag
   return {};
 }
 
+Option& Option::is_secret() {
+  description_->is_secret = true;
+  return *this;
+}
+
+void remove_secret_uploads(const Command& command) {
+  using std::filesystem::path;
+  std::error_code ignored;
+  for (const OptionDescription& option : command.description().options) {
+    if (!option.is_secret) continue;
+    const auto* const one = std::get_if<path*>(&option.value);
+    for (const path& file : one != nullptr ? std::vector{**one} : *std::get<std::vector<path>*>(option.value))
+      std::filesystem::remove(file, ignored);
+  }
+}
+
 }  // namespace caduceus

@@ -39,6 +39,7 @@ struct OptionDescription {
   bool is_one_each_time = false;
   bool shows_default = false;
   bool is_made = false;  // a file or folder that the command makes
+  bool is_secret = false;
 
   // Returns the name without dashes, as JSON has it: "records".
   [[nodiscard]] std::string key() const;
@@ -66,6 +67,8 @@ class Option {
   Option& shows_default();
   // The value names a file or folder that the command makes. Any other path is one that it reads.
   Option& makes_file();
+  // The value names files with a secret. A page's uploads of them are removed when the operation ends.
+  Option& is_secret();
 
  private:
   OptionDescription* description_;
@@ -135,5 +138,8 @@ class InputFiles {
 // Fills the variables of the command's options from a JSON object, whose keys are the options' long names. Errors, in
 // this language: the body is none; a key is unknown; a value is of another type, or breaks a rule of its option.
 [[nodiscard]] Result<void> fill_input(const Command& command, const std::string& body, Language language, const InputFiles& files);
+
+// Removes the uploads that fill_input() has put into secret options.
+void remove_secret_uploads(const Command& command);
 
 }  // namespace caduceus

@@ -7,6 +7,7 @@
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
+#include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/patient_access_list.h"
@@ -71,6 +72,9 @@ std::string deed_in_words(Language language, const roles::WriteSet& step, const 
   if (!access.emergency)
     return say(language, Phrase::access_consented, {doctor, hospital, one_line(access.purpose), accessed_in_words(step, access)});
   const std::string reason = access.is_on_sup ? reason_in_words(language, access.reason) : say(language, Phrase::no_reason_known);
+  if (access.is_lookup) return say(language, Phrase::access_looked_up, {doctor, reason});
+  if (*access.emergency == EmergencyKind::open && access.lock.kind != threshold::ScanKind::file)
+    return say(language, Phrase::access_opened_by, {doctor, reason, locks_in_words(language, {&access.lock, 1})});
   if (*access.emergency == EmergencyKind::open) return say(language, Phrase::access_opened, {doctor, reason});
   return say(language, access.is_in_log ? Phrase::access_read : Phrase::access_asked, {doctor, reason, accessed_in_words(step, access)});
 }
@@ -124,6 +128,7 @@ Result<void> read_log(Wallet& wallet, const Identity& hospital) {
 
 std::string access_kind(const pat::Access& access) {
   if (!access.emergency) return "consented";
+  if (access.is_lookup) return "looked_up";
   return *access.emergency == EmergencyKind::open ? "opened" : "read";
 }
 
@@ -140,6 +145,7 @@ json to_json(const WriteSet& step, const pat::Access& access, const Asker& asker
              {"in_log", access.is_in_log},          {"disputed", access.is_disputed},
              {"concern", name_of(access.concern)}};
   if (access.grant) shown["grant"] = to_hex(*access.grant);
+  if (access_kind(access) == "opened") shown["opened_by"] = lock_key(access.lock);
   if (access.htxu) shown["htxu"] = to_hex(*access.htxu);
   return shown;
 }

@@ -2,12 +2,14 @@
 
 #include <thread>
 
+#include "client/patient/emergency_choices.h"
 #include "client/patient/wallet.h"
 #include "core/clinical/entry.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_records.h"
 
@@ -273,6 +275,20 @@ Result<void> leave_slot(Wallet& wallet) {
   return {};
 }
 
+Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet) {
+  TRY_VOID(next_call(wallet));
+  TRY(const PatientAccount* const account, wallet.account());
+  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
+  const auto vault = pat::vault_of(wallet.step());
+  const bool is_named = index && index->slot;
+  if (!vault && !is_named) return threshold::Locks();
+  const bool is_own = vault && (!vault->is_on_med || !is_named);
+  const auto slot = bytes_of_slot(wallet, is_own ? vault->slot.hash() : index->slot->slot, wallet.chains().hospitals());
+  auto locks = slot ? roles::locks_of(*slot) : reject(Reject::keyslot_unknown);
+  if (!locks) return std::nullopt;
+  return *std::move(locks);
+}
+
 bool is_slot_upkeep_due(Wallet& wallet) {
   if (!pat::has_matching_slot(wallet.step())) return false;
   const auto card = wallet.card();
@@ -301,15 +317,17 @@ Result<void> publish_slot(Wallet& wallet) {
 }
 
 // A round leaves open what it began before a block of MED was final, so rounds follow each other.
-Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience) {
+Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience, Until until) {
   if (!pat::vault_of(wallet.step())) return {};
+  TRY_VOID(tell_choices(wallet));
   const bool is_once = patience == std::chrono::seconds(0);
   if (is_once && is_up_to_date(wallet.step()) && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;
   std::optional<std::size_t> told;
   while (true) {
     TRY_VOID(make_round(wallet));
-    if (is_once || is_published(wallet.step())) return {};
+    const bool is_active = pat::vault_of(wallet.step())->is_on_med && pat::calls_to_submit(wallet.step()).empty();
+    if (is_once || (is_published(wallet.step()) && (is_active || until == Until::handed_in))) return {};
     if (Clock::now() > end) return wallet.fail(Phrase::publish_slow);
     const std::size_t missing = pat::count_outside_index(wallet.step());
     if (told != missing) wallet.tell(wallet.say(Phrase::index_is_written, {std::to_string(missing)}));

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "client/patient/wallet.h"
+#include "core/threshold/lock_slot.h"
 
 namespace caduceus {
 
@@ -17,11 +18,18 @@ namespace caduceus {
 // Asks SUP whether the hospitals hold the vault's key, for as long as that would be news to a patient with an older slot.
 void look_for_custody(Wallet& wallet);
 
+// Returns the locks of the newest keyslot, which another device may have made; none if there is no keyslot. Nothing: it is
+// of version 1 or 2, or no hospital gives it. Failure: MED cannot be read.
+[[nodiscard]] Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet);
+
+// Until says what is waited for: that all calls are handed in, or also that a final block names the keyslot.
+enum class Until : std::uint8_t { handed_in, active };
+
 // Puts into the index what is missing, writes anew what is out of date, and takes out what was corrected, withdrawn or
 // erased. MED takes so many calls of an account at a time; the rest goes as these become final, for as long as
 // `patience`. With a patience of 0 one round is made, nothing is waited for, and what is left over is no failure.
 // Without biometrics there is no index, and nothing is done.
-[[nodiscard]] Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience);
+[[nodiscard]] Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patience, Until until = Until::handed_in);
 
 // Gives a new keyslot to the hospitals that are to hold it, and then to MED, without waiting for a block. REQUIRES: the
 // slot is due (is_slot_due()).

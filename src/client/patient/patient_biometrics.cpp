@@ -2,13 +2,15 @@
 // (docs/protocol.md §5).
 #include "client/network/custody_reader.h"
 #include "client/patient/emergency_index.h"
+#include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
+#include "client/scan/scan_input.h"
 #include "core/med/emr_index.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/threshold/matching_slot.h"
-#include "host/store/public_file.h"
 
 namespace caduceus {
 namespace {
@@ -18,12 +20,14 @@ namespace pat = roles::patient;
 constexpr std::uint64_t usual_patience = 120;  // seconds
 
 struct EnrolInput {
-  std::vector<std::filesystem::path> scans;
+  ScanInput scan;
   std::vector<std::string> holders;
+  ReplaceOption replace;
 
   void declare(const Command& command) {
-    command.add_option("--scan", scans, "a scanner's file; of several, all are needed to open").required().expected(1, 10);
-    command.add_option("--holder", holders, "a hospital that is to hold the keyslot; several").required();
+    scan.declare(command).required().expected(1, 10);
+    command.add_option("--holder", holders, "a hospital that is to hold the keyslot; several");
+    replace.declare(command);
   }
 };
 
@@ -41,11 +45,31 @@ Result<void> prepare(Wallet& wallet, const Identity& holder) {
   return {};
 }
 
-// Makes a slot of version 3 once the hospitals hold the vault's key, and one of version 2 before. Returns which it is.
-Result<bool> make_vault(Wallet& wallet, const std::vector<Template>& scans, const std::vector<Identity>& holders) {
+std::vector<Identity> usual_holders(const roles::WriteSet& step) {
+  std::vector<Identity> linked = pat::visited(step);
+  linked.resize(std::min<std::size_t>(linked.size(), 3));
+  return linked;
+}
+
+// Says whether the newest keyslot has a card or a finger, which a slot of version 3 would drop.
+Result<bool> has_other_locks(Wallet& wallet) {
+  TRY(const auto locks, newest_locks(wallet));
+  const auto is_other = [](const threshold::LockName& lock) { return lock.kind != threshold::ScanKind::file; };
+  return std::ranges::any_of(locks ? locks->names() : pat::own_locks(wallet.step()), is_other);
+}
+
+// Returns the new slot's version. Scan files alone make one of version 3 once the hospitals hold the vault's key, and one of
+// version 2 before.
+Result<int> make_vault(Wallet& wallet, const threshold::Scan& scan, std::vector<Identity> holders, ReplaceOption replace) {
+  const std::vector<Template>& scans = scan.templates;
   TRY(const auto custody, read_custody(wallet.chains().sup()));
   if (custody && scans.size() > threshold::most_templates)
     return wallet.fail(Phrase::too_many_scans, {std::to_string(threshold::most_templates)});
+  const bool is_file = scan.lock.kind == threshold::ScanKind::file;
+  TRY(const bool needs_locks, is_file&& custody ? has_other_locks(wallet) : !is_file);
+  if (needs_locks) return add_lock(wallet, scan, replace, holders).map([] { return 4; });
+  if (holders.empty()) holders = usual_holders(wallet.step());
+  if (holders.empty()) return wallet.fail(Phrase::holder_wanted);
   // A hospital keeps a slot of version 3 without a visit.
   if (custody) wallet.chains().look_for_epochs();
   for (const Identity& holder : holders) {
@@ -57,20 +81,17 @@ Result<bool> make_vault(Wallet& wallet, const std::vector<Template>& scans, cons
               : pat::enrol_biometrics(made, wallet.self(), scans, holders, wallet.rng()).map([](const roles::StoreKeyslot&) {});
   if (!enrolled) return wallet.refused(Phrase::not_enrolled, enrolled.error());
   TRY_VOID(wallet.commit(made));
-  return custody.has_value();
+  return custody ? 3 : 2;
 }
 
 Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
-  std::vector<Template> scans;
-  for (const auto& path : input.scans) {
-    TRY(scans.emplace_back(), load<Template>(path, "a scan"));
-  }
+  TRY(const threshold::Scan scan, input.scan.read(wallet, finger::Use::enrol));
   std::vector<Identity> holders;
   for (const std::string& name : input.holders) {
     TRY(holders.emplace_back(), wallet.hospital(name));
   }
   if (holders.size() > med::IndexLimits::holders) return wallet.refused(Phrase::not_enrolled, Reject::index_holders);
-  TRY(const bool is_matching, make_vault(wallet, scans, holders));
+  TRY(const int version, make_vault(wallet, scan, holders, input.replace));
   if (pat::is_slot_due(wallet.step())) {
     TRY_VOID(publish_slot(wallet));
   } else {
@@ -80,8 +101,9 @@ Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
   std::vector<std::string> keepers;
   for (const Identity& holder : vault->holders.items) keepers.push_back(short_name(holder));
   Report report{{"slot", wallet.say(Phrase::slot), to_hex(vault->slot.hash())},
-                {"version", "", is_matching ? 3 : 2},
-                {"holders", wallet.say(Phrase::holders), is_matching ? keepers : input.holders}};
+                {"version", "", version},
+                {"holders", wallet.say(Phrase::holders), version > 2 || input.holders.empty() ? keepers : input.holders}};
+  add_emergency_standing(wallet, report);
   keep_recoverable(wallet, report.troubles);
   return report;
 }
@@ -107,7 +129,7 @@ Result<Report> publish_index(Wallet& wallet, const PublishInput& input) {
 
 void add_emergency_index(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation("biometrics enrol", "lock your index by a scan, and give the keyslot to hospitals",
-                            "patient biometrics enrol --dir pat-a --scan left-eye --holder h1 --holder h3", enrol));
+                            "patient biometrics enrol --dir pat-a --scan touches --finger right-index", enrol));
   table.push_back(operation("publish", "put your records into your index on MED", "patient publish --dir pat-a", publish_index));
 }
 

@@ -17,6 +17,8 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_accesses(table);
   add_disputes(table);
   add_emergency_index(table);
+  add_emergency_setup(table);
+  add_emergency_lookup(table);
   add_exclusions(table);
   add_backup(table);
   add_recovery(table);

@@ -22,6 +22,8 @@ void add_grants(std::vector<Operation<Wallet>>& table);
 void add_accesses(std::vector<Operation<Wallet>>& table);
 void add_disputes(std::vector<Operation<Wallet>>& table);
 void add_emergency_index(std::vector<Operation<Wallet>>& table);
+void add_emergency_setup(std::vector<Operation<Wallet>>& table);
+void add_emergency_lookup(std::vector<Operation<Wallet>>& table);
 void add_exclusions(std::vector<Operation<Wallet>>& table);
 void add_backup(std::vector<Operation<Wallet>>& table);
 void add_recovery(std::vector<Operation<Wallet>>& table);

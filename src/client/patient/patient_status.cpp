@@ -1,11 +1,13 @@
 // caduceus patient status: what the wallet has, what waits for her, and what she should do now.
 #include <nlohmann/json.hpp>
 
+#include "client/patient/emergency_setup.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 
 namespace caduceus {
@@ -106,6 +108,7 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
   const roles::WriteSet step = wallet.step();
   const Counts counts = count(step);
   const auto vault = pat::vault_of(step);
+  const bool can_be_opened = !pat::own_locks(step).empty();
   const std::size_t missing = pat::count_outside_index(step);
   const BackupStanding backup = backup_standing(wallet);
   const RecoveryStanding recovery = recovery_standing(wallet);
@@ -121,9 +124,9 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
                 {"grants", wallet.say(Phrase::grants_in_force), counts.grants},
                 {"unsent", wallet.say(Phrase::letters_waiting), counts.unsent},
                 {"slot", "", vault && vault->is_on_med ? to_hex(vault->slot.hash()) : ""},
-                {"has_biometrics", "", vault.has_value()},
+                {"has_biometrics", "", can_be_opened},
                 {"not_in_index", "", missing},
-                {"", wallet.say(Phrase::emergency_index), index_in_words(wallet, vault.has_value(), missing)},
+                {"", wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing)},
                 {"last_backup", "", backup.last ? std::optional(backup.last->made) : std::nullopt},
                 {"not_in_backup", "", backup.without},
                 {"", wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all)},
@@ -133,8 +136,9 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
                 {"", wallet.say(Phrase::recovery_left), in_words(wallet, recovery)},
                 {"card_code", "", to_hex(encode(card))},
                 {"last_sync", "", freshness.as_of},
-                {"warnings", "", warnings(wallet, backup, recovery.has_all, vault.has_value(), missing)}};
+                {"warnings", "", warnings(wallet, backup, recovery.has_all, can_be_opened, missing)}};
   report.add({"guarded_together", "", pat::has_matching_slot(wallet.step())});
+  add_emergency_standing(wallet, report);
   add_enrol_again(wallet, report);
   add_freshness(wallet, freshness, report);
   return report;

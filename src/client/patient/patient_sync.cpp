@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/patient/emergency_index.h"
+#include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
@@ -250,6 +251,7 @@ Result<Report> sync_round(Wallet& wallet) {
       {"records", wallet.say(Phrase::new_records), synced.records}, {"accesses", wallet.say(Phrase::new_accesses), synced.accesses},
       {"replies", wallet.say(Phrase::new_replies), synced.replies}, {"questions", wallet.say(Phrase::open_questions), synced.questions}};
   add_standing(wallet.step(), report);
+  if (pat::vault_of(wallet.step())) add_emergency_standing(wallet, report);
   add_enrol_again(wallet, report);
   report.troubles = std::move(synced.troubles);
   return report;

@@ -181,8 +181,8 @@
   X(try_desk, "the desk of hospital h1", "h1 医院服务台")                                                                     \
   X(try_then, "While you look, a doctor asks, she says yes, and an emergency happens: it appears by itself.",                 \
     "浏览期间，会有医生提出请求、患者同意，还会发生一次急诊：页面会自动更新。")                                               \
-  X(try_lived, "All of it has happened now. Her scan for an emergency of your own: {0}",                                      \
-    "以上均已发生。可用于自行模拟急诊的扫描文件：{0}")                                                                        \
+  X(try_lived, "All of it has happened now. An emergency card and fingerprints for an emergency of your own: {0}",            \
+    "以上均已发生。可用于自行模拟急诊的急救卡和指纹：{0}")                                                                    \
   X(try_keeps, "{0} keeps everything: the same command goes on with it.", "全部内容保存在 {0}：再次运行同一命令即可继续。")   \
   X(try_ends, "Ctrl-C ends it.", "按 Ctrl-C 结束。")                                                                          \
   X(try_busy, "the computer is busy, so this is tried again: {0}", "本机繁忙，正在重试：{0}")                                 \

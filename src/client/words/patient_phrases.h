@@ -117,9 +117,8 @@
     "口令已更改。此前的备份仍需旧口令：请重新备份")                                                                                       \
   /* Emergency index. */                                                                                                                  \
   X(emergency_index, "emergency index", "急诊目录")                                                                                       \
-  X(no_emergency_index,                                                                                                                   \
-    "none, so nobody finds your records then: caduceus patient biometrics enrol --dir {0} --scan FILE --holder HOSPITAL",                 \
-    "无，届时无人能找到您的病历：caduceus patient biometrics enrol --dir {0} --scan 文件 --holder 医院")                                  \
+  X(no_emergency_index, "none, so nobody finds your records then: caduceus patient emergency card --dir {0}",                             \
+    "无，届时无人能找到您的病历：caduceus patient emergency card --dir {0}")                                                              \
   X(index_has_all, "has all your records", "包含您的全部病历")                                                                            \
   X(index_lacks, "{0} of your records are not in it yet: caduceus patient sync puts them there",                                          \
     "尚有 {0} 份病历未加入：caduceus patient sync 会将其加入")                                                                            \

@@ -283,6 +283,11 @@
   X(key_part_invalid, "a holder's part of a key that does not fit its share")                     \
   X(nonce_unknown, "a signing nonce that this holder did not draw, or has used")                  \
   X(scan_positions, "too few positions of the scan, or ones that the template lacks")             \
+  X(scan_kind, "the keyslot has no lock for this kind of scan, or for this finger")               \
+  X(code_mistyped, "a code whose check digits are wrong")                                         \
+  X(card_cancelled, "the patient has made a newer emergency card")                                \
+  X(card_pending, "an emergency card that is newer than the keyslot")                             \
+  X(lookup_limit, "as many patients were looked up as may be in a day")                           \
   X(scan_proof, "no proof that every position counts once")                                       \
   X(blinding_proof, "a holder does not know what it blinded by")                                  \
   X(opening_share, "a holder's part of an opening that does not fit its share")                   \

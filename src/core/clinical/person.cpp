@@ -223,6 +223,14 @@ bool is_same_name(std::string_view one, std::string_view other) {
   return a[0] == b[0] || a[1] == b[0] || a[0] == b[1];
 }
 
+std::u32string name_key(std::string_view name) {
+  std::vector<std::u32string> words = words_of(name);
+  if (!is_east_asian_name(name)) std::ranges::sort(words);
+  std::u32string key;
+  for (const std::u32string& word : words) key += word;
+  return key;
+}
+
 bool identifies(const Identifier& identifier, std::span<const std::string> named_systems) {
   if (identifier.system.empty() || identifier.value.empty()) return false;
   if (identifier.system == "urn:ietf:rfc:3986") return identifier.value.starts_with("caduceus:");

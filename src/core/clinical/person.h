@@ -44,6 +44,10 @@ struct Person {
 // The order of Chinese, Japanese and Korean characters within a word does.
 [[nodiscard]] bool is_same_name(std::string_view one, std::string_view other);
 
+// Returns a name in a form that is the same however case, accents, spaces and the order of its words were typed. It is
+// empty if the name has no letter. Lookup handles are made of it, so it must never change.
+[[nodiscard]] std::u32string name_key(std::string_view name);
+
 // Says whether an identifier tells patients apart. If the hospital has named its systems, only these do. Otherwise any
 // does but those that people share or systems make up: social security and insurance numbers, and placeholders.
 [[nodiscard]] bool identifies(const Identifier& identifier, std::span<const std::string> named_systems);

@@ -38,12 +38,12 @@ SecretBytes entry_place(const Bytes32& index_key, const ByteArray<16>& id, std::
 
 }  // namespace
 
-Bytes32 index_key(const NetworkId& net, const Identity& patient) {
-  const Bytes identity = encode(patient);
+Bytes32 index_key(const NetworkId& net, const Identity& patient) { return slow_hash(net, encode(patient)); }
+
+Bytes32 slow_hash(const NetworkId& net, ByteView input) {
   Bytes32 key{};
   const auto& [memory, passes, lanes] = index_key_cost;
-  const int status =
-      argon2id_hash_raw(passes, memory, lanes, identity.data(), identity.size(), net.data(), net.size(), key.data(), key.size());
+  const int status = argon2id_hash_raw(passes, memory, lanes, input.data(), input.size(), net.data(), net.size(), key.data(), key.size());
   CHECK(status == ARGON2_OK);  // the cost is right; what is left is no memory
   return key;
 }

@@ -22,6 +22,8 @@ constexpr Argon2Cost index_key_cost{.memory = 65'536, .passes = 3, .lanes = 1};
 
 // Her account on MED: (pn-med, the index key in hexadecimal, version). CHECK: a patient's identity.
 [[nodiscard]] Identity med_account(const NetworkId& net, const Identity& patient);
+// Returns Argon2id of the input at the cost of the index key, salted by the network.
+[[nodiscard]] Bytes32 slow_hash(const NetworkId& net, ByteView input);
 
 using VaultKey = SecretKey;
 

@@ -99,6 +99,18 @@ Result<std::optional<Place>> AnchoredClient::find(const Ask& ask, const Transact
   return std::move(*place);
 }
 
+Result<void> AnchoredClient::fetch_anchor(const Ask& ask) {
+  if (known_.height >= anchor_.height) return {};
+  Block from{mblock_hash(known_), known_.height};
+  if (from.height + 2 * stretch < anchor_.height) {
+    TRY(const auto below, certificate(ask, Height(anchor_.height.value() - 1)));
+    if (below && Block::anchored_by(*below).height < anchor_.height) from = Block::anchored_by(*below);
+  }
+  TRY(const auto between, headers(ask, from, anchor_));
+  known_ = between.back();
+  return {};
+}
+
 Result<std::optional<Bytes>> AnchoredClient::state(const Ask& ask, const Bytes& key) {
   // A node keeps no state from before its anchor, and the anchor may move at any time.
   std::optional<TrieProof> proof;
@@ -107,15 +119,7 @@ Result<std::optional<Bytes>> AnchoredClient::state(const Ask& ask, const Bytes& 
     TRY(proof, reply_to<TrieProof>(ask, AskState{anchor_.hash, {key}}));
   }
   if (!proof) return lacks();
-  if (known_.height < anchor_.height) {
-    Block from{mblock_hash(known_), known_.height};
-    if (from.height + 2 * stretch < anchor_.height) {
-      TRY(const auto below, certificate(ask, Height(anchor_.height.value() - 1)));
-      if (below && Block::anchored_by(*below).height < anchor_.height) from = Block::anchored_by(*below);
-    }
-    TRY(const auto between, headers(ask, from, anchor_));
-    known_ = between.back();
-  }
+  TRY_VOID(fetch_anchor(ask));
   auto value = verify(known_.state, key, *proof);
   if (!value) return lied(value.error());
   return *std::move(value);

@@ -23,6 +23,8 @@ class AnchoredClient {
 
   // Moves on to the node's newest anchor, if that is newer.
   [[nodiscard]] Result<void> advance(const Ask& ask);
+  // Fetches the header of that anchor, which state() needs.
+  [[nodiscard]] Result<void> fetch_anchor(const Ask& ask);
   // Finds a record's block. Its `is_final` is proved; of another block only the work is. Nothing: the node shows none.
   [[nodiscard]] Result<std::optional<Place>> find(const Ask& ask, const TransactionHash& htxm);
   // Reads what stands under a key after the newest anchor.

@@ -1,19 +1,19 @@
 caduceus_library(roles
   HEADERS access_log.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
-          newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h
+          newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
   SOURCES access_log.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
-          sealed_backup.cpp tables.cpp vault_request.cpp
+          sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
   USES med sup clinical)
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
-          hospital/hospital_endings.h hospital/hospital_renewals.h
+          hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
-          hospital/hospital_endings.cpp hospital/hospital_renewals.cpp
+          hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
   USES roles)
 
 caduceus_library(doctor_roles
@@ -26,9 +26,11 @@ caduceus_library(doctor_roles
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
+          patient/patient_locks.h
   SOURCES patient/patient.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
+          patient/patient_locks.cpp
   USES roles)
 
 caduceus_test(roles
@@ -38,6 +40,7 @@ caduceus_test(roles
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
-          patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp
+          patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
+          scan_codes_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")

@@ -1,12 +1,14 @@
 // Defines how patients and doctors get at a patient's vault: what they ask the holders in order to keep and to open a
-// keyslot of version 3 (docs/protocol.md §13, "Over the records port"), and which entries of the index its key leads to.
+// keyslot of version 3 or 4 (docs/protocol.md §13, "Over the records port"), and which entries of the index its key leads to.
 // The messages travel inside AskVaultHolder.
 #pragma once
 
 #include "core/crypto/hash.h"
 #include "core/crypto/vault.h"
+#include "core/roles/lookup.h"
 #include "core/roles/record_request.h"
 #include "core/threshold/comparison.h"
+#include "core/threshold/lock_slot.h"
 
 namespace caduceus::roles {
 
@@ -17,8 +19,9 @@ using EntryId = ByteArray<16>;
 // Of her n-th entry, from 0: the first 16 bytes of Hsk(VK, n), label "entry-id".
 [[nodiscard]] EntryId entry_id(const VaultKey& vault, std::uint32_t n);
 
-// EncodedSlot is a threshold::MatchingSlot as it is stored and hashed. Four templates take 788,000 bytes.
-using EncodedSlot = Blob<1, 800'000>;
+// EncodedSlot is a threshold::MatchingSlot or LockSlot as it is stored and hashed. Four templates take 788,000 bytes.
+constexpr std::size_t most_slot_bytes = 800'000;
+using EncodedSlot = Blob<1, most_slot_bytes>;
 [[nodiscard]] inline Bytes32 hash_of_slot(const EncodedSlot& slot) { return hash({slot.value}); }
 
 // A patient's: the hospital is to keep this slot, and to write to this card when it is used. Without the slot's bytes a
@@ -42,7 +45,7 @@ struct AskOpenings {
   static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 
-// SlotRequest is encoded as the VaultRequest of the same content. A wallet needs no other.
+// SlotRequest is encoded as the VaultRequest of the same content.
 using SlotRequest = std::variant<KeepSlot, AskSlot, AskOpenings>;
 [[nodiscard]] inline AskVaultHolder about_slot(const SlotRequest& request) { return {{encode(request)}}; }
 
@@ -54,7 +57,7 @@ struct BringSlot {
 };
 // Asks for the first round. Answered by HolderAnswer, which is a threshold::Blinding.
 struct BeginComparison {
-  EmergencyRequest request;  // of kind "open", to this holder; its nonce is the guess's id
+  EmergencyRequest request;  // of kind "open", to this holder; its nonce is opening_nonce()
   std::uint64_t round = 0;   // of the sharing that the doctor knows
   threshold::OpeningRequest opening;
   static auto fields(auto& self, auto visit) { return visit(self.request, self.round, self.opening); }
@@ -69,12 +72,35 @@ struct FinishComparison {
   static auto fields(auto& self, auto visit) { return visit(self.htxu, self.blindings); }
 };
 
-using VaultRequest = std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison>;
+// A patient's, to every member. Answered by Done.
+struct SetChoices {
+  static constexpr std::string_view purpose = "emergency-choices";
+
+  Card card;
+  EmergencyChoices choices;
+  Signature signature;  // the patient's, of the choices
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.choices, self.signature); }
+};
+// Asks who has chosen a handle. Answered by HolderAnswer, which has the Candidates.
+struct LookUp {
+  EmergencyRequest request;  // of kind "open", about sought_by() the handle
+  static auto fields(auto& self, auto visit) { return visit(self.request); }
+};
+
+using VaultRequest = std::variant<KeepSlot, AskSlot, AskOpenings, BringSlot, BeginComparison, FinishComparison, SetChoices, LookUp>;
 [[nodiscard]] inline AskVaultHolder about_vault(const VaultRequest& request) { return {{encode(request)}}; }
 
-// Verifies a slot as that of the patient whose account on SUP has this hash of her key.
-// Errors: Reject::patient_unknown; as decode() and threshold::load_slot().
+// Returns the locks of a slot of either version, without verifying them. Errors: as decode().
+[[nodiscard]] Checked<threshold::Locks> locks_of(const EncodedSlot& slot);
+// Verifies one lock of a slot as that of the patient whose account on SUP has this hash of their key.
+// Errors: Reject::patient_unknown; as decode(), threshold::verify_capsule() and load_lock().
 [[nodiscard]] Checked<threshold::LoadedSlot> load_slot_of(const G1& ppub, const Identity& patient, const Bytes32& key_hash,
-                                                          const EncodedSlot& slot, const threshold::Spread& spread = threshold::in_turn);
+                                                          const EncodedSlot& slot, const threshold::LockName& lock,
+                                                          const threshold::Spread& spread = threshold::in_turn);
+// Verifies a whole slot in the same way, and returns the holders' key that it is under.
+[[nodiscard]] Checked<G1> verify_slot_of(const G1& ppub, const Identity& patient, const Bytes32& key_hash, const EncodedSlot& slot);
+// Decodes one lock. REQUIRES: verify_slot_of() has accepted the slot. Errors: as threshold::check_has().
+[[nodiscard]] Checked<threshold::LoadedSlot> reload_slot_of(const Identity& patient, const EncodedSlot& slot,
+                                                            const threshold::LockName& lock);
 
 }  // namespace caduceus::roles

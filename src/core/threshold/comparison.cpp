@@ -70,7 +70,8 @@ Checked<Comparison> Comparison::of(const SharedSecret& secret, const LoadedSlot&
   if (secret.name != SecretName::vault || secret.public_key() != slot.holders_key) return reject(Reject::keyslot_key);
   if (guess.u.is_identity() || guess.w.is_identity()) return reject(Reject::point_is_identity);
   const std::size_t compared = positions_of(guess.compared.items).size();
-  std::vector<Scalar> near(tolerance(compared, slot.u.size()) + 1);
+  const std::size_t most_wrong = slot.lock.kind == ScanKind::file ? tolerance(compared, slot.u.size()) : rules_of(slot.lock.kind).tolerance;
+  std::vector<Scalar> near(most_wrong + 1);
   for (std::size_t d = 0; d < near.size(); ++d) near[d] = Scalar(compared - 2 * d);
   return Comparison{digest("comparison", secret, guess.id()), secret, guess.u, guess.w, slot.capsule + guess.reply_key, std::move(near)};
 }
@@ -129,11 +130,13 @@ Checked<VaultKey> Comparison::open_vault(const LoadedSlot& slot, const Secret<Sc
   return found;
 }
 
-Bytes32 opening_hash(const Identity& patient, const Guess& guess) { return hash({encode(patient), guess.id()}); }
+Bytes32 opening_hash(const Identity& patient, const Guess& guess, const LockName& lock) {
+  return hash({encode(patient), opening_nonce(lock, guess.id())});
+}
 
 Checked<ComparisonSession> begin_comparison(const SharedSecret& secret, const KeyShare& share, const LoadedSlot& slot,
                                             CommittedOpening& committed, const OpeningRequest& request, Rng& rng) {
-  if (committed.requested != opening_hash(slot.patient, request.guess)) return reject(Reject::emergency_other_request);
+  if (committed.requested != opening_hash(slot.patient, request.guess, slot.lock)) return reject(Reject::emergency_other_request);
   if (committed.doctor != request.guess.doctor) return reject(Reject::emergency_parties);
   if (committed.attempts >= secret.holders) return reject(Reject::emergency_used);
   // A false proof counts too, or one tx_ur would buy any amount of a holder's time.

@@ -80,8 +80,8 @@ struct CommittedOpening {
   std::uint16_t attempts = 0;  // that this holder has begun under the tx_ur
 };
 
-// Returns hUR = H(ID_C, nonce32), where the nonce is the guess's id.
-Bytes32 opening_hash(const Identity& patient, const Guess& guess);
+// Returns hUR = H(ID_C, nonce32), where the nonce is opening_nonce().
+Bytes32 opening_hash(const Identity& patient, const Guess& guess, const LockName& lock = {});
 
 // ComparisonSession is a holder's memory between the rounds. The blinding goes to the doctor.
 // It never reaches a disk.

@@ -11,6 +11,10 @@ struct Ciphertexts {
 
 Checked<Ciphertexts> ciphertexts_at(const LoadedSlot& slot, const Masks& compared) {
   if (compared.items.size() != slot.usable.items.size()) return reject(Reject::scan_positions);
+  if (slot.lock.kind != ScanKind::file) {
+    if (compared.items != slot.usable.items) return reject(Reject::scan_positions);
+    return Ciphertexts{slot.u, slot.w};
+  }
   for (const TemplateBits& mask : compared.items) {
     if (positions_of({&mask, 1}).size() < least_compared) return reject(Reject::scan_positions);
   }

@@ -22,7 +22,7 @@ struct Guess {
   G1 reply_key;  // T = b·P1
 
   static auto fields(auto& self, auto visit) { return visit(self.slot, self.doctor, self.compared, self.u, self.w, self.reply_key); }
-  // Returns the nonce32 of the tx_ur that commits this guess.
+  // Returns gid, of which opening_nonce() makes the nonce32 of the tx_ur that commits this guess.
   [[nodiscard]] Bytes32 id() const;
 };
 

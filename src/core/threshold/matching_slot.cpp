@@ -38,6 +38,28 @@ unsigned bit_at(std::span<const Template> scans, std::size_t position) {
   return bit_of(scans[position / Template::bits].value.expose(), position % Template::bits);
 }
 
+EncryptedBits encrypt_bits(const G1& holders_key, std::span<const Template> scans, std::span<const std::size_t> positions,
+                           std::span<const Scalar> logarithms) {
+  const FixedBase generator(G1::generator());
+  const FixedBase key(holders_key);
+  EncryptedBits bits;
+  for (std::size_t i = 0; i < positions.size(); ++i) {
+    bits.u.items.push_back(EncodedG1::of(published(generator.times(logarithms[i]))));
+    bits.w.items.push_back(EncodedG1::of(published(key.times(logarithms[i]) + negated_if(bit_at(scans, positions[i]), G1::generator()))));
+  }
+  return bits;
+}
+
+std::pair<G1, ByteArray<60>> encapsulate(const G1& holders_key, const Identity& patient, const VaultKey& vault, const Scalar& logarithm,
+                                         Rng& rng) {
+  const G1 capsule = published(logarithm * G1::generator());
+  const Secret<G1> agreed(logarithm * holders_key);
+  ByteArray<60> sealed{};
+  std::ranges::copy(seal(capsule_key(capsule, agreed.expose()), encode(patient), vault.expose(), rng), sealed.begin());
+  declassify(sealed);
+  return {capsule, sealed};
+}
+
 Checked<void> MatchingSlot::check() const {
   if (version != 3) return reject(Reject::keyslot_version);
   if (!std::ranges::all_of(usable.items, can_be_enrolled)) return reject(Reject::template_unusable);
@@ -60,16 +82,10 @@ Checked<MatchingSlot> make_slot(const G1& ppub, const SigningKey& patient, const
   }
   const std::vector<std::size_t> positions = positions_of(slot.usable.items);
   const SecretScalars logarithms = random_scalars(positions.size() + 1, rng);
-  const FixedBase generator(G1::generator());
-  const FixedBase key(holders_key);
-  for (std::size_t i = 0; i < positions.size(); ++i) {
-    slot.u.items.push_back(EncodedG1::of(published(generator.times(logarithms[i]))));
-    slot.w.items.push_back(EncodedG1::of(published(key.times(logarithms[i]) + negated_if(bit_at(scans, positions[i]), G1::generator()))));
-  }
-  slot.capsule = published(generator.times(logarithms.back()));
-  const Secret<G1> agreed(key.times(logarithms.back()));
-  std::ranges::copy(seal(capsule_key(slot.capsule, agreed.expose()), encode(patient.identity), vault.expose(), rng), slot.sealed.begin());
-  declassify(slot.sealed);
+  EncryptedBits bits = encrypt_bits(holders_key, scans, positions, logarithms);
+  slot.u = std::move(bits.u);
+  slot.w = std::move(bits.w);
+  std::tie(slot.capsule, slot.sealed) = encapsulate(holders_key, patient.identity, vault, logarithms.back(), rng);
 
   const Bytes32 id = slot.id(patient.identity);
   slot.proof = prove_logarithms(id, logarithms, rng);

@@ -6,6 +6,7 @@
 
 #include "core/crypto/vault.h"
 #include "core/threshold/proof.h"
+#include "core/threshold/scan_kind.h"
 
 namespace caduceus::threshold {
 
@@ -25,6 +26,20 @@ using Masks = List<TemplateBits, most_templates, 1>;
 std::vector<std::size_t> positions_of(std::span<const TemplateBits> masks);
 // Returns the secret bit at a position.
 unsigned bit_at(std::span<const Template> scans, std::size_t position);
+
+// EncryptedBits has U_i and W_i of a slot.
+struct EncryptedBits {
+  List<EncodedG1, most_positions> u;
+  List<EncodedG1, most_positions> w;
+
+  static auto fields(auto& self, auto visit) { return visit(self.u, self.w); }
+};
+// Encrypts the bits at these positions. REQUIRES: there is a fresh logarithm for each.
+EncryptedBits encrypt_bits(const G1& holders_key, std::span<const Template> scans, std::span<const std::size_t> positions,
+                           std::span<const Scalar> logarithms);
+// Returns C = logarithm·P1, and VK sealed under x·C.
+std::pair<G1, ByteArray<60>> encapsulate(const G1& holders_key, const Identity& patient, const VaultKey& vault, const Scalar& logarithm,
+                                         Rng& rng);
 
 struct MatchingSlot {
   std::uint8_t version = 3;
@@ -61,6 +76,7 @@ struct LoadedSlot {
   std::vector<G1> w;
   G1 capsule;
   ByteArray<60> sealed{};
+  LockName lock{};  // that `usable`, `u` and `w` are of
 
   // Returns VK if the point is x·C. Errors: Reject::sealed_invalid.
   [[nodiscard]] Checked<VaultKey> unseal(const G1& point) const;

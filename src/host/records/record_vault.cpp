@@ -1,11 +1,12 @@
-
 #include "host/records/record_vault.h"
 
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_shares.h"
 #include "host/records/record_access.h"
 #include "host/records/record_admin.h"
+#include "host/records/record_lookups.h"
 #include "host/records/record_vault_parts.h"
 
 namespace caduceus {
@@ -16,9 +17,11 @@ constexpr std::size_t most_watched = 64;  // patients at a time
 
 }  // namespace
 
-const threshold::LoadedSlot& KeptSlot::loaded() {
-  std::call_once(once_, [this] { loaded_ = threshold::reload_slot(patient_, decode<threshold::MatchingSlot>(encoded_.value).value()); });
-  return loaded_;
+Checked<const threshold::LoadedSlot*> KeptSlot::loaded(const threshold::LockName& lock) {
+  const std::scoped_lock guard(mutex_);
+  if (const auto found = loaded_.find(lock); found != loaded_.end()) return &found->second;
+  TRY(threshold::LoadedSlot decoded, roles::reload_slot_of(patient_, encoded_, lock));
+  return &loaded_.emplace(lock, std::move(decoded)).first->second;
 }
 
 std::vector<Bytes32> RecordSlots::named(const Identity& patient) {
@@ -44,6 +47,15 @@ void RecordSlots::on(const RecordCall& call, roles::KeepSlot keep) {
   }
   const auto verify = [this, card = keep.card] { return roles::verify(context_.ppub(), card); };
   take(call, std::make_shared<Arrival>(Arrival{call.caller, std::move(keep.card), std::move(keep.slot), verify}));
+}
+
+void RecordSlots::on(const RecordCall& call, const roles::SetChoices& set) {
+  if (call.caller.role != Role::patient || set.card.patient.identity != call.caller) return context_.refuse(call, Reject::caller_other);
+  const auto check_signatures = [this, set]() -> Checked<void> {
+    TRY_VOID(roles::verify(context_.ppub(), set.card));
+    return verify(context_.ppub(), set.card.patient, roles::SetChoices::purpose, encode(set.choices), set.signature);
+  };
+  take(call, std::make_shared<Arrival>(Arrival{call.caller, set.card, std::nullopt, check_signatures, {}, set.choices}));
 }
 
 void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
@@ -83,8 +95,8 @@ void RecordSlots::check(const RecordCall& call, const std::shared_ptr<Arrival>& 
   const auto key = shares ? std::optional((*shares)->custody.vault().public_key()) : std::nullopt;
   context_.work(
       [this, arrival, key, key_hash = registered->key_hash](RecordContext::Worker& /*own*/) -> Checked<void> {
-        TRY(const threshold::LoadedSlot loaded, roles::load_slot_of(context_.ppub(), arrival->patient, key_hash, *arrival->slot));
-        if (key && loaded.holders_key != *key) return reject(Reject::keyslot_key);
+        TRY(const G1 holders_key, roles::verify_slot_of(context_.ppub(), arrival->patient, key_hash, *arrival->slot));
+        if (key && holders_key != *key) return reject(Reject::keyslot_key);
         return {};
       },
       [this, call, arrival](const Checked<void>& loaded) { loaded ? store(call, *arrival) : context_.refuse(call, loaded.error()); });
@@ -100,6 +112,10 @@ void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
         roles::notify(step, {arrival.patient, roles::NewAccess{entry.number}});
     }
     step.put(roles::slot_cards, arrival.patient, *arrival.card);
+  }
+  if (arrival.choices) {
+    roles::take_choices(step, arrival.patient, *arrival.choices, context_.now());
+    step.put(roles::med_accounts, arrival.patient, arrival.account);
   }
   if (arrival.slot) {
     const auto kept =
@@ -133,8 +149,8 @@ void RecordSlots::on(const RecordCall& call, const roles::AskSlot& ask) {
         if (!slot) return context_.refuse(call, slot.error());
         if (!given_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
         context_.answer(call, roles::HolderAnswer{{(*slot)->encoded().value}});
-        // The holder decodes the slot while the doctor does.
-        if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded().hash; }, [](const Bytes32&) {});
+        // The holder decodes the lock of scan files, which may be long, while the doctor does.
+        if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded({}).has_value(); }, [](bool) {});
       });
 }
 
@@ -206,9 +222,10 @@ void RecordComparisons::count(const RecordCall& call, const std::shared_ptr<Atte
 
 void RecordComparisons::blind(const RecordCall& call, const std::shared_ptr<Attempt>& attempt, std::uint16_t attempts_before) {
   context_.work(
-      [attempt, attempts_before](RecordContext::Worker& own) {
+      [attempt, attempts_before](RecordContext::Worker& own) -> Checked<threshold::ComparisonSession> {
+        TRY(const threshold::LoadedSlot* const lock, attempt->slot->loaded(threshold::lock_in(attempt->begin.request.scope.nonce)));
         threshold::CommittedOpening committed{attempt->view.committed->doctor, attempt->view.committed->hur, attempts_before};
-        return threshold::begin_comparison(attempt->shares->custody.vault(), attempt->shares->vault, attempt->slot->loaded(), committed,
+        return threshold::begin_comparison(attempt->shares->custody.vault(), attempt->shares->vault, *lock, committed,
                                            attempt->begin.opening, own.random);
       },
       [this, call, attempt](Checked<threshold::ComparisonSession> session) {
@@ -252,20 +269,23 @@ void RecordComparisons::on(const RecordCall& call, roles::FinishComparison finis
 }
 
 struct RecordVault::Parts {
-  Parts(RecordContext& shared, RecordLetters& letters, std::function<bool()> has_room)
-      : context(shared), slots(shared, std::move(has_room)), comparisons(shared, slots, letters) {}
+  Parts(RecordContext& shared, RecordLetters& mail, std::function<bool()> has_room)
+      : context(shared), letters(mail), slots(shared, std::move(has_room)), comparisons(shared, slots, mail) {}
 
   void on(const RecordCall& call, roles::KeepSlot keep) { slots.on(call, std::move(keep)); }
   void on(const RecordCall& call, const roles::AskSlot& ask) { slots.on(call, ask); }
   void on(const RecordCall& call, roles::BringSlot bring) { slots.on(call, std::move(bring)); }
   void on(const RecordCall& call, roles::BeginComparison begin) { comparisons.on(call, std::move(begin)); }
   void on(const RecordCall& call, roles::FinishComparison finish) { comparisons.on(call, std::move(finish)); }
+  void on(const RecordCall& call, const roles::SetChoices& set) { slots.on(call, set); }
+  void on(const RecordCall& call, const roles::LookUp& ask) { answer_lookup(context, letters, call, ask.request); }
   void on(const RecordCall& call, const roles::AskOpenings& ask) {
     if (call.caller.role != Role::patient) return context.refuse(call, Reject::caller_other);
     answer_accesses(context, call, ask.after);
   }
 
   RecordContext& context;
+  RecordLetters& letters;
   RecordSlots slots;
   RecordComparisons comparisons;
 };

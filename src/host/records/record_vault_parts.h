@@ -15,14 +15,14 @@ class KeptSlot {
  public:
   KeptSlot(Identity patient, roles::EncodedSlot encoded) : patient_(std::move(patient)), encoded_(std::move(encoded)) {}
   [[nodiscard]] const roles::EncodedSlot& encoded() const { return encoded_; }
-  // Any worker may call it.
-  [[nodiscard]] const threshold::LoadedSlot& loaded();
+  // Any worker may call it. Errors: as threshold::check_has().
+  [[nodiscard]] Checked<const threshold::LoadedSlot*> loaded(const threshold::LockName& lock);
 
  private:
   Identity patient_;
   roles::EncodedSlot encoded_;
-  std::once_flag once_;
-  threshold::LoadedSlot loaded_;
+  std::mutex mutex_;
+  std::map<threshold::LockName, threshold::LoadedSlot> loaded_;
 };
 
 // Keeps keyslots of version 3 at a hospital's records port, and gives them out (docs/protocol.md §13, "Over the records
@@ -36,6 +36,7 @@ class RecordSlots {
   RecordSlots(RecordContext& context, std::function<bool()> has_room) : context_(context), has_room_(std::move(has_room)) {}
 
   void on(const RecordCall& call, roles::KeepSlot keep);
+  void on(const RecordCall& call, const roles::SetChoices& set);
   void on(const RecordCall& call, roles::BringSlot bring);
   void on(const RecordCall& call, const roles::AskSlot& ask);
   // Removes older slots as MED comes to name the new ones, for as long as any is awaited.
@@ -54,6 +55,7 @@ class RecordSlots {
     std::optional<roles::EncodedSlot> slot;  // unless it lies here already
     std::function<Checked<void>()> verify;   // the sender's signatures, on a worker
     Identity account{};
+    std::optional<roles::EmergencyChoices> choices{};  // in the place of a slot
   };
 
   void take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);

@@ -8,11 +8,11 @@ import { patient } from './town.mjs';
 
 async function setUp(she, scan) {
   await she.follow('Emergency');
-  await she.press('Set up');
-  await she.field("The scanner's file").setInputFiles(scan);
+  await she.press('I have pictures from a reader');
+  await she.field('Pictures of the finger').setInputFiles(scan);
   await she.look();
   const { version } = await she.reportOf('biometrics-enrol', () => she.confirm('Set up'));
-  expect(version === 3, `the keyslot has version ${version}`);
+  expect(version === 4, `the keyslot has version ${version}`);
   await she.sees('Emergency access is set up.');
   await she.sees('It takes several hospitals together');
   await she.seesNoMore('would not be found yet');
@@ -21,10 +21,15 @@ async function setUp(she, scan) {
   await she.look();
 }
 
-// Types the PIN into the doctor's filled-in form, and sends it. Only a keyslot of version 3 is opened by a comparison among hospitals.
+export async function addTouches(person, files) {
+  await person.field('Pictures of the finger').setInputFiles(files);
+  await person.page.locator('.touches li').nth(files.length - 1).waitFor();
+}
+
+// Types the PIN into the doctor's filled-in form, and sends it. Only a keyslot of version 3 or 4 is opened by a comparison among hospitals.
 export async function openWithPin(doctor, pin) {
   await doctor.fill('Your PIN', pin);
-  const opened = await doctor.reportOf('emergency-open', () => doctor.press('Open her records'));
+  const opened = await doctor.reportOf('emergency-open', () => doctor.press('Open the records'));
   expect(opened.comparison?.holders.length === 2, `no keyslot of version 3 was opened: ${JSON.stringify(opened)}`);
   return opened;
 }
@@ -32,14 +37,14 @@ export async function openWithPin(doctor, pin) {
 async function open(he, scan, pin) {
   await openHerPage(he);
   await he.link('Emergency', he.page.locator('main')).click();
-  await he.field('The scan of her eye or finger').setInputFiles(scan);
+  await addTouches(he, scan);
   await he.field('Your PIN').waitFor();
-  await he.press('Open her records');
+  await he.press('Open the records');
   await he.sees('Still missing: the reason and your PIN');
   await he.page.getByRole('radio', { name: he.reads('Unconscious') }).check();
   await he.look();
   await he.fill('Your PIN', '000000');
-  await he.press('Open her records');
+  await he.press('Open the records');
   await he.sees('not the PIN that you chose');
   const { entries } = await openWithPin(he, pin);
   expect(!JSON.stringify(entries).includes(hiddenTitle), `a hidden record is listed: ${JSON.stringify(entries)}`);
@@ -55,7 +60,7 @@ async function open(he, scan, pin) {
 
 async function object(she) {
   await she.follow('Who read');
-  await she.sees('opened the list of your records in an emergency');
+  await she.sees('asked for emergency access by your right index finger');
   await she.sees('you were unconscious');
   await she.look();
   await she.press('This was not right');
@@ -97,7 +102,7 @@ async function loseNothing(net, she) {
 }
 
 export async function emergency(net, { she, he, clerk }) {
-  const [first, second] = await net.scan();
+  const [first, second] = [await net.touches(1, '1-4'), await net.touches(1, '5-6')];
   await setUp(she, first);
   await open(he, second, net.pin);
   await object(she);

@@ -121,6 +121,7 @@ async function goOn(net, she, known) {
     known.at = 'code';
     known.codes.add(await she.page.locator('.paper-card code').innerText());
     await she.press('I have it on paper');
+    await she.press('Not now');
   }
   const card = await she.showCard();
   known.at = 'letters';

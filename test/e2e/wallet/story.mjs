@@ -5,13 +5,25 @@ import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import { run } from '../../../tools/devnet/process.mjs';
 import decodeQr from '../../../web/node_modules/qr/decode.js';
 import { chartSection, openSource, seesBanner } from '../pages/chart.mjs';
-import { openWithPin } from '../pages/emergency.mjs';
+import { addTouches, openWithPin } from '../pages/emergency.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, examples } from '../pages/town.mjs';
 import { Tab, until } from './town.mjs';
 
+// Returns a photo of a QR code on a screen, and what it says.
+export async function photograph(code) {
+  const photo = await code.screenshot();
+  const { data, ...size } = await code.page().evaluate(async (bytes) => {
+    const picture = await createImageBitmap(new Blob([Uint8Array.from(bytes)])), { width, height } = picture;
+    const canvas = new OffscreenCanvas(width, height).getContext('2d');
+    canvas.drawImage(picture, 0, 0);
+    return { width, height, data: canvas.getImageData(0, 0, width, height).data.join() };
+  }, [...photo]);
+  return { photo, text: decodeQr({ ...size, data: Uint8Array.from(data.split(','), Number) }) };
+}
+
 // Returns what a camera reads on the clerk's screen.
-async function invitation(net, { phone, wrong }) {
+export async function invitation(net, { phone, wrong }) {
   const clerk = new Person(await phone.newPage(), wrong, new URL(net.linkOf('h1')).origin);
   await clerk.page.goto(net.linkOf('h1'));
   await clerk.follow('Patients');
@@ -19,15 +31,9 @@ async function invitation(net, { phone, wrong }) {
   await clerk.fill('Her name', 'Rosa Marin');
   await clerk.press('Make the invitation');
   await clerk.sees('nothing to install');
-  const photo = await clerk.page.locator('.invitation .qr').screenshot();
-  const { data, ...size } = await clerk.page.evaluate(async (bytes) => {
-    const picture = await createImageBitmap(new Blob([Uint8Array.from(bytes)])), { width, height } = picture;
-    const canvas = new OffscreenCanvas(width, height).getContext('2d');
-    canvas.drawImage(picture, 0, 0);
-    return { width, height, data: canvas.getImageData(0, 0, width, height).data.join() };
-  }, [...photo]);
+  const { photo, text } = await photograph(clerk.page.locator('.invitation .qr'));
   await clerk.page.close();
-  return { photo, link: decodeQr({ ...size, data: Uint8Array.from(data.split(','), Number) }) };
+  return { photo, link: text };
 }
 
 const isLater = ({ url }) => url.includes('/later_');
@@ -140,7 +146,7 @@ async function openInEmergency(net, { phone, wrong, card }, scan) {
   await onDuty.go('emergency');
   await onDuty.page.locator('.either input[type=file]').setInputFiles(card);
   await onDuty.page.locator('.her').waitFor();
-  await onDuty.field('The scan of her eye or finger').setInputFiles(scan);
+  await addTouches(onDuty, [scan]);
   await onDuty.page.getByRole('radio', { name: 'Unconscious' }).check();
   const opened = await openWithPin(onDuty, net.pin);
   await chartSection(onDuty, 'allergies').getByText('Penicillin').first().waitFor();
@@ -153,7 +159,7 @@ async function openInEmergency(net, { phone, wrong, card }, scan) {
 export async function emergency(net, her) {
   const { tab: she, code } = her;
   await she.to('Emergency');
-  await she.sees('cannot be enrolled in a browser');
+  await she.sees('Now a doctor would find nothing');
   const [first, second] = await net.scan();
   await net.of('computer', 'patient', 'recover', '--code-file', net.file('code', code), '--at', net.network.hospitals.h2.records);
   const { version } = await net.of('computer', 'patient', 'biometrics', 'enrol', '--scan', first, '--holder', 'h2');

@@ -73,8 +73,8 @@ function watchWorker() {
   };
 }
 
-export async function openPhone(net) {
-  const phone = await openBrowser({ profile: net.path('phone'), locale: 'en-GB', viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
+export async function openPhone(net, more = {}) {
+  const phone = await openBrowser({ profile: net.path('phone'), locale: 'en-GB', viewport: { width: 360, height: 740 }, reducedMotion: 'reduce', ...more });
   phone.setDefaultTimeout(60_000);
   await phone.addInitScript(watchWorker);
   return phone;
@@ -110,9 +110,10 @@ export class Tab extends Person {
     await this.unlock();
     await this.sees('Who read your records');
   }
-  async writeCodeDown() {
+  async writeCodeDown(aboutCard = 'Not now') {
     const code = await this.page.locator('.paper-card code').innerText();
     await this.press('I have it on paper');
+    await this.press(aboutCard);
     return code;
   }
   async recover(code) {

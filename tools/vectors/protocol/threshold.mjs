@@ -101,7 +101,7 @@ export function issue(net, secrets, { identity, commitment }, account, quorum, r
 }
 
 const firstPositions = (count) => list([Buffer.alloc(256).fill(0xff, 0, count / 8)]);
-const capsuleKey = (agreed, capsule) => H6('matching-slot', point(agreed), point(capsule));
+export const capsuleKey = (agreed, capsule) => H6('matching-slot', point(agreed), point(capsule));
 
 /** `signs` has 1n or -1n for each of the template's first positions. */
 export function makeSlot(patient, Ppub, x, vaultKey, signs, random) {
@@ -138,7 +138,7 @@ export function makeGuess(slot, doctor, signs, random) {
 /** Runs both rounds, as the first attempt at each holder. */
 export function compare(secret, quorum, slot, { u, w, b, compared, id: guess }, random) {
   const id = H('comparison', secret, guess);
-  const tolerance = Math.floor((compared - Math.ceil(Math.sqrt(compared * slot.u.length) / 2)) / 2);
+  const tolerance = slot.tolerance ?? Math.floor((compared - Math.ceil(Math.sqrt(compared * slot.u.length) / 2)) / 2);
   const scores = range(tolerance + 1).map((d) => BigInt(compared - 2 * d));
   const U = point(u);
   const blindings = quorum.map((j) => {

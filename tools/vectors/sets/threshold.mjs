@@ -1,10 +1,11 @@
 // docs/protocol.md §12 and §13: the authority hands over, a patient enrols, the vault's key is dealt anew, and a doctor
 // opens her slot.
 
-import { registrationRequest } from '../protocol/certificateless.mjs';
+import { registrationRequest, sign } from '../protocol/certificateless.mjs';
 import { concat, encode, identity, list, text, toInteger, u16, u32, u64, u8, variable } from '../protocol/encoding.mjs';
 import { modR, mul, P2 } from '../protocol/group.mjs';
 import { H, H_BLS_SIG, sha256 } from '../protocol/hash.mjs';
+import { cardCode, fingerCode, handleOfName, handleOfNumber, makeLock, makeLockSlot, openingNonce } from '../protocol/locks.mjs';
 import { compare, complaint, dealRound, fields, issue, makeGuess, makeSlot, point, range, receipt, shareOf, sharing }
   from '../protocol/threshold.mjs';
 
@@ -21,6 +22,30 @@ const shown = (bytes) => (bytes.length <= 1024 ? { bytes } : { length: bytes.len
 function custodyTransaction(net, hospital, word) {
   const terms = [u8(8), hospital, mul(5n, P2), variable(word)];
   return fields(...terms, mul(5n, H_BLS_SIG(fields(text('CADUCEUS-V1-CUSTODY'), net, H(...terms)))));
+}
+
+// Returns a slot with a finger and a card, its opening by the card, and the patient's choices.
+function lockMessages({ net, ann, doctor, Ppub, secret, vaultKey }, random) {
+  const [bits, cardSecret, x] = [random.bytes(256), random.bytes(10), shareOf(secret, 0)];
+  const finger = makeLock(ann.identity, x, 1, 2, bits, random);
+  const card = makeLock(ann.identity, x, 2, 1000, cardSecret, random);
+  const slot = { ...card, ...makeLockSlot(ann, Ppub, x, vaultKey, [finger, card], random), tolerance: 0 };
+  const guess = makeGuess(slot, doctor, card.signs, random);
+  const { parts, candidate } = compare(secret, [1, 2], slot, guess, random);
+  const byNumber = handleOfNumber(net, 'ab123456');
+  const choices = fields(u32(1000), u64(5), u8(1), byNumber, u8(1), handleOfName(net, 'annmuller', '1948-01-31'));
+  return {
+    lock_slot: slot,
+    card_request: concat(guess.bytes, guess.proof),
+    card_nonce: openingNonce(card, guess),
+    card_part: parts[1],
+    card_vault_key: slot.unseal(candidate(0)),
+    card_code: cardCode('ann', 1000, cardSecret),
+    finger_code: fingerCode(finger, bits),
+    signed_choices: fields(choices, sign(ann, 'emergency-choices', choices, random.bytes(32), Ppub)),
+    sought: identity('pn-med', byNumber.toString('hex')),
+    candidates: fields(list([encode(ann.identity)]), u8(1)),
+  };
 }
 
 export default function threshold() {
@@ -64,6 +89,7 @@ export default function threshold() {
     complaint: complaint(anew.deals[0], 2, anew.keys[1], random),
     share_receipt: receipt(anew, 3, random),
     doctor_account_signature: enrol(doctor, hospitals[0], [2, 4]).signature,
+    ...lockMessages({ net, ann, doctor, Ppub, secret: fresh, vaultKey }, random),
   };
   const words = {
     begin_hand_over: [u64(1), point(shareOf(secrets[3], 0))],

@@ -271,9 +271,6 @@ void drop_pin(WriteSet& step) { step.erase(doctor_pin_keys, chosen); }
 
 bool has_pin(const WriteSet& step) { return step.get(doctor_pin_keys, in_force).has_value(); }
 
-Checked<G1> confirm(const WriteSet& step, const SecretBytes& pin, const TransactionHash& htxu) {
-  TRY(const BlsKey key, key_under(step, in_force, pin));
-  return sign_part(key, htxu);
-}
+Checked<BlsKey> pin_key(const WriteSet& step, const SecretBytes& pin) { return key_under(step, in_force, pin); }
 
 }  // namespace caduceus::roles

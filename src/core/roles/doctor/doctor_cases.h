@@ -95,7 +95,7 @@ void take_list(WriteSet& step, EmergencyCase& opened, CaseHospital& from, Emerge
 // Makes the doctor's half of a tx_ur's signature. Its nonce is in memory only: a doctor who is interrupted begins again, with another nonce.
 class BackingDraft {
  public:
-  // `confirmation`: confirm()'s, of a doctor who has a PIN (R23).
+  // `confirmation`: by pin_key(), of a doctor who has a PIN (R23).
   BackingDraft(const DoctorSelf& self, const EmergencyTerms& terms, Rng& rng, std::optional<G1> confirmation = std::nullopt);
   // Asks the hospital for its nonce.
   [[nodiscard]] BeginBacking request() const { return {transaction_.terms, transaction_.nonces[0], licence_, {confirmation_}}; }
@@ -162,9 +162,9 @@ void accept_pin(WriteSet& step);
 void drop_pin(WriteSet& step);
 
 [[nodiscard]] bool has_pin(const WriteSet& step);
-// Confirms a request. Takes as long as opening a keystore.
+// Opens the key that confirms requests by sign_part() of their htxU. Takes as long as opening a keystore.
 // REQUIRES: has_pin().
 // Errors: Reject::keystore_passphrase, if the PIN is another one.
-[[nodiscard]] Checked<G1> confirm(const WriteSet& step, const SecretBytes& pin, const TransactionHash& htxu);
+[[nodiscard]] Checked<BlsKey> pin_key(const WriteSet& step, const SecretBytes& pin);
 
 }  // namespace caduceus::roles

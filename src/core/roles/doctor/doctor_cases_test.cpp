@@ -11,6 +11,10 @@
 namespace caduceus::roles {
 namespace {
 
+Checked<G1> confirm(const WriteSet& step, const SecretBytes& pin, const TransactionHash& htxu) {
+  return pin_key(step, pin).map([&](const BlsKey& key) { return sign_part(key, htxu); });
+}
+
 // The patient's index, as she made it, with entries of three records.
 struct DoctorEmergency : DoctorTest {
   static Template scan(SeededRng& rng) {

@@ -84,7 +84,7 @@ std::vector<VaultOpening::Question> VaultOpening::questions(const DoctorSelf& se
 
 Checked<VaultOpening::Question> VaultOpening::first_round(const Holder& holder, const DoctorSelf& self, Time now, Rng& rng) const {
   const threshold::Guess& guess = guess_.pending.guess;
-  const EmergencyScope scope{guess_.slot.patient, holder.identity, {}, guess.id()};
+  const EmergencyScope scope{guess_.slot.patient, holder.identity, {}, threshold::opening_nonce(guess_.slot.lock, guess.id())};
   TRY(const EmergencyRequester signer,
       EmergencyRequester::begin(self.ppub, self.keys, self.licence, EmergencyKind::open, scope, guess_.htxu, {}, now, rng));
   Question question{holder.identity, {}};

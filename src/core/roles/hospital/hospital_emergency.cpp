@@ -2,6 +2,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_lookup.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -142,7 +143,10 @@ Checked<void> check_guess(const WriteSet& step, const BeginComparison& begin, co
                           std::span<const Bytes32> named) {
   const EmergencyRequest& request = begin.request;
   const threshold::Guess& guess = begin.opening.guess;
-  if (guess.id() != request.scope.nonce) return reject(Reject::emergency_other_request);
+  const threshold::LockName lock = threshold::lock_in(request.scope.nonce);
+  if (threshold::opening_nonce(lock, guess.id()) != request.scope.nonce) return reject(Reject::emergency_other_request);
+  if (lock.kind == threshold::ScanKind::card && lock.number < choices_of(step, request.scope.patient).least_card)
+    return reject(Reject::card_cancelled);
   if (guess.doctor != request.licence.licence.doctor) return reject(Reject::emergency_parties);
   if (begin.round != vault.round) return reject(Reject::custody_round);
   if (!step.get(matching_slots, {request.scope.patient, guess.slot})) return reject(Reject::keyslot_unknown);

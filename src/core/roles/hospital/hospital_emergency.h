@@ -96,12 +96,12 @@ inline constexpr Table<TransactionHash, std::uint16_t> comparison_attempts{108};
 
 // Checks that the guess is the committed one, at a slot that lies here and that MED names. `named` are MED's slots of
 // the patient. REQUIRES: check_opening() has passed.
-// Errors: Reject::emergency_other_request, emergency_parties, custody_round, keyslot_unknown, keyslot_other, emergency_used.
+// Errors: Reject::emergency_other_request, card_cancelled, emergency_parties, custody_round, keyslot_unknown, keyslot_other, emergency_used.
 [[nodiscard]] Checked<void> check_guess(const WriteSet& step, const BeginComparison& begin, const threshold::SharedSecret& vault,
                                         std::span<const Bytes32> named);
 
 struct CountedAttempt {
-  std::uint16_t before = 0;       // attempts under this tx_ur
+  std::uint16_t before = 0;  // attempts under this tx_ur
   std::optional<LogEntry> entry;  // of the first one
 };
 // Counts an attempt. The step is to be durable before the blinding is computed.

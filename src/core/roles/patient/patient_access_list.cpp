@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/crypto/hash.h"
+#include "core/roles/lookup.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -71,6 +72,8 @@ Access claimed_access(const WriteSet& step, const GrantUses& uses, const LoggedA
   }
   const LoggedEmergencyRequest& request = signed_entry.emergency();
   access.emergency = request.kind;
+  access.lock = threshold::lock_in(request.scope.nonce);
+  access.is_lookup = is_lookup(request.scope);
   access.records = names(signed_entry.hospital, request.scope.records.items);
   access.htxu = request.htxu;
   access.is_disputed = step.get(disputes, request.htxu).has_value();

@@ -4,6 +4,7 @@
 #include "core/roles/logged_entry.h"
 #include "core/roles/patient/patient_accesses.h"
 #include "core/roles/patient/patient_grants.h"
+#include "core/threshold/scan_kind.h"
 
 namespace caduceus::roles::patient {
 
@@ -55,6 +56,8 @@ struct Access {
   bool is_on_sup = false;
   bool is_disputed = false;
   AccessConcern concern = AccessConcern::none;
+  threshold::LockName lock{};  // that an opening tried
+  bool is_lookup = false;  // an opening that only asked who the patient is
 };
 
 // Lists them from the oldest on.

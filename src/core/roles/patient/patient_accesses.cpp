@@ -1,14 +1,16 @@
 
 #include "core/roles/patient/patient_accesses.h"
 
+#include "core/roles/lookup.h"
 #include "core/roles/patient/patient_access_list.h"
 
 namespace caduceus::roles::patient {
 namespace {
 
-const Identity& patient_of(const AccessRequest& request) {
-  if (const auto* const consented = std::get_if<GrantRequest>(&request)) return consented->patient;
-  return std::get<EmergencyRequest>(request).scope.patient;
+bool may_be_about(const Identity& patient, const AccessRequest& request) {
+  if (const auto* const consented = std::get_if<GrantRequest>(&request)) return consented->patient == patient;
+  const EmergencyScope& scope = std::get<EmergencyRequest>(request).scope;
+  return scope.patient == patient || is_lookup(scope);
 }
 
 void keep_beside(WriteSet& step, const SignedLogEntry& entry) { step.put(other_entries, {entry.hospital, entry_hash(entry.entry)}, entry); }
@@ -74,7 +76,7 @@ void change_dispute(WriteSet& step, const TransactionHash& htxu, const auto& how
 Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital, const SignedLogEntry& entry) {
   TRY_VOID(verify(self.ppub, hospital, entry));
   const auto asked = request_of(entry.entry.request);
-  if (!asked || entry.entry.patient != self.identity() || patient_of(*asked) != self.identity()) return reject(Reject::access_log);
+  if (!asked || entry.entry.patient != self.identity() || !may_be_about(self.identity(), *asked)) return reject(Reject::access_log);
   const Bytes32 hash = entry_hash(entry.entry);
   const std::pair place{entry.hospital, entry.entry.of_patient};
   const auto there = step.get(log_letters, place);

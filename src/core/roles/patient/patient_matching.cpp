@@ -10,7 +10,11 @@ Checked<void> enrol_by_matching(WriteSet& step, const PatientSelf& self, const G
   if (scans.size() > threshold::most_templates) return reject(Reject::too_long);
   VaultKey key(rng.bytes<32>());
   TRY(const auto slot, threshold::make_slot(self.ppub, self.keys.signing, holders_key, key, scans, rng));
-  const EncodedSlot encoded{encode(slot)};
+  begin_matching_vault(step, std::move(key), {encode(slot)}, std::move(first));
+  return {};
+}
+
+void begin_matching_vault(WriteSet& step, VaultKey key, const EncodedSlot& encoded, std::vector<Identity> first) {
   // A hospital removes her older slot only if it gets the new one.
   if (const auto before = vault_of(step)) {
     for (const Identity& holder : before->holders.items) {
@@ -19,7 +23,6 @@ Checked<void> enrol_by_matching(WriteSet& step, const PatientSelf& self, const G
   }
   begin_vault(step, std::move(key), {std::nullopt, hash_of_slot(encoded)}, std::move(first));
   step.put(own_slots, only, encoded);
-  return {};
 }
 
 }  // namespace caduceus::roles::patient

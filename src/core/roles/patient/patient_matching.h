@@ -12,6 +12,8 @@ namespace caduceus::roles::patient {
 // all others. Errors: Reject::template_unusable; too_long for more scans than a slot takes.
 [[nodiscard]] Checked<void> enrol_by_matching(WriteSet& step, const PatientSelf& self, const G1& holders_key,
                                               std::span<const Template> scans, std::vector<Identity> first, Rng& rng);
+// Does begin_vault() with a slot of version 3 or 4.
+void begin_matching_vault(WriteSet& step, VaultKey key, const EncodedSlot& encoded, std::vector<Identity> first);
 
 // SlotUpkeep says when the hospitals were last asked to keep the slot.
 struct SlotUpkeep {

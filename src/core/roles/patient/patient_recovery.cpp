@@ -6,6 +6,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_locks.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -13,9 +14,9 @@ namespace {
 constexpr std::uint64_t hour = 3'600'000;  // ms
 
 // What a sealed backup has, the most important first. Records and access logs come again from the hospitals.
-constexpr std::array backed_up{visits.id,         doctors.id,          vaults.id,      held_exclusions.id, grants.id,
-                               disputes.id,       disputes_by_hash.id, token_slots.id, next_entry.id,      calls.id,
-                               correspondents.id, questions.id,        old_entries.id, indexed_records.id};
+constexpr std::array backed_up{visits.id, doctors.id,        vaults.id,           emergency_setups.id, held_exclusions.id,
+                               grants.id, disputes.id,       disputes_by_hash.id, token_slots.id,      next_entry.id,
+                               calls.id,  correspondents.id, questions.id,        old_entries.id,      indexed_records.id};
 
 // Returns what an entry of a table takes in a backup.
 std::size_t cost_of(ByteView key, ByteView value) { return 9 + key.size() + value.size(); }
@@ -38,7 +39,7 @@ bool Recovery::is_due(const Bytes32& essentials_now, std::size_t wanted, Time no
 Bytes32 essentials_of(const Tables& tables) {
   Bytes hashes;
   const auto add = [&](const Bytes32& one) { hashes.insert(hashes.end(), one.begin(), one.end()); };
-  for (const TableId table : {visits.id, doctors.id, grants.id, held_exclusions.id}) {
+  for (const TableId table : {visits.id, doctors.id, grants.id, held_exclusions.id, emergency_setups.id}) {
     tables.for_each_from(table, {}, [&](ByteView key, ByteView value) {
       add(hash({encode(table), key, value}));
       return true;

@@ -1,0 +1,185 @@
+#include "client/patient/emergency_setup.h"
+
+#include "client/network/custody_reader.h"
+#include "client/patient/emergency_choices.h"
+#include "client/patient/emergency_index.h"
+#include "client/patient/patient_operations.h"
+#include "client/patient/recovery.h"
+#include "client/scan/lock_words.h"
+#include "core/base/shown_text.h"
+#include "core/roles/patient/patient_locks.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+// LockChange is a keyslot in the making. Nothing is stored before finish().
+struct LockChange {
+  Wallet& wallet;
+  G1 holders_key;
+  threshold::Locks locks;
+  roles::WriteSet step;
+
+  static Result<LockChange> begin(Wallet& wallet, ReplaceOption replace) {
+    TRY(const G1 key, key_for_locks(wallet));
+    TRY(auto locks, newest_locks(wallet));
+    if (!locks && !replace.is_given) return wallet.fail(Phrase::locks_not_kept);
+    LockChange change{wallet, key, std::move(locks).value_or(threshold::Locks()), wallet.step()};
+    if (replace.is_given) {
+      pat::cancel_cards(change.step, change.locks);
+      change.locks = {};
+    }
+    return change;
+  }
+
+  Result<void> finish(std::vector<Identity> first = {}) {
+    // MED names the slot's keepers, so they are drawn by chance: they are to say nothing of where the patient is treated.
+    if (const auto before = pat::vault_of(step); first.empty() && before) first = before->holders.items;
+    if (const auto members = wallet.chains().hospitals(); first.empty()) first = {members[wallet.rng().bytes<1>()[0] % members.size()]};
+    if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wallet.rng()))
+      return wallet.fail(Phrase::too_many_locks);
+    TRY_VOID(wallet.commit(step));
+    return tell_choices(wallet);
+  }
+};
+
+// A page goes on with the index in its rounds of sync, and so does not wait.
+struct WaitOption {
+  std::uint64_t seconds = 600;
+
+  void declare(const Command& command) { command.add_option("--patience", seconds, "how many seconds to wait for MED").range(0, 3600); }
+};
+
+// The change is stored, so what fails from here on is tried again by each sync.
+Report activate(Wallet& wallet, WaitOption wait) {
+  Report report;
+  keep_recoverable(wallet, report.troubles);
+  const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(wait.seconds), Until::active);
+  if (!done) report.troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));
+  add_emergency_standing(wallet, report);
+  return report;
+}
+
+struct EmergencyCardInput {
+  bool is_new = false;
+  bool is_offline = false;
+  std::filesystem::path out;
+  ReplaceOption replace;
+  WaitOption wait;
+
+  void declare(const Command& command) {
+    const auto anew = command.add_flag("--new", is_new, "make a new card, which cancels the old one");
+    command.add_flag("--offline", is_offline, "only show the card, if there is one").excludes(anew);
+    command.add_option("--out", out, "write the code to this file instead of showing it").makes_file();
+    replace.declare(command);
+    wait.declare(command);
+  }
+};
+
+Result<Report> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
+  Report report;
+  if (!input.is_offline && (input.is_new || input.replace.is_given || !pat::own_card(wallet.step()))) {
+    TRY(LockChange change, LockChange::begin(wallet, input.replace));
+    if (!input.is_new && std::ranges::count(change.locks.names(), threshold::ScanKind::card, &threshold::LockName::kind) > 0)
+      return wallet.fail(Phrase::card_is_elsewhere);
+    pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
+    TRY_VOID(change.finish());
+    report = activate(wallet, input.wait);
+  } else {
+    add_emergency_standing(wallet, report);
+  }
+  const auto card = pat::own_card(wallet.step());
+  if (!card) return report;
+  const SecretBytes code = roles::card_code(*card);
+  report.add({"made", "", Time(std::uint64_t{card->number} * 1000)});
+  if (input.out.empty()) report.add({"code", wallet.say(Phrase::lock_card), as_text(code.expose())});
+  if (!input.out.empty()) TRY_VOID(write_durably(input.out, code.expose(), IfExists::replace));
+  return report.say(wallet.say(Phrase::card_is_a_key));
+}
+
+struct DeskFingerInput {
+  std::filesystem::path code;
+  ReplaceOption replace;
+  WaitOption wait;
+
+  void declare(const Command& command) {
+    command.add_option("--code", code, "a file with the front desk's code").required().is_secret();
+    replace.declare(command);
+    wait.declare(command);
+  }
+};
+
+Result<Report> enrol_desk_finger(Wallet& wallet, const DeskFingerInput& input) {
+  TRY(const SecretBytes text, read_whole(input.code, roles::longest_code));
+  const auto scan = roles::read_finger_code(text.expose());
+  if (!scan)
+    return scan.error() == Reject::scan_kind ? wallet.fail(Phrase::not_a_finger_code) : wallet.refused(Phrase::not_enrolled, scan.error());
+  TRY_VOID(add_lock(wallet, *scan, input.replace, {}));
+  return activate(wallet, input.wait);
+}
+
+struct RemoveLockInput {
+  std::string lock;
+  WaitOption wait;
+
+  void declare(const Command& command) {
+    command.add_option("--lock,lock", lock, "card, scan, or a finger such as right-index").required();
+    wait.declare(command);
+  }
+};
+
+Result<Report> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
+  TRY(LockChange change, LockChange::begin(wallet, {}));
+  const std::vector<threshold::LockName> names = change.locks.names();
+  const auto found = std::ranges::find(names, trimmed_id(input.lock), lock_key);
+  if (found == names.end()) return wallet.fail(Phrase::no_such_lock, {one_line(input.lock), ShownValue(lock_keys(names)).text()});
+  if (found->kind == threshold::ScanKind::card) pat::cancel_cards(change.step, change.locks);
+  change.locks.remove(*found);
+  TRY_VOID(change.finish());
+  return activate(wallet, input.wait);
+}
+
+}  // namespace
+
+Result<G1> key_for_locks(Wallet& wallet) {
+  TRY(const auto custody, read_custody(wallet.chains().sup()));
+  TRY(const bool has_locks, has_level(wallet.chains().sup(), sup::locks_level));
+  if (!custody || !has_locks) return wallet.fail(Phrase::needs_locks_level);
+  return custody->vault().public_key();
+}
+
+Result<void> add_lock(Wallet& wallet, const threshold::Scan& scan, ReplaceOption replace, std::vector<Identity> first) {
+  const pat::PatientSelf& self = wallet.self();
+  TRY(LockChange change, LockChange::begin(wallet, replace));
+  if (scan.lock.kind == threshold::ScanKind::file) {
+    auto templates = threshold::make_slot(self.ppub, self.keys.signing, change.holders_key, VaultKey(), scan.templates, wallet.rng());
+    if (!templates) return wallet.refused(Phrase::not_enrolled, templates.error());
+    change.locks.of_files = *std::move(templates);
+  } else if (!change.locks.put(threshold::make_lock(self.identity(), change.holders_key, scan, wallet.rng()))) {
+    return wallet.fail(Phrase::too_many_locks);
+  }
+  return change.finish(std::move(first));
+}
+
+void add_emergency_standing(Wallet& wallet, Report& report) {
+  const auto vault = pat::vault_of(wallet.step());
+  const std::vector<threshold::LockName> locks = pat::own_locks(wallet.step());
+  const bool is_pending = vault && !vault->is_on_med;
+  report.add({"locks", "", lock_keys(locks)})
+      .add({"", wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks)})
+      .add({"locks_pending", "", is_pending});
+  if (is_pending) report.say(wallet.say(Phrase::slot_is_pending));
+  add_choices(wallet, report);
+}
+
+void add_emergency_setup(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation("emergency card", "make or show the card whose code opens your records in an emergency",
+                            "patient emergency card --dir pat-a", emergency_card));
+  table.push_back(operation("emergency finger", "enrol a finger that the front desk has scanned",
+                            "patient emergency finger --dir pat-a --code finger.txt", enrol_desk_finger));
+  table.push_back(operation("emergency remove", "stop your card or a finger from opening your records",
+                            "patient emergency remove --dir pat-a left-thumb", remove_lock));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,28 @@
+// Changes what opens a patient's records in an emergency: the card and the fingers (docs/protocol.md §13). Each change
+// makes a new keyslot, into which the other locks are carried.
+#pragma once
+
+#include "client/patient/wallet.h"
+#include "core/threshold/scan_kind.h"
+
+namespace caduceus {
+
+// Returns the holders' key X. Failure: the network does not have keyslots of version 4 yet.
+[[nodiscard]] Result<G1> key_for_locks(Wallet& wallet);
+
+// Declares --replace.
+struct ReplaceOption {
+  bool is_given = false;
+
+  void declare(const Command& command) {
+    command.add_flag("--replace", is_given, "drop all cards, fingers and scans that you set up before");
+  }
+};
+
+// Stores a new keyslot with a lock for this scan. `first` are hospitals that get it before the others, if any.
+[[nodiscard]] Result<void> add_lock(Wallet& wallet, const threshold::Scan& scan, ReplaceOption replace, std::vector<Identity> first);
+
+// Adds the locks, whether they are active yet, and the choices. It asks nobody.
+void add_emergency_standing(Wallet& wallet, Report& report);
+
+}  // namespace caduceus

@@ -1,0 +1,49 @@
+#include "client/scan/lock_words.h"
+
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+using threshold::LockName;
+using threshold::ScanKind;
+
+std::string lock_in_words(Language language, const LockName& lock) {
+  if (lock.kind != ScanKind::finger) return say(language, lock.kind == ScanKind::card ? Phrase::lock_card : Phrase::lock_file);
+  std::string names = say(language, Phrase::finger_names);
+  for (std::uint32_t i = 0; i < lock.number; ++i) names.erase(0, names.find('|') + 1);
+  return names.substr(0, names.find('|'));
+}
+
+}  // namespace
+
+std::string lock_key(const LockName& lock) {
+  constexpr std::array of_hand{"thumb", "index", "middle", "ring", "little"};
+  if (lock.kind != ScanKind::finger) return lock.kind == ScanKind::card ? "card" : "scan";
+  if (lock.number == 0) return "finger";
+  return std::string(lock.number <= of_hand.size() ? "right-" : "left-") + of_hand.at((lock.number - 1) % of_hand.size());
+}
+
+std::vector<std::string> lock_keys(std::span<const LockName> locks) {
+  std::vector<std::string> all(locks.size());
+  std::ranges::transform(locks, all.begin(), lock_key);
+  return all;
+}
+
+std::string locks_in_words(Language language, std::span<const LockName> locks) {
+  const std::string comma = language == Language::chinese ? "、" : ", ";
+  std::string all;
+  for (const LockName& lock : locks) all += (all.empty() ? "" : comma) + lock_in_words(language, lock);
+  return all.empty() ? say(language, Phrase::lock_none) : all;
+}
+
+Result<LockName> finger_named(const Session& session, const std::string& text) {
+  std::string known;
+  for (LockName lock{ScanKind::finger, 0}; lock.number <= threshold::last_finger; ++lock.number) {
+    if (text.empty() || trimmed_id(text) == lock_key(lock)) return lock;
+    if (lock.number > 0) known += (known.empty() ? "" : ", ") + lock_key(lock);
+  }
+  return session.fail(Phrase::no_such_finger, {one_line(text), known});
+}
+
+}  // namespace caduceus

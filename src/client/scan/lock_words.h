@@ -1,0 +1,15 @@
+// Names the locks of a keyslot for programs ("card", "right-index") and for people.
+#pragma once
+
+#include "client/operation/operation.h"
+#include "core/threshold/scan_kind.h"
+
+namespace caduceus {
+
+[[nodiscard]] std::string lock_key(const threshold::LockName& lock);
+[[nodiscard]] std::vector<std::string> lock_keys(std::span<const threshold::LockName> locks);
+[[nodiscard]] std::string locks_in_words(Language language, std::span<const threshold::LockName> locks);
+// Returns the lock of the finger that lock_key() names so. An empty text stands for a finger that is not named.
+[[nodiscard]] Result<threshold::LockName> finger_named(const Session& session, const std::string& text);
+
+}  // namespace caduceus

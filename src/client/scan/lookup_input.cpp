@@ -1,0 +1,31 @@
+#include "client/scan/lookup_input.h"
+
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+
+void LookupInput::declare(const Command& command) {
+  command.add_option("--id-number", number, "the number of an identity card, passport or insurance card");
+  command.add_option("--name", name, "the full name, as an identity document has it");
+  command.add_option("--born", born, "the birth date that goes with the name: 1948-01-31");
+}
+
+Result<LookupInput::Handles> LookupInput::read(const Session& session, const NetworkId& net) const {
+  if (name.empty() != born.empty() || (name.empty() && number.empty())) return session.fail(Phrase::lookup_by_what);
+  Handles handles;
+  if (!name.empty()) {
+    const auto date = roles::birth_date_in(born);
+    if (!date) return session.fail(Phrase::bad_birth_date, {one_line(born)});
+    const auto handle = roles::handle_of_name(net, name, *date);
+    if (!handle) return session.fail(Phrase::bad_lookup_name);
+    handles.by_name = *handle;
+  }
+  if (!number.empty()) {
+    const auto handle = roles::handle_of_number(net, number);
+    if (!handle) return session.fail(Phrase::bad_id_number);
+    handles.by_number = *handle;
+  }
+  return handles;
+}
+
+}  // namespace caduceus

@@ -1,0 +1,24 @@
+// Defines `finger touch` for doctors and the front desk: it judges one touch, from a picture or from the USB reader of
+// this computer (docs/readers.md).
+#pragma once
+
+#include "client/operation/operation.h"
+
+namespace caduceus {
+
+struct TouchInput {
+  std::filesystem::path picture;
+
+  void declare(const Command& command);
+};
+
+// Reports a good touch as a PNG, and keeps nothing. Failure: the touch is poor; no reader gives one.
+[[nodiscard]] Result<Report> take_touch(const Session& session, const TouchInput& input);
+
+template <class S>
+[[nodiscard]] Operation<S> touch_operation(std::string example) {
+  return operation<S, TouchInput>("finger touch", "check one touch of a finger, from a picture or from this computer's reader",
+                                  std::move(example), take_touch);
+}
+
+}  // namespace caduceus

@@ -1,0 +1,82 @@
+#include "core/roles/hospital/hospital_lookup.h"
+
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_patients.h"
+
+namespace caduceus::roles {
+namespace {
+
+// Those who chose a handle first stand first, so that nobody who claims another's name later can push them out.
+struct Findable {
+  Identity sought;
+  Time since;
+  Identity patient;
+
+  static auto fields(auto& self, auto visit) { return visit(self.sought, self.since, self.patient); }
+};
+
+constexpr Table<Identity, EmergencyChoices> emergency_choices{143};
+constexpr Table<Findable, Byte> findable{144};
+constexpr Table<std::pair<Identity, Handle>, Time> findable_since{145};
+constexpr Table<std::pair<std::uint64_t, Identity>, std::uint32_t> lookup_counts{146};  // by day, and doctor or hospital
+constexpr Table<TransactionHash, Candidates> answered_lookups{147};
+
+bool has_handle(const EmergencyChoices& choices, const Handle& handle) { return choices.by_number == handle || choices.by_name == handle; }
+
+Checked<void> count_lookup(WriteSet& step, const Identity& by, std::uint32_t most, Time now) {
+  const std::pair key(now.value() / day_length, by);
+  const std::uint32_t count = step.get(lookup_counts, key).value_or(0);
+  if (count >= most) return reject(Reject::lookup_limit);
+  step.put(lookup_counts, key, count + 1);
+  return {};
+}
+
+Candidates candidates_for(const WriteSet& step, const Identity& sought) {
+  Candidates found;
+  step.for_each_under(findable, encode(sought), [&](const Findable& one, Byte /*nothing*/) {
+    found.are_all = found.patients.items.size() < Candidates::most;
+    if (found.are_all) found.patients.items.push_back(one.patient);
+    return found.are_all;
+  });
+  return found;
+}
+
+}  // namespace
+
+EmergencyChoices choices_of(const WriteSet& step, const Identity& patient) {
+  return step.get(emergency_choices, patient).value_or(EmergencyChoices());
+}
+
+void take_choices(WriteSet& step, const Identity& patient, const EmergencyChoices& told, Time now) {
+  const EmergencyChoices before = choices_of(step, patient), after = merged(before, told);
+  if (after == before) return;
+  for (const auto& handle : {before.by_number, before.by_name, after.by_number, after.by_name}) {
+    if (!handle) continue;
+    const auto since = step.get(findable_since, {patient, *handle});
+    if (since && !has_handle(after, *handle)) {
+      step.erase(findable, {sought_by(*handle), *since, patient});
+      step.erase(findable_since, {patient, *handle});
+    } else if (!since && has_handle(after, *handle)) {
+      step.put(findable, {sought_by(*handle), now, patient}, Byte{0});
+      step.put(findable_since, {patient, *handle}, now);
+    }
+  }
+  step.put(emergency_choices, patient, after);
+}
+
+Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request, Time now) {
+  if (request.kind != EmergencyKind::open || !is_lookup(request.scope)) return reject(Reject::emergency_kind);
+  if (auto before = step.get(answered_lookups, request.htxu)) return AnsweredLookup{*std::move(before), {}};
+  TRY_VOID(count_lookup(step, request.licence.licence.doctor, most_lookups_of_doctor, now));
+  TRY_VOID(count_lookup(step, request.licence.licence.hospital, most_lookups_of_backer, now));
+  AnsweredLookup answer{candidates_for(step, request.scope.patient), {}};
+  for (const Identity& patient : answer.candidates.patients.items) {
+    answer.entries.push_back(AccessLog(step).add(patient, request, now));
+    notify(step, {patient, NewAccess{answer.entries.back().number}});
+  }
+  if (answer.entries.empty()) AccessLog(step).add(request.scope.patient, request, now);
+  step.put(answered_lookups, request.htxu, answer.candidates);
+  return answer;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,44 @@
+// Keeps what a patient has set up for emergencies: the locks of the keyslot, the card, and the choices that every hospital is
+// told (docs/protocol.md §13). The wallet keeps no template of a finger.
+#pragma once
+
+#include "core/roles/patient/patient_matching.h"
+#include "core/roles/scan_codes.h"
+
+namespace caduceus::roles::patient {
+
+struct EmergencySetup {
+  Bytes32 slot{};  // H(slot) of the newest slot of version 4
+  List<threshold::LockName, 8> locks;  // of that slot
+  std::optional<EmergencyCard> card;  // the newest that this wallet made
+  EmergencyChoices choices;
+
+  static auto fields(auto& self, auto visit) { return visit(self.slot, self.locks, self.card, self.choices); }
+};
+inline constexpr Table<Byte, EmergencySetup> emergency_setups{148};  // one, under 0; backups have it
+
+[[nodiscard]] EmergencySetup setup_of(const WriteSet& step);
+// Lists what opens the wallet's keyslot, of whatever version.
+[[nodiscard]] std::vector<threshold::LockName> own_locks(const WriteSet& step);
+// Returns the card of own_locks(), if this wallet has its secret.
+[[nodiscard]] std::optional<EmergencyCard> own_card(const WriteSet& step);
+
+// Draws a card, puts its lock among these, and cancels all earlier cards. enrol_locks() has to follow in the same step.
+void draw_card(WriteSet& step, const Identity& patient, const G1& holders_key, threshold::Locks& locks, Time now, Rng& rng);
+// Takes the card's lock out, and cancels all cards.
+void cancel_cards(WriteSet& step, threshold::Locks& locks);
+// Does what enrol_by_matching() does, with a slot of version 4. Errors: Reject::too_long.
+[[nodiscard]] Checked<void> enrol_locks(WriteSet& step, const PatientSelf& self, const G1& holders_key, threshold::Locks locks,
+                                        std::vector<Identity> first, Rng& rng);
+
+// Chooses by what the patient may be found. Without either, nobody finds them.
+void choose_handles(WriteSet& step, const std::optional<Handle>& by_number, const std::optional<Handle>& by_name, Time now);
+
+// Says whether a member is to be told the choices: when they are new, soon after it did not answer, and once a week.
+[[nodiscard]] bool are_choices_due(const WriteSet& step, const Identity& hospital, Time now);
+// Notes that a member was asked, and whether it has the choices now.
+void choices_were_sent(WriteSet& step, const Identity& hospital, bool were_taken, Time now);
+// Says whether a member has not confirmed the choices.
+[[nodiscard]] bool lacks_choices(const WriteSet& step, const Identity& hospital);
+
+}  // namespace caduceus::roles::patient

@@ -1,0 +1,115 @@
+// Fingers, emergency cards and the lookup, by commands between real processes.
+//   node locks_test.mjs BUILD [ENROLLED SCANNED STRANGERS]    three folders of touches, in the place of invented ones
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+
+const net = new Devnet(forTest('locks'));
+const patient = (...args) => net.of('pat-a', 'patient', ...args);
+const emergency = (doctor, ...args) => net.of(doctor, 'doctor', 'emergency', ...args, '--reason', '1', '--lang', 'en', ...net.withPin);
+const byScan = (...scan) => ['open', '--patient', net.path('pat-a', 'card'), '--scan', ...scan];
+const byCard = (name) => ['open', '--card', net.path(name)];
+const opens = async (doctor, how) => assert.equal((await emergency(doctor, ...how)).entries.length, 1);
+const seen = async () => (await patient('accesses')).accesses.map((one) => `${one.opened_by ?? one.kind}${one.concern}`);
+
+function file(name, content) {
+  writeFileSync(net.path(name), content, { mode: 0o600 });
+  return net.path(name);
+}
+
+function isActive(wallet = 'pat-a') {
+  return until('the keyslot is active', async () => {
+    const synced = await net.of(wallet, 'patient', 'sync');
+    return !synced.locks_pending && synced.not_in_index === 0;
+  });
+}
+
+async function scanFileStays({ scanned }) {
+  await run(net.lab, ['scan', '--new', '--out', net.path('scan')]);
+  assert.equal((await patient('biometrics', 'enrol', '--scan', net.path('scan'), '--holder', 'h1')).version, 3);
+  await isActive();
+  await assert.rejects(emergency('dr-lee', ...byScan(scanned)), /scan_kind.*scan file/);
+  assert.deepEqual((await patient('emergency', 'card', '--out', net.path('first'))).locks, ['scan', 'card']);
+  await opens('dr-lee', byScan(net.path('scan')));
+  await opens('dr-lee', byCard('first'));
+  assert.deepEqual((await patient('emergency', 'remove', 'scan')).locks, ['card']);
+}
+
+async function fingerOpens({ enrolled, scanned, strangers }) {
+  const { code } = await net.of('h2', 'hospital', 'finger', 'code', '--scan', enrolled, '--finger', 'left-thumb');
+  assert.deepEqual((await patient('emergency', 'finger', '--code', file('finger.txt', code))).locks, ['left-thumb', 'card']);
+  await opens('dr-chen', byScan(scanned));
+  await assert.rejects(emergency('dr-chen', ...byScan(strangers)), /biometrics_differ/);
+  assert.deepEqual(await seen(), ['scan', 'card', 'left-thumb', 'left-thumb']);
+}
+
+async function mistakesCostNothing({ scanned }) {
+  const before = await seen();
+  const blank = file('blank.pgm', Buffer.concat([Buffer.from('P5 300 400 255\n'), Buffer.alloc(120_000, 250)]));
+  file('mistyped', readFileSync(net.path('first'), 'utf8').slice(0, -2));
+  for (const [how, why] of [
+    [byScan(blank), /touch 1 .*press a little harder/],
+    [byScan(file('huge.pgm', 'P5 60000 60000 255\n')), /too large/],
+    [byScan(net.path('scan')), /scan_kind.*left thumb/],
+    [byScan(scanned, '--finger', 'right-index'), /scan_kind.*left thumb/],
+    [byScan(net.path('first')), /give it as the card/],
+    [byCard('mistyped'), /code_mistyped/],
+    [byCard('pat-a/card'), /not the code of an emergency card/],
+    [['open', '--known', 'Rosa Lindqvist', '--scan', scanned], /may still have records/],
+  ]) {
+    await assert.rejects(emergency('dr-chen', ...how), why);
+  }
+  await assert.rejects(patient('biometrics', 'enrol', '--scan', scanned, '--lang', 'en'), /takes 4 touches/);
+  assert.deepEqual(await seen(), before);
+}
+
+async function lookupFinds({ scanned }) {
+  const found = async (...by) => (await emergency('dr-garcia', 'find', ...by)).candidates;
+  const byName = ['--name', 'LINDQVIST, Rósa', '--born', '1948/1/31'];
+  assert.deepEqual(await found(...byName), []);
+  await patient('emergency', 'lookup', '--name', 'Rosa Lindqvist', '--born', '1948-01-31', '--id-number', '480131-1234');
+  const expected = [{ patient: (await patient('status', '--offline')).identity, locks: ['left-thumb', 'card'] }];
+  assert.deepEqual(await found(...byName), expected);
+  await net.daemon('h1').stop();
+  assert.deepEqual(await found('--id-number', '4801311234'), expected);
+  await net.start('h1');
+  await opens('dr-garcia', ['open', '--known', expected[0].patient, '--scan', scanned]);
+  assert.deepEqual((await seen()).slice(-3), ['looked_up', 'looked_up', 'left-thumb']);
+  await patient('emergency', 'lookup', '--off');
+  assert.deepEqual(await found(...byName), []);
+  for (const name of hospitals) assert.ok((await net.of(name, 'hospital', 'audit')).ok);
+}
+
+// The phone with the card on its lock screen is lost.
+async function newCardCancels({ scanned }) {
+  const code = file('recovery', (await patient('recovery')).code);
+  await net.of('new-phone', 'patient', 'recover', '--code-file', code, '--at', net.network.hospitals.h2.records);
+  const card = (...args) => net.of('new-phone', 'patient', 'emergency', 'card', ...args);
+  assert.equal((await card()).code, readFileSync(net.path('first'), 'utf8'));
+  assert.ok((await card('--new', '--patience', '0', '--out', net.path('second'))).locks_pending);
+  await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
+  await assert.rejects(emergency('dr-okafor', ...byCard('second')), /card_pending/);
+  await isActive('new-phone');
+  await assert.rejects(emergency('dr-okafor', ...byCard('first')), /card_cancelled/);
+  await opens('dr-okafor', byCard('second'));
+  await opens('dr-okafor', byScan(scanned));
+}
+
+async function main() {
+  await net.up();
+  const invented = async (finger, touches) => dirname((await net.touches(finger, touches))[0]);
+  const [enrolled = await invented(3, '1-4'), scanned = await invented(3, '5-6'), strangers = await invented(4, '5-6')] =
+    process.argv.slice(3);
+  await patient('visit', '--hospital', 'h1');
+  await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), file('note.txt', 'allergic to penicillin'));
+  for (const step of [scanFileStays, fingerOpens, mistakesCostNothing, lookupFinds, newCardCancels]) {
+    await step({ enrolled, scanned, strangers });
+    console.log(`ok ${step.name}`);
+  }
+  await net.down();
+}
+
+await runAndReset(net, main);
