@@ -42,6 +42,6 @@ export async function openBrowser({ film, profile, ...screen } = {}) {
   const found = folders.flatMap((folder) => names.map((name) => path.join(folder, name))).find(canRun);
   if (!found) throw new Error("there is no browser on PATH: apt-get install chromium");
   const camera = film ? ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`] : [];
-  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, args, ...screen });
+  if (profile) return chromium.launchPersistentContext(profile, { executablePath: found, args: [...args, ...camera], ...screen });
   return chromium.launch({ executablePath: found, args: [...args, ...camera] });
 }

@@ -5,6 +5,7 @@ import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
 import { InviteDoctor, InvitePatient, Readmit, WhoLostAll } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
+import { TakeFinger } from "./finger.tsx";
 import { Log } from "./log.tsx";
 import { Members } from "./members.tsx";
 import { useReport } from "./operations.ts";
@@ -17,6 +18,7 @@ const ofToday = ([what]: readonly string[]) => (what === "members" ? <Members />
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
   if (what === "invite") return <InvitePatient />;
+  if (what === "finger") return <TakeFinger />;
   if (what !== "readmit") return <PatientPage patient={what} />;
   return patient ? <Readmit patient={patient} /> : <WhoLostAll />;
 }

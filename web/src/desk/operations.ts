@@ -1,6 +1,7 @@
 // What the pages ask a hospital's desk for, and what it reports (docs/commands.md).
 import { client } from "../api.ts";
 import { reports } from "../live.ts";
+import type { TouchOperation } from "../parts/touches.tsx";
 
 export type Status = {
   identity: string;
@@ -107,6 +108,8 @@ export type DeskOperations = {
   admit: { input: { application?: string; hospital?: string; fingerprint?: string; withdraw?: boolean }; report: object };
   expel: { input: { hospital: string; withdraw?: boolean }; report: object };
   rotate: { input: { on?: string; cancel?: boolean }; report: object };
+  "finger-touch": TouchOperation;
+  "finger-code": { input: { scan: string[]; finger: string }; report: { code: string } };
   "take-over": { input: { hospital: string }; report: object };
 };
 

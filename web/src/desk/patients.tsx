@@ -19,9 +19,14 @@ export function Patients() {
     <Page
       title={say("patients")}
       actions={
-        <a class="button main" href={addressOf("patients", "invite")}>
-          {say("invite_patient")}
-        </a>
+        <>
+          <a class="button main" href={addressOf("patients", "invite")}>
+            {say("invite_patient")}
+          </a>
+          <a class="button" href={addressOf("patients", "finger")}>
+            {say("take_finger")}
+          </a>
+        </>
       }
     >
       <Troubles of={rest} />

@@ -1,98 +1,138 @@
 // Opens the emergency index of a patient who cannot say yes. All on one page, since every second counts.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import { formatList, formatTime } from "../format.ts";
-import { Card, Choice, FileField, Form, Notice, Page, TextField } from "../parts/index.ts";
-import { ScanButton } from "../parts/scan_button.tsx";
+import { Card, Choice, Form, Notice, Page, TextField } from "../parts/index.ts";
+import { type Lookup, LookupFields } from "../parts/lookup_fields.tsx";
+import { TouchesField } from "../parts/touches.tsx";
 import { addressOf, go } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
-import { hasCard, takeCard, takeCode, whoIs } from "./card.tsx";
+import { isFinger, type Lock, lockName, lockOptions } from "../words/locks.ts";
+import { say as sayTouches } from "../words/touches.ts";
 import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
-import { cardInText } from "./identity.ts";
+import { type Identified, identifiedBy, IdentifiedPatient, WhoIsIt } from "./emergency_patient.tsx";
 import { patientName } from "./names.tsx";
-import { call, useReport, type Who } from "./operations.ts";
-import { usePatient } from "./patient.tsx";
+import { call, type Justified, useReport } from "./operations.ts";
 
 const reasons = ["unconscious", "injury", "heart", "stroke", "breathing", "allergy", "poisoning", "confused", "other"] as const;
 type Reason = (typeof reasons)[number];
 
-// `patient`: whose page he comes from.
-export function EmergencyOpen({ patient }: { patient?: string }) {
-  const [owner, setOwner] = useState(patient);
-  const [text, setText] = useState("");
-  const [scans, setScans] = useState<File[]>([]);
+// Returns the fields for reason and PIN, and what reads them. That throws if they, or anything in `lacks`, are missing.
+function useJustification() {
   const [reason, setReason] = useState<Reason | "">("");
   const [pin, setPin] = useState("");
   const hasPin = useReport("status", { offline: true }).report?.has_pin ?? false;
+  const read = (...lacks: (string | false)[]): Justified => {
+    const missing = [...lacks, !reason && say("a_reason"), hasPin && !pin && say("a_pin")].filter((one) => one !== false);
+    if (missing.length > 0) throw new Error(say("still_missing", { what: formatList(missing) }));
+    return { reason, pin: pin || undefined };
+  };
+  const fields = (
+    <>
+      <Choice label={say("reason")} value={reason} options={reasons.map((one) => ({ value: one, label: say(one) }))} onValue={setReason} />
+      {hasPin && <TextField label={say("pin")} type="password" value={pin} onValue={setPin} />}
+    </>
+  );
+  return { read, fields };
+}
+type Justification = ReturnType<typeof useJustification>;
 
-  const open = async () => {
-    const lacks = [
-      !owner && !text.trim() && say("who_she_is"),
-      scans.length === 0 && say("a_scan"),
-      !reason && say("a_reason"),
-      hasPin && !pin && say("a_pin"),
-    ];
-    const missing = lacks.filter((one) => one !== false);
-    if (missing.length > 0 || !reason) throw new Error(say("still_missing", { what: formatList(missing) }));
-    const named = owner ?? (cardInText(text) && takeCode(text)); // what a code says may have been pasted
-    const her: Who = named ? await whoIs(named) : { known: text.trim() };
-    const scan = await Promise.all(scans.map((file) => upload(file)));
-    const { report, troubles } = await call("emergency-open", { ...her, scan, reason, pin: pin || undefined });
-    openingTroubles.set(report.case, troubles);
-    readMostUrgent(report.case, pin);
-    go("emergency", report.case);
+// `patient`: whose page the doctor comes from.
+export function EmergencyOpen({ patient }: { patient?: string }) {
+  const [who, setWho] = useState<Identified | undefined>(patient ? { patient } : undefined);
+  const [isSearching, setSearching] = useState(false);
+  const why = useJustification();
+  const endSearch = (found?: Identified) => {
+    setWho(found);
+    setSearching(false);
   };
   return (
     <Page title={say("emergency")} lead={say("emergency_why")}>
       <OpenCases />
       <div class="urgent">
-        <Form send={say("open_now")} kind="danger" onSend={open}>
-          {owner ? <Her patient={owner} other={() => setOwner(undefined)} /> : <WhoIsIt text={text} onText={setText} onOwner={setOwner} />}
-          <FileField label={say("scan")} hint={say("scan_hint")} multiple onFiles={setScans} />
-          <Choice
-            label={say("reason")}
-            value={reason}
-            options={reasons.map((one) => ({ value: one, label: say(one) }))}
-            onValue={setReason}
-          />
-          {hasPin && <TextField label={say("pin")} type="password" value={pin} onValue={setPin} />}
-        </Form>
+        {isSearching ? <SearchForm why={why} onEnd={endSearch} /> : <OpenForm who={who} why={why} onWho={setWho} onSearch={() => setSearching(true)} />}
       </div>
     </Page>
   );
 }
 
-function Her({ patient, other }: { patient: string; other: () => void }) {
-  const { name } = usePatient(patient);
+function SearchForm({ why, onEnd }: { why: Justification; onEnd: (found?: Identified) => void }) {
+  const [lookup, setLookup] = useState<Lookup>({});
+  const search = async () => {
+    const { report, troubles } = await call("emergency-find", { ...lookup, ...why.read() });
+    const candidates = report.candidates.map((one) => one.patient);
+    if (!candidates[0]) throw new Error([say("found_nobody"), ...troubles].join("\n"));
+    onEnd({ patient: candidates[0], search: { candidates, troubles } });
+  };
+  const back = (
+    <button type="button" class="plain" onClick={() => onEnd()}>
+      {say("use_card")}
+    </button>
+  );
   return (
-    <div class="her">
-      <strong dir="auto">{name}</strong>
-      {hasCard(patient) && <span class="quiet">{say("by_her_card")}</span>}
-      <button type="button" class="plain" onClick={other}>
-        {say("somebody_else")}
-      </button>
-    </div>
+    <Form send={say("search_now")} kind="danger" beside={back} onSend={search}>
+      <p>{say("search_why")}</p>
+      <LookupFields value={lookup} onValue={setLookup} />
+      {why.fields}
+    </Form>
   );
 }
 
-function WhoIsIt({ text, onText, onOwner }: { text: string; onText: (text: string) => void; onOwner: (patient: string) => void }) {
-  const [error, setError] = useState("");
-  const take = ([card]: File[]) => {
-    setError("");
-    if (card) takeCard(card).then(onOwner, (reason: Error) => setError(reason.message));
+interface OpenInput {
+  who: Identified | undefined;
+  why: Justification;
+  onWho: (who?: Identified) => void;
+  onSearch: () => void;
+}
+
+function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
+  const [text, setText] = useState("");
+  const [touches, setTouches] = useState<File[]>([]);
+  const [finger, setFinger] = useState<Lock>();
+  const open = async () => {
+    const named = who ?? identifiedBy(text);
+    const justified = why.read(!named && !text.trim() && say("who_she_is"), !named?.code && touches.length === 0 && say("a_scan"));
+    const key = named?.code
+      ? { card: await upload(new File([named.code], "card")) }
+      : { known: named?.patient ?? text.trim(), finger, scan: await Promise.all(touches.map((touch) => upload(touch))) };
+    const { report, troubles } = await call("emergency-open", { ...key, ...justified }).catch(async (reason: Error) => {
+      // A typed name may be of a patient with several fingers, of which the form has to offer the choice.
+      if (!who && "known" in key) await call("emergency-locks", { known: key.known ?? "" }).then(({ report }) => onWho({ patient: report.patient }), () => {});
+      throw reason;
+    });
+    openingTroubles.set(report.case, troubles);
+    readMostUrgent(report.case, justified.pin ?? "");
+    go("emergency", report.case);
   };
   return (
-    <>
-      <div class="actions">
-        <ScanButton onCode={(code) => onOwner(takeCode(code))}>{say("scan_card")}</ScanButton>
-      </div>
-      <div class="either">
-        <FileField label={say("her_card")} hint={say("her_card_hint")} onFiles={take} />
-        <TextField label={say("or_name")} hint={say("or_name_hint")} value={text} onValue={onText} />
-      </div>
-      {error && <Notice tone="bad">{error}</Notice>}
-    </>
+    <Form send={say("open_now")} kind="danger" onSend={open}>
+      {who ? <IdentifiedPatient who={who} onWho={onWho} /> : <WhoIsIt text={text} onText={setText} onWho={onWho} onSearch={onSearch} />}
+      {who && !who.code && <EnrolledFingers key={who.patient} patient={who.patient} finger={finger} onFinger={setFinger} />}
+      {(who ? !who.code : text.trim() && !/^\s*sos:/i.test(text)) && (
+        <TouchesField touches={touches} wanted={2} onTouches={setTouches} judge={(input) => call("finger-touch", input)} />
+      )}
+      {why.fields}
+    </Form>
   );
+}
+
+// Says which finger to scan, and lets the doctor choose among several.
+function EnrolledFingers({ patient, finger, onFinger }: { patient: string; finger?: Lock; onFinger: (finger?: Lock) => void }) {
+  const [locks, setLocks] = useState<Lock[]>();
+  const [error, setError] = useState("");
+  useEffect(() => {
+    call("emergency-locks", { known: patient }).then(
+      ({ report }) => setLocks(report.locks ?? []),
+      (reason: Error) => setError(reason.message),
+    );
+    return () => onFinger(undefined);
+  }, [patient, onFinger]);
+  if (!locks) return error ? <Notice tone="warning">{error}</Notice> : null;
+  const fingers = locks.filter(isFinger);
+  if (fingers.length > 1)
+    return <Choice<Lock | ""> label={sayTouches("which_finger")} value={finger ?? ""} options={lockOptions(fingers)} onValue={(one) => onFinger(one || undefined)} />;
+  if (fingers[0]) return <Notice>{say("scan_this_finger", { finger: lockName(fingers[0]) })}</Notice>;
+  return <Notice tone="warning">{say(locks.includes("scan") ? "only_scan_file" : locks.includes("card") ? "only_card" : "no_lock")}</Notice>;
 }
 
 // Emergencies that are open: he gets back to each with one press.

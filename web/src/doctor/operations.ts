@@ -1,7 +1,10 @@
 // What the pages ask a doctor's agent for, and what it reports (docs/commands.md).
 import { client } from "../api.ts";
 import { reports } from "../live.ts";
+import type { Lookup } from "../parts/lookup_fields.tsx";
+import type { TouchOperation } from "../parts/touches.tsx";
 import type { Chart, RecordStatus, Shown } from "../records/chart.ts";
+import type { Lock } from "../words/locks.ts";
 
 // A patient: by the card that was just handed over, or as one whose card the agent was shown before.
 export type Who = { patient: string } | { known: string };
@@ -143,6 +146,16 @@ type Files = { files: string[]; title?: string; date?: string; keyword?: string[
 type Recipient = Who & { "patient-name"?: string; yes?: boolean };
 type Written = { patient: string; name: string; records: WrittenRecord[] };
 
+export interface Justified {
+  reason: string;
+  pin?: string;
+}
+
+export interface Candidate {
+  patient: string;
+  locks: Lock[] | null; // null: no hospital said
+}
+
 export type DoctorOperations = {
   status: { input: Offline; report: Status };
   sync: { input: object; report: { letters: number; grants: number } };
@@ -164,7 +177,10 @@ export type DoctorOperations = {
   "token-list": { input: Offline; report: { tokens: Token[] } };
   "token-make": { input: Offline & { name: string; may: Right[]; known?: string[] }; report: { token: string; name: string } };
   "token-revoke": { input: Offline & { token: string }; report: { revoked: string } };
-  "emergency-open": { input: Who & { scan: string[]; reason: string; pin?: string }; report: { case: string } };
+  "emergency-open": { input: ({ card: string } | (Who & { scan: string[]; finger?: string })) & Justified; report: { case: string } };
+  "emergency-find": { input: Lookup & Justified; report: { candidates: Candidate[] } };
+  "emergency-locks": { input: Who; report: Candidate };
+  "finger-touch": TouchOperation;
   "emergency-cases": { input: Offline; report: { cases: Case[] } };
   "emergency-refresh": { input: { case: string }; report: Pick<Case, "entries" | "hospitals"> };
   "emergency-read": {

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { formatClock, formatTime } from "../format.ts";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
+import { lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { type Access, call, type Concern, datedTitle, type Dispute, type DoctorsRequest, isSafe, useReport } from "./operations.ts";
 
@@ -148,7 +149,8 @@ function sentenceOf(access: Access) {
   const who = { doctor: access.doctor, hospital: access.doctor_of };
   const n = access.records.length;
   if (access.kind === "consented") return tell("read_consented", { ...who, n });
-  if (access.kind === "opened") return tell("opened", who);
+  if (access.kind === "looked_up") return tell("looked_up", who);
+  if (access.kind === "opened") return tell("opened", { ...who, lock: lockName(access.opened_by ?? "scan") });
   return tell(access.in_log ? "read_emergency" : "asked_emergency", { ...who, n });
 }
 

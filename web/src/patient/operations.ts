@@ -3,7 +3,9 @@
 import { client } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
+import type { Lookup } from "../parts/lookup_fields.tsx";
 import type { Chart, RecordStatus, Shown } from "../records/chart.ts";
+import type { Lock } from "../words/locks.ts";
 
 export interface Status {
   identity: string;
@@ -11,6 +13,12 @@ export interface Status {
   doctors: string[]; // to whom she can give records unasked
   questions: number;
   has_biometrics: boolean;
+  slot: string; // changes when new locks become active
+  locks: Lock[];
+  locks_pending: boolean;
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[]; // hospitals
   guarded_together: boolean; // her scan has a lock that takes several hospitals
   enrol_again: boolean; // her scan has a lock of before the hospitals guarded it together
   not_in_index: number;
@@ -86,7 +94,8 @@ export interface Access {
   doctor_of: string;
   signed: boolean;
   hospital: string;
-  kind: "consented" | "opened" | "read";
+  kind: "consented" | "looked_up" | "opened" | "read";
+  opened_by?: Lock;
   records: string[];
   titles: string[];
   reason: number; // of an emergency: its number in the consortium's list
@@ -160,7 +169,11 @@ type PatientOperations = {
   include: { input: ExclusionTarget; report: Exclusions };
   receipt: { input: { record: string; out: string }; report: { standing: "confirmed" | "open" } };
   visit: { input: { hospital: string }; report: { first: boolean } };
-  "biometrics-enrol": { input: { scan: string[]; holder: string[] }; report: { holders: string[] } };
+  "biometrics-enrol": { input: { scan: string[]; finger: Lock; replace: boolean }; report: { holders: string[] } };
+  "emergency-card": { input: { offline: true } | { new?: boolean; replace?: boolean; patience: 0 }; report: { code?: string; made?: number } };
+  "emergency-finger": { input: { code: string; replace: boolean; patience: 0 }; report: object };
+  "emergency-remove": { input: { lock: Lock; patience: 0 }; report: object };
+  "emergency-lookup": { input: Lookup | { off: true }; report: object };
   publish: { input: object; report: { published: number; waiting: number } };
   recovery: { input: { new?: boolean }; report: Recovery };
   backup: { input: { out: string }; report: { backup: string } };

@@ -7,6 +7,7 @@ import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts
 import { onLanguage } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
 import { Entrance, FirstCode, Forget, type Standing } from "./entrance.tsx";
+import { FirstCard } from "./first_card.tsx";
 import type { FaultKind } from "./messages.ts";
 import { OpenWallet } from "./open_wallet.tsx";
 import { ask, makeRounds, takeWallet, wallet } from "./program.ts";
@@ -63,6 +64,7 @@ function ThisBrowser() {
 function Wallet() {
   const [standing, setStanding] = useState<Standing>();
   const [isOpen, setOpen] = useState(false);
+  const [isCardDue, setCardDue] = useState(false);
   const [fault, setFault] = useState<FaultKind>();
   const newer = useUpdate(!!standing);
   useEffect(() => {
@@ -76,10 +78,11 @@ function Wallet() {
   const onOpen = (now: Standing) => {
     if (invitationInLink()) history.replaceState(null, "", location.pathname);
     setStanding(now);
+    setCardDue(now.is_code_due);
     setOpen(true);
   };
 
-  if (!fault && isOpen && !standing?.is_code_due) return <OpenWallet news={<News newer={newer} />} safety={<ThisBrowser />} />;
+  if (!fault && isOpen && !isCardDue) return <OpenWallet news={<News newer={newer} />} safety={<ThisBrowser />} />;
   return (
     <Frame>
       {fault ? (
@@ -88,8 +91,10 @@ function Wallet() {
         </Page>
       ) : !standing ? (
         <Loading />
-      ) : isOpen ? (
+      ) : isOpen && standing.is_code_due ? (
         <FirstCode onWritten={setStanding} />
+      ) : isOpen ? (
+        <FirstCard onDone={() => setCardDue(false)} />
       ) : (
         <Entrance standing={standing} invited={invitationInLink()} onOpen={onOpen} />
       )}

@@ -84,9 +84,9 @@ const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 export const wallet: Program = {
   async call(name, json) {
     try {
-      return await ask(name, json);
+      return await ask(name.replace("-", " "), json);
     } finally {
-      if (changes.includes(name)) (hear({ news: 0 }), roundAfter(0));
+      if (changes.includes(name) || name.startsWith("emergency-")) (hear({ news: 0 }), roundAfter(0));
     }
   },
   async file(what) {

@@ -64,4 +64,11 @@ export const { say, tell, table } = wordsOf({
   page_fault: ["This part of the page could not be shown.", "页面的这一部分无法显示。"],
   no_such_page: ["There is no such page here", "没有此页面"],
   no_such_page_why: ["The address may be old. Choose a page from the menu.", "地址可能已失效。请从菜单中选择页面。"],
+
+  // The lookup.
+  id_number: ["Identity number", "证件号码"],
+  id_number_hint: ["Of an identity card, passport or insurance card", "身份证、护照或医保卡的号码"],
+  full_name: ["Full name", "完整姓名"],
+  full_name_hint: ["As the document has it; it works together with the date of birth", "与证件一致；需与出生日期一起填写"],
+  date_of_birth: ["Date of birth", "出生日期"],
 });

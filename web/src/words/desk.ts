@@ -202,4 +202,14 @@ export const { say, tell, table } = wordsOf({
     "The log holds: {entries} {entries|entry|entries}, {consented} with the patient's consent, {emergencies} in an emergency.",
     "日志无误：共 {entries} 条，其中经患者同意 {consented} 条，急诊 {emergencies} 条。",
   ],
+
+  // Fingerprints.
+  take_finger: ["Take a fingerprint", "采集指纹"],
+  take_finger_why: ["Take four touches of one finger. The patient's phone reads the result from this screen, and the hospital keeps nothing.", "请用同一根手指按压四次。患者用手机从本屏幕读取结果，医院不保留任何内容。"],
+  no_touch_yet: ["Take the touches first.", "请先采集指纹。"],
+  show_to_phone: ["Show the code for the phone", "显示供手机扫描的二维码"],
+  finger_code: ["The code of the fingerprint", "指纹二维码"],
+  finger_show: ["The patient opens Emergency on their phone, presses “Add a fingerprint”, and scans this code.", "请患者在手机上打开“急诊”，点按“添加指纹”，然后扫描此二维码。"],
+  finger_is_secret: ["Show it to this patient only: it works like the finger itself. It disappears after five minutes.", "请只向该患者出示：它与手指本身等效，五分钟后自动消失。"],
+  finger_done: ["Done", "完成"],
 });

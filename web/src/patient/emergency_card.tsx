@@ -1,0 +1,86 @@
+// The emergency card, on paper and for the lock screen.
+import { useEffect, useState } from "preact/hooks";
+import { formatDate } from "../format.ts";
+import { Button, Qr, Troubles } from "../parts/index.ts";
+import { save } from "../save.ts";
+import { say } from "../words/patient.ts";
+import { ConfirmedChange, type Setup } from "./lock_change.tsx";
+import { paintLockScreen } from "./lock_screen.ts";
+import { call } from "./operations.ts";
+import { OwnNameField, useOwnName } from "./own_name.tsx";
+
+export function EmergencyCard({ status, onChange }: Setup) {
+  const [card, setCard] = useState<{ code?: string; made?: number; error?: string }>();
+  const [showsNumber, setShowsNumber] = useState(false);
+  const hasCard = status.locks.includes("card");
+  const version = hasCard && `slot ${status.slot}`;
+  useEffect(() => {
+    if (!version) return setCard(undefined);
+    call("emergency-card", { offline: true }).then(
+      ({ report }) => setCard(report),
+      (reason: Error) => setCard({ error: reason.message }),
+    );
+  }, [version]);
+  const make = async () => {
+    setCard((await call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 })).report);
+    await onChange();
+  };
+  const cancel = () => call("emergency-remove", { lock: "card", patience: 0 }).then(onChange);
+  return (
+    <section class={card?.code || showsNumber ? "year on-paper" : "year"}>
+      <h2>{say("emergency_card")}</h2>
+      <p>{say("card_is_key")}</p>
+      <Troubles of={{ error: card?.error }} />
+      {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
+      {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
+      <div class="actions">
+        {hasCard && <ConfirmedChange label={say("new_card")} effect={say("new_card_why")} change={make} />}
+        {hasCard && <ConfirmedChange label={say("cancel_card")} effect={say("cancel_card_why")} change={cancel} />}
+        {!hasCard && status.enrol_again && <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />}
+        {!hasCard && !status.enrol_again && (
+          <Button kind="main" onPress={make}>
+            {say("make_card")}
+          </Button>
+        )}
+        {!hasCard && status.has_biometrics && !showsNumber && (
+          <Button kind="plain" onPress={() => setShowsNumber(true)}>
+            {say("number_card")}
+          </Button>
+        )}
+      </div>
+      {!hasCard && showsNumber && <p>{say("number_card_why")}</p>}
+      {!hasCard && showsNumber && <PaperCard code={status.identity} />}
+    </section>
+  );
+}
+
+function PaperCard({ code, made }: { code: string; made?: number }) {
+  const name = useOwnName();
+  return (
+    <>
+      <div class="paper-card">
+        <Qr text={code} label={say("emergency_card")} />
+        <div>
+          <h3>{say("purse_head")}</h3>
+          {name && (
+            <p>
+              <strong dir="auto">{name}</strong>
+            </p>
+          )}
+          <p>{say("purse_text")}</p>
+          <p class="hint card-code">{code}</p>
+          {made && <p class="hint">{formatDate(made)}</p>}
+        </div>
+      </div>
+      <OwnNameField />
+      <div class="actions">
+        <Button icon="print" onPress={() => print()}>
+          {say("print_card")}
+        </Button>
+        <Button icon="download" onPress={() => paintLockScreen(code, name).then((picture) => save(picture, "caduceus.png"))}>
+          {say("save_picture")}
+        </Button>
+      </div>
+    </>
+  );
+}
