@@ -56,4 +56,20 @@ set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd")  # systemd-sysusers, and the units
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${packaging}/debian/postinst ${packaging}/debian/prerm ${packaging}/debian/postrm)
+if(TARGET caduceus-reader)
+  set(page ${CMAKE_BINARY_DIR}/caduceus-reader.1.gz)
+  add_custom_command(OUTPUT ${page}
+    COMMAND ${GZIP} -9nc ${packaging}/man/caduceus-reader.1 > ${page} DEPENDS ${packaging}/man/caduceus-reader.1 VERBATIM)
+  install(FILES ${page} DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+  target_sources(manual PRIVATE ${page})
+  add_dependencies(manual caduceus-reader)
+  # Only a computer with a fingerprint reader needs libfprint, which brings GLib. CPack has no setting that excludes a
+  # dependency, so the options become part of its dpkg-shlibdeps command.
+  set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libfprint-2-2 (>= 1:1.94)")
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/package_options.cmake CONTENT [[
+include("@CPACK_PROJECT_CONFIG_FILE@")
+set(SHLIBDEPS_EXECUTABLE dpkg-shlibdeps -xlibfprint-2-2 -xlibglib2.0-0)
+]] @ONLY)
+  set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_BINARY_DIR}/package_options.cmake)
+endif()
 include(CPack)

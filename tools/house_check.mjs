@@ -28,6 +28,7 @@ const arrows = {
   'client/patient': person, 'client/doctor': person, 'client/hospital': [...person, 'records', 'roles/hospital'],
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],
   fhir_service: [...person, 'client/doctor', 'http'],
+  reader: ['base'],
   app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/node', 'app/doctor'],
   'app/try': [...product, 'app'], 'app/doctor': [...product, 'app'], 'app/patient': [...product, 'app'],
   lab: [...product, ...commands, 'bench', 'test'], bench: [...product, ...commands, 'test'], test: [...product, ...commands, 'lab', 'bench'],
@@ -47,6 +48,7 @@ const confined = [
   { library: /^blst(_aux)?\.h$/, to: /^(src\/core\/crypto\/blst_access\.h$|bench\/)/, reason: 'blst is seen only by core/crypto/blst_access.h and bench/' },
   { library: /^core\/crypto\/blst_access\.h$/, to: /^src\/core\/crypto\/(group\.cpp|scalar\.cpp|point_list\.cpp|generator_table\.h)$/, reason: 'blst is seen only by core/crypto/{group,scalar,generator_table,point_list} and bench/' },
   { library: /^rocksdb\//, to: /^src\/host\/store\//, reason: 'RocksDB is seen only by host/store' },
+  { library: /^fprint\.h$/, to: /^src\/reader\/device\.cpp$/, reason: 'libfprint is seen only by reader/device.cpp' },
   { library: /^boost\/beast\b/, to: /^src\/http\/http_(server\.cpp|stream\.h)$/, reason: 'Boost.Beast is seen only by http/http_server.cpp and http_stream.h' },
   { library: /^valijson\//, to: /^src\/host\/fhir\/validate\.cpp$/, reason: 'valijson is seen only by host/fhir/validate.cpp' },
 ];

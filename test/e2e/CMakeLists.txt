@@ -27,6 +27,9 @@ endfunction()
 stories_of(commands bad_input chart confirmation devnet identity index large_record readers reading recovery start try writing)
 stories_of(web access_end door house wallet)
 stories_of(custody enrolment hand_over members vault)
+if(TARGET caduceus-reader)
+  stories_of(commands fingerprint_reader)
+endif()
 
 # Processes that are killed, disks that are full, clocks that are wrong, machines that are lost.
 stories_of(faults faults outage restore years)

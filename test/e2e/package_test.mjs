@@ -47,6 +47,9 @@ await step('it runs, as its user, and names the release and the commit of the pa
 await step('it makes an authority', `echo secret words >/root/p && runuser -u caduceus -- caduceus pkg init --dir /var/lib/caduceus/pkg --passphrase-fd 3 3</root/p &&
   stat -c '%U %a' /var/lib/caduceus/pkg/master.keystore`, (out) => out.includes('caduceus 600'));
 await step('its manual is there', 'zcat /usr/share/man/man1/caduceus.1.gz', (out) => out.includes('patients decide'));
+await step('it has caduceus-reader and its manual', 'caduceus-reader --version && test -s /usr/share/man/man1/caduceus-reader.1.gz');
+await step('it suggests libfprint', `dpkg-deb --field ${deb} Suggests`, (out) => out.includes('libfprint-2-2'));
+await step('it depends on neither libfprint nor GLib', `dpkg-deb --field ${deb} Depends`, (out) => !/libfprint|libglib/.test(out));
 // As somebody does who has the package and nothing else.
 copyFileSync(join(dirname(fileURLToPath(import.meta.url)), 'machines', 'try_it'), net.exchange('try_it'));
 await step('an ordinary user tries all of it: the pages answer, and nothing is left', 'useradd --create-home ann && runuser -u ann -- bash /srv/exchange/try_it',

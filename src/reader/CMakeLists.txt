@@ -1,0 +1,17 @@
+# caduceus-reader is a separate program, so that caduceus runs without libfprint (docs/readers.md).
+find_package(PkgConfig)
+if(PKG_CONFIG_FOUND)
+  pkg_check_modules(FPRINT IMPORTED_TARGET libfprint-2>=1.94)
+endif()
+if(NOT FPRINT_FOUND)
+  message(STATUS "caduceus-reader is not built: libfprint was not found")
+  return()
+endif()
+
+caduceus_unit(reader_units reader device.cpp main.cpp)
+add_executable(caduceus-reader ${reader_units})
+target_include_directories(caduceus-reader PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(caduceus-reader PRIVATE caduceus_flags version tl::expected PkgConfig::FPRINT)
+set_target_properties(caduceus-reader PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+add_dependencies(quick_tier caduceus-reader)
+install(TARGETS caduceus-reader)
