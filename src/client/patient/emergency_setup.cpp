@@ -54,9 +54,9 @@ struct WaitOption {
 // The change is stored, so what fails from here on is tried again by each sync.
 Report activate(Wallet& wallet, WaitOption wait) {
   Report report;
-  keep_recoverable(wallet, report.troubles);
   const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(wait.seconds), Until::active);
   if (!done) report.troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));
+  keep_recoverable(wallet, report.troubles);
   add_emergency_standing(wallet, report);
   return report;
 }

@@ -1,5 +1,7 @@
+#include "client/patient/emergency_choices.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
+#include "core/roles/patient/patient_locks.h"
 
 namespace caduceus {
 namespace {
@@ -18,6 +20,17 @@ Result<bool> give_order(Wallet& old, Wallet& wallet, const Identity& hospital) {
   return RecordsClient::unexpected(hospital, *refusal);
 }
 
+// The old name's index leads to no record any more, so no doctor is to be led to it.
+Result<void> end_card_and_lookup(Wallet& old) {
+  roles::WriteSet step = old.step();
+  if (!step.get(roles::patient::emergency_setups, roles::patient::only)) return {};
+  threshold::Locks none;
+  roles::patient::cancel_cards(step, none);
+  roles::patient::choose_handles(step, {}, {}, wall_clock());
+  TRY_VOID(old.commit(step));
+  return tell_choices(old);
+}
+
 }  // namespace
 
 Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
@@ -26,6 +39,7 @@ Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   Report report{{"identity", "", to_string(patient)}, {"before", "", to_string(before)}};
   TRY_VOID(follow_departures(old, report.troubles));
   TRY_VOID(follow_departures(wallet, report.troubles));
+  TRY_VOID(end_card_and_lookup(old));
   std::vector<std::string> moved, waiting;
   // The thief may have visited hospitals of which this copy of the wallet knows nothing.
   for (const Identity& hospital : old.chains().hospitals()) {

@@ -7,6 +7,7 @@
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_letters.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_recovery.h"
 
@@ -17,17 +18,43 @@ namespace pat = roles::patient;
 using roles::TableId;
 
 constexpr TableId first_table = 60;  // a patient's (core/roles/patient/patient_*.h)
-constexpr TableId last_table = pat::reported_accesses.id;
+constexpr TableId last_table = pat::emergency_setups.id;
 constexpr TableId last_kept_unread = 89;
 // The tables that commands read. An entry of another one, up to last_kept_unread, does no harm.
-constexpr std::tuple wallet_tables{
-    pat::outbox,          pat::outbox_next,      pat::visits,           pat::held_records,      pat::record_bytes,
-    pat::records_by_hash, pat::batch_sizes,      pat::correspondents,   pat::doctors,           pat::questions,
-    pat::grants,          pat::log_letters,      pat::log_heads,        pat::found_emergencies, pat::scanned_up_to,
-    pat::disputes,        pat::disputes_by_hash, pat::vaults,           pat::indexed_records,   pat::next_entry,
-    pat::calls,           pat::early_receipts,   pat::old_entries,      pat::other_entries,     pat::verified_requests,
-    pat::numbered_ids,    pat::mail_read_at,     pat::record_notes,     pat::token_slots,       pat::early_notes,
-    pat::recoveries,      pat::held_exclusions,  pat::reported_accesses};
+constexpr std::tuple wallet_tables{pat::outbox,
+                                   pat::outbox_next,
+                                   pat::visits,
+                                   pat::held_records,
+                                   pat::record_bytes,
+                                   pat::records_by_hash,
+                                   pat::batch_sizes,
+                                   pat::correspondents,
+                                   pat::doctors,
+                                   pat::questions,
+                                   pat::grants,
+                                   pat::log_letters,
+                                   pat::log_heads,
+                                   pat::found_emergencies,
+                                   pat::scanned_up_to,
+                                   pat::disputes,
+                                   pat::disputes_by_hash,
+                                   pat::vaults,
+                                   pat::indexed_records,
+                                   pat::next_entry,
+                                   pat::calls,
+                                   pat::early_receipts,
+                                   pat::old_entries,
+                                   pat::other_entries,
+                                   pat::verified_requests,
+                                   pat::numbered_ids,
+                                   pat::mail_read_at,
+                                   pat::record_notes,
+                                   pat::token_slots,
+                                   pat::early_notes,
+                                   pat::recoveries,
+                                   pat::held_exclusions,
+                                   pat::reported_accesses,
+                                   pat::emergency_setups};
 // The last one makes the folder a wallet.
 constexpr std::array<std::string_view, 7> file_names{"account.keystore", "member", "genesis",        "network.json",
                                                      "light.json",       "card",   "member.keystore"};

@@ -37,7 +37,7 @@
     "this is not the code of an emergency card, which begins with sos: (the card for consent opens nothing by itself)",                                                                                            \
     "这不是急救卡的代码（应以 sos: 开头；用于授权的就诊卡本身无法打开病历）")                                                                                                                                      \
   X(not_a_finger_code, "this is not the code that the front desk shows after taking your fingerprint", "这不是前台采集指纹后显示的二维码")                                                                         \
-  X(reader_waits, "put the finger on the reader", "请将手指放在指纹仪上")                                                                                                                                          \
+  X(reader_waits, "put the finger on the reader, then lift it", "请将手指按在指纹仪上，然后抬起")                                                                                                                  \
   X(reader_not_installed,                                                                                                                                                                                          \
     "the program for fingerprint readers cannot be started: install caduceus-reader with libfprint, or use pictures from the reader's own software",                                                               \
     "无法启动指纹仪程序：请安装 caduceus-reader 和 libfprint，或使用指纹仪自带软件生成的图片")                                                                                                                     \

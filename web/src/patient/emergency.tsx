@@ -20,14 +20,14 @@ export function EmergencyPage() {
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
       {status && <Standing status={status} onChange={again} />}
-      {status && <EmergencyCard status={status} onChange={again} />}
-      {status && <Fingers status={status} onChange={again} />}
-      {status && <FindMe status={status} onChange={again} />}
       {status?.has_biometrics && (
         <Details summary={say("would_see")}>
           <Preview />
         </Details>
       )}
+      {status && <EmergencyCard status={status} onChange={again} />}
+      {status && <Fingers status={status} onChange={again} />}
+      {status && <FindMe status={status} onChange={again} />}
       {status && <Exclusions hospitals={status.hospitals} />}
       <Story />
     </Page>

@@ -68,7 +68,7 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
             </p>
           )}
           <p>{say("purse_text")}</p>
-          <p class="hint card-code">{code}</p>
+          <p class="hint">{code}</p>
           {made && <p class="hint">{formatDate(made)}</p>}
         </div>
       </div>

@@ -50,7 +50,11 @@ Bytes32 essentials_of(const Tables& tables) {
     add(hash({encode(disputes.id), key}));
     return true;
   });
-  if (const auto vault = vault_of(WriteSet(tables))) add(vault->slot.hash());
+  if (const auto vault = vault_of(WriteSet(tables))) {
+    add(vault->slot.hash());
+    // A backup is made as soon as a card is, and so lacks the index that is written for it.
+    if (vault->is_on_med && setup_of(WriteSet(tables)).slot == vault->slot.hash()) add({});
+  }
   return sha256(hashes);
 }
 
