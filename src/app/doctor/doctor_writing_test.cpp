@@ -52,7 +52,7 @@ TEST_F(DoctorAlone, knows_a_patient_by_what_is_printed_in_an_emergency) {
     return doctor("emergency open --scan " + path("genesis") + " --reason 1 --patient " + patient).output;
   };
   for (const std::string patient : {"'patient:ann#1'", "'patient:ann#1 '", "ann"}) {
-    EXPECT_NE(why(patient).find("is not a scan"), std::string::npos) << why(patient);
+    EXPECT_NE(why(patient).find("is not a picture"), std::string::npos) << why(patient);
   }
   EXPECT_NE(why("'An n!'").find("(identity_name)"), std::string::npos) << why("'An n!'");
 }

@@ -256,7 +256,7 @@ void add_sim(CLI::App& app, int& status) {
       ->check(CLI::Range(1, 3));
   sup.add_option(
          "--faults", options->faults,
-         "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power,members,disaster,clocks")
+         "none, or some of loss,delay,partition,crash,torn,prune,twins,down,lying,restored,leaving,large,power,members,disaster,clocks,believed")
       ->type_name("LIST")
       ->check([](const std::string& words) { return faults_named(words) ? std::string() : "no such fault in: " + words; });
   sup.add_option("--members", options->members, "on or off: the fault members, whatever the other faults are; not with the real ledger")

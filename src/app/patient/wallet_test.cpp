@@ -74,7 +74,7 @@ TEST_F(WalletAlone, says_what_is_wrong) {
   expect_failure(patient("grant", " --records 1.1"), "which request");
   expect_failure(patient("grant", " --records 1.1 --hospital h1 --purpose care --hours 1 --doctor dr-lee"), "has to ask you once");
   expect_failure(patient("read", " --record h1:1.1 --out " + path("x")), "(record_unknown)");
-  expect_failure(patient("biometrics enrol", " --holder h1 --scan " + path("genesis")), "is not a scan");
+  expect_failure(patient("biometrics enrol", " --holder h1 --scan " + path("genesis")), "is not a picture");
   expect_failure(patient("records", "", "dr-lee"), "run caduceus doctor init first");
   // No hospital's log could be read, but there is none that keeps anything of hers.
   const Outcome accesses = patient("accesses", " --json");

@@ -46,7 +46,7 @@ Result<Identity> parse_identity(const DoctorSession& session, const std::string&
   const bool has_version = hash < text.size();
   const auto read = has_version ? std::from_chars(text.data() + hash + 1, end, named.version) : std::from_chars_result{end, std::errc()};
   const auto good = read.ec == std::errc() && read.ptr == end ? decode<Identity>(encode(named)) : reject(Reject::identity_version);
-  if (!good) return session.fail(Phrase::patient_not_found, {one_line(given)});
+  if (!good) return failure(session.say(Phrase::patient_not_found, {one_line(given)}) + " (" + std::string(name(good.error())) + ")");
   return *good;
 }
 
