@@ -136,7 +136,7 @@ async function story(phone, browser) {
   await patient.confirm('Let doctors find me');
   await patient.sees('Doctors can find you by your name');
   await openThreeWays(await atWork(doctor), patient);
-  for (const text of ['by your emergency card', 'by your left index finger', 'searched for you']) await patient.sees(text);
+  for (const text of ['by the emergency card', 'by the left index finger', 'searched for you']) await patient.sees(text);
   await look(patient, 'afterwards');
   assert.deepEqual(wrong, []);
 }

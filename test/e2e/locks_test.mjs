@@ -98,6 +98,22 @@ async function newCardCancels({ scanned }) {
   await opens('dr-okafor', byScan(scanned));
 }
 
+// Both devices are in use, and whichever stores its backup last, both end with the newest card.
+async function devicesAgree() {
+  const card = async (device, ...args) => (await net.of(device, 'patient', 'emergency', 'card', ...args)).code;
+  assert.equal(await card('pat-a'), readFileSync(net.path('second'), 'utf8'));
+  await net.of('new-phone', 'patient', 'visit', '--hospital', 'h2');
+  const third = await card('pat-a', '--new', '--patience', '0');
+  assert.notEqual(third, readFileSync(net.path('second'), 'utf8'));
+  await net.of('new-phone', 'patient', 'visit', '--hospital', 'h3');
+  for (const device of ['pat-a', 'new-phone']) {
+    await isActive(device);
+    assert.equal(await card(device), third);
+  }
+  file('third', third);
+  await opens('dr-garcia', byCard('third'));
+}
+
 async function main() {
   await net.up();
   const invented = async (finger, touches) => dirname((await net.touches(finger, touches))[0]);
@@ -105,7 +121,7 @@ async function main() {
     process.argv.slice(3);
   await patient('visit', '--hospital', 'h1');
   await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), file('note.txt', 'allergic to penicillin'));
-  for (const step of [scanFileStays, fingerOpens, mistakesCostNothing, lookupFinds, newCardCancels]) {
+  for (const step of [scanFileStays, fingerOpens, mistakesCostNothing, lookupFinds, newCardCancels, devicesAgree]) {
     await step({ enrolled, scanned, strangers });
     console.log(`ok ${step.name}`);
   }

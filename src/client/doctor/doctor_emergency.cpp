@@ -163,6 +163,8 @@ Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& sess
     return std::pair(std::move(patient), std::move(scan));
   }
   if (!input.patient.card.empty() || !input.patient.known.empty()) return session.fail(Phrase::card_or_scan);
+  if (std::error_code unknown; std::filesystem::file_size(input.card, unknown) > roles::longest_code && !unknown)
+    return session.fail(Phrase::card_file_is_long, {input.card.string()});
   TRY(const SecretBytes code, read_whole(input.card, roles::longest_code));
   const auto card = roles::read_card_code(code.expose());
   if (card) return std::pair(card->patient, card->scan());

@@ -312,6 +312,7 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
 
 Result<Reading> read_case(DoctorSession& session, const roles::EmergencyCase& opened, const PlacesByHospital& wanted,
                           const std::filesystem::path& out, const PinOptions& pin) {
+  session.tell(session.say(Phrase::records_are_asked_for));
   CaseReader reader(session, opened, out, pin);
   TRY(const std::vector<Group> refused_for_one, reader.read(reader.grouped(wanted)));
   if (!refused_for_one.empty()) {

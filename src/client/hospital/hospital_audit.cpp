@@ -8,6 +8,7 @@
 #include "client/hospital/desk.h"
 #include "client/hospital/lost_periods.h"
 #include "client/hospital/record_search.h"
+#include "client/scan/lock_words.h"
 #include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/roles/lookup.h"
@@ -160,6 +161,9 @@ std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
   if (roles::is_lookup(std::get<EmergencyRequest>(entry.request).scope))
     return desk.say(entry.patient.role == Role::patient ? Phrase::desk_looked_up : Phrase::desk_found_nobody, {doctor, patient});
   const bool is_opening = std::get<EmergencyRequest>(entry.request).kind == EmergencyKind::open;
+  const threshold::LockName lock = threshold::lock_in(std::get<EmergencyRequest>(entry.request).scope.nonce);
+  if (is_opening && lock.kind != threshold::ScanKind::file)
+    return desk.say(Phrase::desk_opened, {doctor, patient}) + " (" + locks_in_words(desk.language(), {&lock, 1}) + ")";
   return is_opening ? desk.say(Phrase::desk_opened, {doctor, patient}) : desk.say(Phrase::desk_read, {doctor, patient, records});
 }
 

@@ -174,21 +174,6 @@ Result<void> retire_tokens(Wallet& wallet) {
   return {};
 }
 
-// Sees whether the wallet has the newest vault key. One that was restored from a backup may not, and nobody would find
-// what it writes. Readings by tokens of the newer slot are hers all the same.
-Result<void> check_slot(Wallet& wallet) {
-  const auto vault = pat::vault_of(wallet.step());
-  if (!vault || !vault->is_on_med) return {};
-  TRY(const PatientAccount* const account, wallet.account());
-  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
-  if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
-  roles::WriteSet step = wallet.step();
-  pat::remember_token_slot(step, index->slot->slot);
-  pat::scan_again(step);
-  TRY_VOID(wallet.commit(step));
-  return wallet.fail(Phrase::newer_slot);
-}
-
 // Gives the new keyslot to the hospitals that are to hold it.
 Result<void> hand_out_slot(Wallet& wallet) {
   const auto vault = pat::vault_of(wallet.step());
@@ -289,6 +274,19 @@ Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet) {
   return *std::move(locks);
 }
 
+Result<void> check_slot(Wallet& wallet) {
+  const auto vault = pat::vault_of(wallet.step());
+  if (!vault || !vault->is_on_med) return {};
+  TRY(const PatientAccount* const account, wallet.account());
+  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
+  if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
+  roles::WriteSet step = wallet.step();
+  pat::remember_token_slot(step, index->slot->slot);
+  pat::scan_again(step);
+  TRY_VOID(wallet.commit(step));
+  return wallet.fail(Phrase::newer_slot);
+}
+
 bool is_slot_upkeep_due(Wallet& wallet) {
   if (!pat::has_matching_slot(wallet.step())) return false;
   const auto card = wallet.card();
@@ -330,7 +328,8 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
     if (is_once || (is_published(wallet.step()) && (is_active || until == Until::handed_in))) return {};
     if (Clock::now() > end) return wallet.fail(Phrase::publish_slow);
     const std::size_t missing = pat::count_outside_index(wallet.step());
-    if (told != missing) wallet.tell(wallet.say(Phrase::index_is_written, {std::to_string(missing)}));
+    if (told != missing)
+      wallet.tell(wallet.say(missing == 0 ? Phrase::chain_confirms : Phrase::index_is_written, {std::to_string(missing)}));
     told = missing;
     wallet.med().leave();
     std::this_thread::sleep_for(std::chrono::milliseconds(500));

@@ -22,6 +22,10 @@ void look_for_custody(Wallet& wallet);
 // of version 1 or 2, or no hospital gives it. Failure: MED cannot be read.
 [[nodiscard]] Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet);
 
+// Sees whether the wallet has the newest vault key. One that was restored from a backup may not, and nobody would find
+// what it writes. Readings by tokens of the newer slot are hers all the same.
+[[nodiscard]] Result<void> check_slot(Wallet& wallet);
+
 // Until says what is waited for: that all calls are handed in, or also that a final block names the keyslot.
 enum class Until : std::uint8_t { handed_in, active };
 

@@ -23,6 +23,7 @@ struct LockChange {
 
   static Result<LockChange> begin(Wallet& wallet, ReplaceOption replace) {
     TRY(const G1 key, key_for_locks(wallet));
+    TRY_VOID(catch_up(wallet));
     TRY(auto locks, newest_locks(wallet));
     if (!locks && !replace.is_given) return wallet.fail(Phrase::locks_not_kept);
     LockChange change{wallet, key, std::move(locks).value_or(threshold::Locks()), wallet.step()};
@@ -37,7 +38,7 @@ struct LockChange {
     // MED names the slot's keepers, so they are drawn by chance: they are to say nothing of where the patient is treated.
     if (const auto before = pat::vault_of(step); first.empty() && before) first = before->holders.items;
     if (const auto members = wallet.chains().hospitals(); first.empty()) first = {members[wallet.rng().bytes<1>()[0] % members.size()]};
-    if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wallet.rng()))
+    if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wall_clock(), wallet.rng()))
       return wallet.fail(Phrase::too_many_locks);
     TRY_VOID(wallet.commit(step));
     return tell_choices(wallet);
@@ -79,6 +80,7 @@ struct EmergencyCardInput {
 
 Result<Report> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
   Report report;
+  if (!input.is_offline && !input.is_new) TRY_VOID(follow_other_devices(wallet));
   if (!input.is_offline && (input.is_new || input.replace.is_given || !pat::own_card(wallet.step()))) {
     TRY(LockChange change, LockChange::begin(wallet, input.replace));
     if (!input.is_new && std::ranges::count(change.locks.names(), threshold::ScanKind::card, &threshold::LockName::kind) > 0)
@@ -162,13 +164,26 @@ Result<void> add_lock(Wallet& wallet, const threshold::Scan& scan, ReplaceOption
   return change.finish(std::move(first));
 }
 
+Result<void> follow_other_devices(Wallet& wallet) {
+  constexpr std::uint64_t pause = 30'000;  // ms
+  const auto vault = pat::vault_of(wallet.step());
+  if (!vault || vault->slot.hash() != pat::setup_of(wallet.step()).slot || distance(wallet.slot_compared, wall_clock()) < pause) return {};
+  if (!vault->is_on_med || !check_slot(wallet)) {
+    TRY_VOID(catch_up(wallet));
+    TRY_VOID(check_slot(wallet));
+  }
+  wallet.slot_compared = wall_clock();
+  return {};
+}
+
 void add_emergency_standing(Wallet& wallet, Report& report) {
   const auto vault = pat::vault_of(wallet.step());
   const std::vector<threshold::LockName> locks = pat::own_locks(wallet.step());
   const bool is_pending = vault && !vault->is_on_med;
   report.add({"locks", "", lock_keys(locks)})
       .add({"", wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks)})
-      .add({"locks_pending", "", is_pending});
+      .add({"locks_pending", "", is_pending})
+      .add({"locks_changed", "", pat::setup_of(wallet.step()).changed});
   if (is_pending) report.say(wallet.say(Phrase::slot_is_pending));
   add_choices(wallet, report);
 }

@@ -221,7 +221,8 @@ namespace {
 // Sees where her records stand on MED, and puts them into her index, if she has one.
 void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
   const bool has_index = pat::vault_of(wallet.step()).has_value();
-  const auto done = has_index ? bring_index_up_to_date(wallet, std::chrono::seconds(0)) : look_at_records(wallet);
+  const auto update = [&] { return bring_index_up_to_date(wallet, std::chrono::seconds(0)); };
+  const auto done = has_index ? follow_other_devices(wallet).and_then(update) : look_at_records(wallet);
   if (!done) troubles.push_back(wallet.say(has_index ? Phrase::index_waits : Phrase::chain_not_asked, {wallet.say(done.error())}));
   for (const Failure& lie : wallet.med().lies()) troubles.push_back(wallet.say(lie));
 }

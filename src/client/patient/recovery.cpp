@@ -92,7 +92,12 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
     return wallet.fail(Phrase::recovery_code_ended);
   }
   const SecretBytes passphrase(ByteView(keys.passphrase.expose()));
-  TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, step, pat::stays, wallet.language()));
+  const roles::MemoryTables empty;
+  roles::WriteSet theirs(empty);
+  const Stays nothing = [](const roles::WriteSet& /*step*/, roles::TableId /*table*/, ByteView /*key*/) { return false; };
+  TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, theirs, nothing, wallet.language()));
+  const Stays stays = pat::merge_setups(step, theirs) ? pat::stays_with_index : pat::stays;
+  TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, step, stays, wallet.language()));
   pat::Recovery recovery = *pat::recovery_of(step);
   recovery.number = newer.number;
   recovery.essentials = {};  // a backup of what both have is due

@@ -70,6 +70,8 @@ class Wallet final : public Session {
   // Does the same. Errors: SUP has no such account.
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
+  Time slot_compared;  // when follow_other_devices() last found all well
+
  private:
   Wallet(std::filesystem::path folder, SecretBytes passphrase, Language language, ChainReader chains);
 

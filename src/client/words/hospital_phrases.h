@@ -135,7 +135,7 @@
   /* The access log. */                                                                                                                                                                         \
   X(desk_no_log, "nobody was given records yet", "尚未向任何人提供过病历")                                                                                                                      \
   X(desk_with_consent, "{0} read {2} of {1}, with consent, for: {3}", "{0} 经患者 {1} 同意查看了病历 {2}，用途：{3}")                                                                           \
-  X(desk_opened, "{0} opened the emergency index of {1}", "{0} 在急诊中打开了患者 {1} 的急诊目录")                                                                                              \
+  X(desk_opened, "{0} asked to open the emergency index of {1}", "{0} 在急诊中请求打开患者 {1} 的急诊目录")                                                                                     \
   X(desk_read, "{0} read {2} of {1} in an emergency", "{0} 在急诊中查看了患者 {1} 的病历 {2}")                                                                                                  \
   X(desk_handed_over, "{1} of {0} was read for a hand-over to another hospital", "患者 {0} 的病历 {1} 因移交其他医院而被读取")                                                                  \
   X(desk_sent_to_patient, "{1} was sent to its patient, {0}", "病历 {1} 已发送给患者本人 {0}")                                                                                                  \

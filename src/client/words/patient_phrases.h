@@ -2,213 +2,214 @@
 #pragma once
 
 // What only a patient's commands say.
-#define CADUCEUS_PATIENT_PHRASES(X)                                                                                                       \
-  /* Labels. */                                                                                                                           \
-  X(identity, "identity", "身份")                                                                                                         \
-  X(account, "account of your emergency index", "急诊目录账户")                                                                           \
-  X(card, "card, for hospitals and doctors", "就诊卡（交给医院和医生）")                                                                  \
-  X(relay, "your mail is kept by", "信件存放于")                                                                                          \
-  X(state, "state", "状态")                                                                                                               \
-  X(refused_letters, "letters refused", "被拒信件")                                                                                       \
-  X(new_records, "new records", "新病历")                                                                                                 \
-  X(new_accesses, "new entries on who read your records", "新的病历查看记录")                                                             \
-  X(new_replies, "answers to your disputes", "对您争议的答复")                                                                            \
-  X(open_questions, "requests that wait for you", "待您答复的请求")                                                                       \
-  X(slot, "lock of your emergency index", "急诊目录的锁")                                                                                 \
-  X(holders, "held by", "保管医院")                                                                                                       \
-  X(published, "records put into your emergency index", "已加入急诊目录的病历")                                                           \
-  X(waiting, "records that wait for the chain", "等待上链的病历")                                                                         \
-  X(dispute, "dispute", "争议")                                                                                                           \
-  X(told, "the hospital has your words", "医院已收到您的陈述")                                                                            \
-  X(backup, "backup", "备份")                                                                                                             \
-  X(restored, "restored to", "恢复到")                                                                                                    \
-  X(entries, "entries", "条目")                                                                                                           \
-  X(file, "file", "文件")                                                                                                                 \
-  X(bytes, "bytes", "字节")                                                                                                               \
-  X(media_type, "media type", "媒体类型")                                                                                                 \
-  X(complete, "all hospitals, and the chain that they share, were asked", "已询问所有医院及其共用的链")                                   \
-  X(yes, "yes", "是")                                                                                                                     \
-  X(no, "no", "否")                                                                                                                       \
-  /* Questions on the terminal. */                                                                                                        \
-  X(backup_passphrase, "the passphrase of the backup: ", "备份的口令：")                                                                  \
-  /* Where a record stands. */                                                                                                            \
-  X(erased, "erased by the hospital", "医院已删除")                                                                                       \
-  /* What was done with records. */                                                                                                       \
-  X(access_consented, "{0} read with your consent at {1}, for {2}: {3}", "{0} 经您同意查看了您在 {1} 的病历，用途：{2}：{3}")             \
-  X(access_opened, "{0} asked to open your emergency index ({1})", "{0} 请求打开您的急诊目录（{1}）")                                     \
-  X(access_read, "{0} read in an emergency ({1}): {2}", "{0} 在紧急情况下查看了病历（{1}）：{2}")                                         \
-  X(access_asked, "{0} asked in an emergency ({1}) for {2}", "{0} 在紧急情况下请求查看病历（{1}）：{2}")                                  \
-  X(no_reason_known, "no reason is known", "原因未知")                                                                                    \
-  X(concern_not_answered, "the hospitals' chain has the request; no hospital says yet that it gave anything out",                         \
-    "医院共用的链上已有请求，但尚无医院表示提供过资料")                                                                                   \
-  X(concern_not_on_sup, "ALARM: {0} answered, and the hospitals' chain has no such request",                                              \
-    "警报：{0} 已答复，但医院共用的链上没有该请求")                                                                                       \
-  X(concern_not_granted, "ALARM: {0} answered by a grant that is not yours", "警报：{0} 依据并非您发出的授权作答")                        \
-  X(concern_not_logged, "ALARM: the doctor reported this access, and the access log of {0} does not have it",                             \
-    "警报：医生报告了这次查看，但 {0} 的访问日志中没有记录")                                                                              \
-  X(concern_after_revocation, "ALARM: {0} answered after it had revoked the grant", "警报：{0} 在撤销授权之后仍作答")                     \
-  X(concern_not_signed, "ALARM: the doctor did not sign what {0} shows", "警报：{0} 出示的请求并非由该医生签名")                          \
-  X(concern_other_log, "{0} showed another log before: it was restored from a backup, or hides something",                                \
-    "{0} 先前出示的是另一份日志：它曾由备份恢复，或有所隐瞒")                                                                             \
-  X(disputed, "disputed by you", "您已提出争议")                                                                                          \
-  X(answered, "the hospital answered: {0}", "医院答复：{0}")                                                                              \
-  X(log_refused, "what it shows of its access log was not taken", "医院出示的访问日志未被接受")                                           \
-  /* What went wrong. */                                                                                                                  \
-  X(not_a_patient, "{0} is no patient", "{0} 不是患者")                                                                                   \
-  X(not_initialised, "there is no wallet in {0}: run caduceus patient init first", "{0} 中没有钱包：请先运行 caduceus patient init")      \
-  X(file_is_there, "{0} is there already: give another file", "{0} 已存在：请给出另一个文件")                                             \
-  X(enrolled_there, "somebody has enrolled in {0}: give another --dir", "{0} 中已有人注册：请用 --dir 给出另一个目录")                    \
-  X(the_backup, "the backup", "备份")                                                                                                     \
-  X(keys_in_backup, "the keys in the backup", "备份中的密钥")                                                                             \
-  X(not_restored, "{0} was not restored", "未能从 {0} 恢复")                                                                              \
-  X(not_granted, "the grant was not made", "未能授权")                                                                                    \
-  X(not_denied, "the request was not denied", "未能拒绝该请求")                                                                           \
-  X(not_revoked, "the grant was not revoked", "未能撤销授权")                                                                             \
-  X(not_disputed, "the dispute was not made", "未能提出争议")                                                                             \
-  X(other_words, "{0} wrote you other words than those that it answers the dispute by on the hospitals' chain",                           \
-    "{0} 写给您的话与其在医院共用的链上对争议的答复不符")                                                                                 \
-  X(visit_refused, "no keys were agreed on with the hospital", "未能与医院商定密钥")                                                      \
-  X(not_enrolled, "your biometrics were not enrolled", "未能登记生物特征")                                                                \
-  X(not_published, "your emergency index was not brought up to date", "未能更新急诊目录")                                                 \
-  X(no_bytes, "the record was not received", "未能取得病历")                                                                              \
-  X(publish_slow, "the chain has not taken all records yet: the next sync goes on with it", "链尚未收录全部病历：下次同步时继续")         \
-  X(newer_slot, "your emergency index is newer than this wallet, which was restored: enrol your biometrics again",                        \
-    "急诊目录比此钱包更新（此钱包由备份恢复）：请重新登记生物特征")                                                                       \
-  X(revocation_waits, "not revoked yet for certain: the next sync asks the hospital to confirm it",                                       \
-    "撤销尚未得到确认：下次同步时会再请医院确认")                                                                                         \
-  /* How current a list is. */                                                                                                            \
-  X(as_of, "as of {0}", "截至 {0}")                                                                                                       \
-  X(never_fetched, "nothing was fetched yet: run this again without --offline", "尚未取得任何内容：请去掉 --offline 再运行一次")          \
-  X(mail_not_fetched, "your mail could not be fetched, so this may be old: {0}", "未能取得您的信件，内容可能不是最新：{0}")               \
-  X(letter_dropped, "a letter was dropped: {0}", "一封信件已丢弃：{0}")                                                                   \
-  X(so_far_letters, "{0} letters read so far", "已读取 {0} 封信件")                                                                       \
-  X(licence_not_checked, "whether {0} still works there could not be checked: {1}", "无法核实 {0} 是否仍在该院任职：{1}")                 \
-  X(chain_not_asked, "where your records stand on the chain could not be looked up: {0}", "无法查询病历在链上的状态：{0}")                \
-  X(serving, "your mail is read every {0} s, until you press Ctrl-C", "每 {0} 秒读取一次信件，按 Ctrl-C 结束")                            \
-  /* First visits and backups. */                                                                                                         \
-  X(first_visit_done, "{0} knows you now, and can send you your records", "{0} 已认识您，可以向您发送病历")                               \
-  X(visited_again, "{0} has your newest card, and sends you your records again", "{0} 已有您最新的就诊卡，并将重新发送您的病历")          \
-  X(other_keys_there,                                                                                                                     \
-    "{0} knows you by keys that this wallet has lost: restore a newer backup, or go to its desk with your identity card",                 \
-    "{0} 所记录的密钥在此钱包中已丢失：请恢复较新的备份，或携带身份证件到该院服务台")                                                     \
-  X(make_a_backup, "if this computer is lost, you are locked out there. Make a backup now: caduceus patient backup --dir {0} --out FILE", \
-    "若电脑丢失，您将无法再进入该院。请立即备份：caduceus patient backup --dir {0} --out 文件")                                           \
-  X(backup_written, "the backup was brought up to date: {0}", "备份已更新：{0}")                                                          \
-  X(backup_failed, "the backup was not brought up to date: {0}. Run caduceus patient backup --dir {1} --out FILE",                        \
-    "备份未能更新：{0}。请运行 caduceus patient backup --dir {1} --out 文件")                                                             \
-  X(no_such_folder, "there is no folder {0}: make it first, or connect the disk", "没有文件夹 {0}：请先创建，或连接磁盘")                 \
-  X(backup_inside, "{0} lies in {1}, and would be lost with it: give a place outside, best on another disk",                              \
-    "{0} 位于 {1} 之内，会一同丢失：请给出其外的位置，最好在另一磁盘上")                                                                  \
-  X(last_backup, "last backup", "上次备份")                                                                                               \
-  X(backup_age, "{0}, in {1}", "{0}，位于 {1}")                                                                                           \
-  X(no_backup, "none is known", "未知")                                                                                                   \
-  X(backup_lacks, "it lacks the keys agreed on with {0}: run caduceus patient backup --dir {1} --out FILE",                               \
-    "其中缺少与 {0} 商定的密钥：请运行 caduceus patient backup --dir {1} --out 文件")                                                     \
-  X(warns_no_backup, "You have no backup: if this computer is lost, so are your keys. Make one now, best on another disk.",               \
-    "您还没有备份：电脑一旦丢失，您的密钥也会丢失。请立即备份，最好存放在另一磁盘上。")                                                   \
-  X(warns_old_backup,                                                                                                                     \
-    "Your backup lacks the keys agreed on with {0}: make a new one, or you are locked out there if this computer is lost.",               \
-    "您的备份中缺少与 {0} 商定的密钥：请重新备份，否则电脑丢失后将无法再与其联系。")                                                      \
-  X(minutes_ago, "{0} min ago", "{0} 分钟前")                                                                                             \
-  X(hours_ago, "{0} h ago", "{0} 小时前")                                                                                                 \
-  X(days_ago, "{0} days ago", "{0} 天前")                                                                                                 \
-  X(new_passphrase, "the new passphrase: ", "新口令：")                                                                                   \
-  X(passphrase_changed, "the passphrase was changed. Backups made before open with the old one: make a new one",                          \
-    "口令已更改。此前的备份仍需旧口令：请重新备份")                                                                                       \
-  /* Emergency index. */                                                                                                                  \
-  X(emergency_index, "emergency index", "急诊目录")                                                                                       \
-  X(no_emergency_index, "none, so nobody finds your records then: caduceus patient emergency card --dir {0}",                             \
-    "无，届时无人能找到您的病历：caduceus patient emergency card --dir {0}")                                                              \
-  X(index_has_all, "has all your records", "包含您的全部病历")                                                                            \
-  X(index_lacks, "{0} of your records are not in it yet: caduceus patient sync puts them there",                                          \
-    "尚有 {0} 份病历未加入：caduceus patient sync 会将其加入")                                                                            \
-  X(index_waits, "your emergency index is not up to date yet: {0}", "急诊目录尚未更新：{0}")                                              \
-  X(index_is_written, "waiting for the chain: {0} of your records are not in your emergency index yet",                                   \
-    "正在等待上链：尚有 {0} 份病历未加入急诊目录")                                                                                        \
-  X(warns_no_index, "Emergency access is not set up: if you are unconscious, no doctor finds your records.",                              \
-    "尚未设置急诊访问：若您昏迷，医生将无法找到您的病历。")                                                                               \
-  X(warns_not_in_index, "{0} of your records would not be found in an emergency yet: syncing adds them once they are on the chain.",      \
-    "紧急情况下尚有 {0} 份病历无法找到：上链后，同步时会自动加入。")                                                                      \
-  X(summary_title, "Patient summary", "患者摘要")                                                                                         \
-  X(summary_in_words, "{0} ({1}) stands in the file in words alone: its record is not written as FHIR wants it",                          \
-    "{0}（{1}）在文件中仅以文字列出：该病历不符合 FHIR 格式")                                                                             \
-  /* Records. */                                                                                                                          \
-  X(hospitals_visited, "hospitals that know you", "认识您的医院")                                                                         \
-  X(records_confirmed, "of these confirmed on the chain", "其中已在链上确认")                                                             \
-  X(record_confirmed, "confirmed on the chain", "已在链上确认")                                                                           \
-  X(record_in_block, "on the chain, confirmed soon", "已上链，即将确认")                                                                  \
-  X(record_on_its_way, "on its way to the chain: about 20 s", "正在上链：约 20 秒")                                                       \
-  X(record_late, "not on the chain: ask {0} why", "未上链：请向 {0} 询问原因")                                                            \
-  X(record_replaced_by, "replaced by {0}", "已被 {0} 取代")                                                                               \
-  X(record_withdrawn, "withdrawn by the doctor", "医生已撤回")                                                                            \
-  X(no_records_yet, "you have no records yet: visit a hospital, and they come by mail", "您还没有病历：就诊后会通过信件收到")             \
-  X(several_places, "several hospitals have a record {0}: write one of {1}", "多家医院都有病历 {0}：请写明其中之一：{1}")                 \
-  X(place_elsewhere, "{0} is a record of {1}, and this is about records of {2}", "{0} 是 {1} 的病历，而此处涉及的是 {2} 的病历")          \
-  X(hospitals_there_are, "there is no hospital {0} here: there are {1}", "这里没有医院 {0}：有 {1}")                                      \
-  X(read_which, "which record? Give --record 1.2, or --all", "读取哪份病历？请给出 --record 1.2 或 --all")                                \
-  X(all_read, "{0} records were written to {1}; {2} were there before", "已将 {0} 份病历写入 {1}；{2} 份此前已有")                        \
-  X(erased_not_read, "{0} records were erased by their hospitals", "{0} 份病历已被医院删除")                                              \
-  X(not_all_read, "{0} records were not received; the same command tries them again:", "{0} 份病历未能取得，再次运行同一命令会重试：")    \
-  X(so_far_read, "{0} of {1} records are here", "已取得 {0} 份病历，共 {1} 份")                                                           \
-  X(so_far_received, "{0} of {1} MB received", "已接收 {0} MB，共 {1} MB")                                                                \
-  X(too_long_to_show, "{0} is longer than {1} MB: save it by caduceus patient read --record {0} --out FILE",                              \
-    "{0} 超过 {1} MB：请用 caduceus patient read --record {0} --out 文件 保存")                                                           \
-  /* Requests and grants. */                                                                                                              \
-  X(doctor_of, "{0} of {1}", "{1} 的 {0}")                                                                                                \
-  X(works_there_no_longer, ", who no longer works at {0},", "（已不在 {0} 任职）")                                                        \
-  X(once, "once", "1 次")                                                                                                                 \
-  X(so_many_times, "{0} times", "{0} 次")                                                                                                 \
-  X(request_sentence, "{0} asks for records of {1}, for {2} h, {3}: {4} (\"{5}\")",                                                       \
-    "{0} 请求查看 {1} 的病历，{2} 小时内 {3}：{4}（“{5}”）")                                                                              \
-  X(records_there, "your records of {0}: {1}", "您在 {0} 的病历：{1}")                                                                    \
-  X(newest_records_there, "your newest records of {0}: {1}", "您在 {0} 的最新病历：{1}")                                                  \
-  X(keys_come_first, "{0} has asked you something: you see it once the doctor has synced again",                                          \
-    "{0} 向您提出了请求：待医生再次同步后即可看到")                                                                                       \
-  X(no_requests, "no doctor waits for your word", "没有医生在等您答复")                                                                   \
-  X(how_to_answer, "answer by: caduceus patient grant {0} --records 1.1,1.2, or caduceus patient deny {0}",                               \
-    "答复方式：caduceus patient grant {0} --records 1.1,1.2，或 caduceus patient deny {0}")                                               \
-  X(you_said_no, "you said no to {0}", "您已拒绝 {0}")                                                                                    \
-  X(you_said_no_unsent, "you said no to {0}, who learns it with the next sync", "您已拒绝 {0}，下次同步时对方会得知")                     \
-  X(denied_before, "you have answered this request: you said no to {0}", "您已答复该请求：您拒绝了 {0}")                                  \
-  X(granted_before, "you have answered this request. {0}", "您已答复该请求。{0}")                                                         \
-  X(grant_sentence, "{0} may read records of {1} until {2}, {3}, for {4}: {5}",                                                           \
-    "{0} 可在 {2} 之前查看 {1} 的病历，共 {3}，用途：{4}：{5}")                                                                           \
-  X(how_to_revoke, "take it back by: caduceus patient revoke {0}", "撤销方式：caduceus patient revoke {0}")                               \
-  X(grant_unsent, "the doctor gets it with the next sync", "下次同步时医生会收到")                                                        \
-  X(grant_to_whom, "which request do you answer? See caduceus patient requests. Without a request, give --doctor",                        \
-    "您答复哪个请求？见 caduceus patient requests。若无请求，请给出 --doctor")                                                            \
-  X(unasked_needs, "without a request, give --hospital, --purpose and --hours", "没有请求时，请给出 --hospital、--purpose 和 --hours")    \
-  X(no_keys_with_doctor, "{0} has to ask you once (caduceus doctor ask), and you both sync: from then on you can give records unasked",   \
-    "请 {0} 先请求一次（caduceus doctor ask），双方各同步一次：此后您便可主动授权")                                                       \
-  X(several_doctors, "several doctors are called {0}: write one of {1}", "有多位医生名为 {0}：请写明其中之一：{1}")                       \
-  X(asked_time_is_over, "the time that the doctor asked for is over: say for how long, by --hours",                                       \
-    "医生所请求的时间已过：请用 --hours 指定时长")                                                                                        \
-  X(doctor_is_dismissed, "{0} no longer works at {1}. If you still want to grant this, add --yes",                                        \
-    "{0} 已不在 {1} 任职。若仍要授权，请加上 --yes")                                                                                      \
-  X(given_in_force, "in force, used {0} of {1}", "有效，已用 {0}/{1} 次")                                                                 \
-  X(given_used_up, "used up", "已用完")                                                                                                   \
-  X(grant_ended, "ended", "已到期")                                                                                                       \
-  X(grant_being_revoked, "taken back, {0} does not know yet", "已撤销，{0} 尚未收到")                                                     \
-  X(grant_is_revoked, "revoked", "已撤销")                                                                                                \
-  X(no_grants, "no doctor may read your records, except in an emergency", "除紧急情况外，没有医生可以查看您的病历")                       \
-  X(seen_stays, "The doctor's app deletes its copies. What the doctor has already seen, printed or saved cannot be taken back.",          \
-    "医生的应用会删除其中的副本。医生已经看过、打印或另存的内容无法收回。")                                                               \
-  X(you_revoked, "{0} can no longer read your records of {1} by this grant. Other grants and emergency access are not affected.",         \
-    "{0} 不能再凭此授权查看您在 {1} 的病历。其他授权和紧急访问不受影响。")                                                                \
-  /* Refusals. */                                                                                                                         \
-  /* Emergency index and accesses. */                                                                                                     \
-  X(concern_other_records, "ALARM: {0} gave records that your grant does not name", "警报：{0} 提供了您的授权未包含的病历")               \
-  X(concern_not_in_force, "ALARM: {0} answered before your grant began, or after it had ended",                                           \
-    "警报：{0} 在您的授权生效之前或到期之后作答")                                                                                         \
-  X(concern_too_many_uses, "ALARM: {0} answered more often than you granted", "警报：{0} 作答次数超过授权次数")                           \
-  X(for_reason, "reason {0} of the consortium's list", "原因：联盟列表第 {0} 项")                                                         \
-  X(which_grant, "which grant? Give its number: caduceus patient grants shows them",                                                      \
-    "哪个授权？请给出编号：caduceus patient grants 可查看")                                                                               \
-  X(which_request, "which request? Give its number: caduceus patient requests shows them",                                                \
-    "哪个请求？请给出编号：caduceus patient requests 可查看")                                                                             \
-  X(no_index_yet, "you have no emergency index yet: run caduceus patient biometrics enrol first",                                         \
-    "您还没有急诊目录：请先运行 caduceus patient biometrics enrol")                                                                       \
-  X(holder_is_older, "{0} runs release 0.1.0, which cannot hold the lock of your index: choose another, or wait for its upgrade",         \
+#define CADUCEUS_PATIENT_PHRASES(X)                                                                                                                                               \
+  /* Labels. */                                                                                                                                                                   \
+  X(identity, "identity", "身份")                                                                                                                                                 \
+  X(account, "account of your emergency index", "急诊目录账户")                                                                                                                   \
+  X(card, "card, for hospitals and doctors", "就诊卡（交给医院和医生）")                                                                                                          \
+  X(relay, "your mail is kept by", "信件存放于")                                                                                                                                  \
+  X(state, "state", "状态")                                                                                                                                                       \
+  X(refused_letters, "letters refused", "被拒信件")                                                                                                                               \
+  X(new_records, "new records", "新病历")                                                                                                                                         \
+  X(new_accesses, "new entries on who read your records", "新的病历查看记录")                                                                                                     \
+  X(new_replies, "answers to your disputes", "对您争议的答复")                                                                                                                    \
+  X(open_questions, "requests that wait for you", "待您答复的请求")                                                                                                               \
+  X(slot, "lock of your emergency index", "急诊目录的锁")                                                                                                                         \
+  X(holders, "held by", "保管医院")                                                                                                                                               \
+  X(published, "records put into your emergency index", "已加入急诊目录的病历")                                                                                                   \
+  X(waiting, "records that wait for the chain", "等待上链的病历")                                                                                                                 \
+  X(dispute, "dispute", "争议")                                                                                                                                                   \
+  X(told, "the hospital has your words", "医院已收到您的陈述")                                                                                                                    \
+  X(backup, "backup", "备份")                                                                                                                                                     \
+  X(restored, "restored to", "恢复到")                                                                                                                                            \
+  X(entries, "entries", "条目")                                                                                                                                                   \
+  X(file, "file", "文件")                                                                                                                                                         \
+  X(bytes, "bytes", "字节")                                                                                                                                                       \
+  X(media_type, "media type", "媒体类型")                                                                                                                                         \
+  X(complete, "all hospitals, and the chain that they share, were asked", "已询问所有医院及其共用的链")                                                                           \
+  X(yes, "yes", "是")                                                                                                                                                             \
+  X(no, "no", "否")                                                                                                                                                               \
+  /* Questions on the terminal. */                                                                                                                                                \
+  X(backup_passphrase, "the passphrase of the backup: ", "备份的口令：")                                                                                                          \
+  /* Where a record stands. */                                                                                                                                                    \
+  X(erased, "erased by the hospital", "医院已删除")                                                                                                                               \
+  /* What was done with records. */                                                                                                                                               \
+  X(access_consented, "{0} read with your consent at {1}, for {2}: {3}", "{0} 经您同意查看了您在 {1} 的病历，用途：{2}：{3}")                                                     \
+  X(access_opened, "{0} asked to open your emergency index ({1})", "{0} 请求打开您的急诊目录（{1}）")                                                                             \
+  X(access_read, "{0} read in an emergency ({1}): {2}", "{0} 在紧急情况下查看了病历（{1}）：{2}")                                                                                 \
+  X(access_asked, "{0} asked in an emergency ({1}) for {2}", "{0} 在紧急情况下请求查看病历（{1}）：{2}")                                                                          \
+  X(no_reason_known, "no reason is known", "原因未知")                                                                                                                            \
+  X(concern_not_answered, "the hospitals' chain has the request; no hospital says yet that it gave anything out",                                                                 \
+    "医院共用的链上已有请求，但尚无医院表示提供过资料")                                                                                                                           \
+  X(concern_not_on_sup, "ALARM: {0} answered, and the hospitals' chain has no such request",                                                                                      \
+    "警报：{0} 已答复，但医院共用的链上没有该请求")                                                                                                                               \
+  X(concern_not_granted, "ALARM: {0} answered by a grant that is not yours", "警报：{0} 依据并非您发出的授权作答")                                                                \
+  X(concern_not_logged, "ALARM: the doctor reported this access, and the access log of {0} does not have it",                                                                     \
+    "警报：医生报告了这次查看，但 {0} 的访问日志中没有记录")                                                                                                                      \
+  X(concern_after_revocation, "ALARM: {0} answered after it had revoked the grant", "警报：{0} 在撤销授权之后仍作答")                                                             \
+  X(concern_not_signed, "ALARM: the doctor did not sign what {0} shows", "警报：{0} 出示的请求并非由该医生签名")                                                                  \
+  X(concern_other_log, "{0} showed another log before: it was restored from a backup, or hides something",                                                                        \
+    "{0} 先前出示的是另一份日志：它曾由备份恢复，或有所隐瞒")                                                                                                                     \
+  X(disputed, "disputed by you", "您已提出争议")                                                                                                                                  \
+  X(answered, "the hospital answered: {0}", "医院答复：{0}")                                                                                                                      \
+  X(log_refused, "what it shows of its access log was not taken", "医院出示的访问日志未被接受")                                                                                   \
+  /* What went wrong. */                                                                                                                                                          \
+  X(not_a_patient, "{0} is no patient", "{0} 不是患者")                                                                                                                           \
+  X(not_initialised, "there is no wallet in {0}: run caduceus patient init first", "{0} 中没有钱包：请先运行 caduceus patient init")                                              \
+  X(file_is_there, "{0} is there already: give another file", "{0} 已存在：请给出另一个文件")                                                                                     \
+  X(enrolled_there, "somebody has enrolled in {0}: give another --dir", "{0} 中已有人注册：请用 --dir 给出另一个目录")                                                            \
+  X(the_backup, "the backup", "备份")                                                                                                                                             \
+  X(keys_in_backup, "the keys in the backup", "备份中的密钥")                                                                                                                     \
+  X(not_restored, "{0} was not restored", "未能从 {0} 恢复")                                                                                                                      \
+  X(not_granted, "the grant was not made", "未能授权")                                                                                                                            \
+  X(not_denied, "the request was not denied", "未能拒绝该请求")                                                                                                                   \
+  X(not_revoked, "the grant was not revoked", "未能撤销授权")                                                                                                                     \
+  X(not_disputed, "the dispute was not made", "未能提出争议")                                                                                                                     \
+  X(other_words, "{0} wrote you other words than those that it answers the dispute by on the hospitals' chain",                                                                   \
+    "{0} 写给您的话与其在医院共用的链上对争议的答复不符")                                                                                                                         \
+  X(visit_refused, "no keys were agreed on with the hospital", "未能与医院商定密钥")                                                                                              \
+  X(not_enrolled, "your biometrics were not enrolled", "未能登记生物特征")                                                                                                        \
+  X(not_published, "your emergency index was not brought up to date", "未能更新急诊目录")                                                                                         \
+  X(no_bytes, "the record was not received", "未能取得病历")                                                                                                                      \
+  X(publish_slow, "the chain has not taken all records yet: the next sync goes on with it", "链尚未收录全部病历：下次同步时继续")                                                 \
+  X(newer_slot,                                                                                                                                                                   \
+    "your emergency index is newer than this wallet, so the card shown here may be cancelled: use the device that changed it, or make a new card or enrol your biometrics again", \
+    "急诊目录比此钱包更新，此处显示的急救卡可能已注销：请使用作出更改的设备，或重新生成急救卡、重新登记生物特征")                                                                 \
+  X(revocation_waits, "not revoked yet for certain: the next sync asks the hospital to confirm it",                                                                               \
+    "撤销尚未得到确认：下次同步时会再请医院确认")                                                                                                                                 \
+  /* How current a list is. */                                                                                                                                                    \
+  X(as_of, "as of {0}", "截至 {0}")                                                                                                                                               \
+  X(never_fetched, "nothing was fetched yet: run this again without --offline", "尚未取得任何内容：请去掉 --offline 再运行一次")                                                  \
+  X(mail_not_fetched, "your mail could not be fetched, so this may be old: {0}", "未能取得您的信件，内容可能不是最新：{0}")                                                       \
+  X(letter_dropped, "a letter was dropped: {0}", "一封信件已丢弃：{0}")                                                                                                           \
+  X(so_far_letters, "{0} letters read so far", "已读取 {0} 封信件")                                                                                                               \
+  X(licence_not_checked, "whether {0} still works there could not be checked: {1}", "无法核实 {0} 是否仍在该院任职：{1}")                                                         \
+  X(chain_not_asked, "where your records stand on the chain could not be looked up: {0}", "无法查询病历在链上的状态：{0}")                                                        \
+  X(serving, "your mail is read every {0} s, until you press Ctrl-C", "每 {0} 秒读取一次信件，按 Ctrl-C 结束")                                                                    \
+  /* First visits and backups. */                                                                                                                                                 \
+  X(first_visit_done, "{0} knows you now, and can send you your records", "{0} 已认识您，可以向您发送病历")                                                                       \
+  X(visited_again, "{0} has your newest card, and sends you your records again", "{0} 已有您最新的就诊卡，并将重新发送您的病历")                                                  \
+  X(other_keys_there,                                                                                                                                                             \
+    "{0} knows you by keys that this wallet has lost: restore a newer backup, or go to its desk with your identity card",                                                         \
+    "{0} 所记录的密钥在此钱包中已丢失：请恢复较新的备份，或携带身份证件到该院服务台")                                                                                             \
+  X(make_a_backup, "if this computer is lost, you are locked out there. Make a backup now: caduceus patient backup --dir {0} --out FILE",                                         \
+    "若电脑丢失，您将无法再进入该院。请立即备份：caduceus patient backup --dir {0} --out 文件")                                                                                   \
+  X(backup_written, "the backup was brought up to date: {0}", "备份已更新：{0}")                                                                                                  \
+  X(backup_failed, "the backup was not brought up to date: {0}. Run caduceus patient backup --dir {1} --out FILE",                                                                \
+    "备份未能更新：{0}。请运行 caduceus patient backup --dir {1} --out 文件")                                                                                                     \
+  X(no_such_folder, "there is no folder {0}: make it first, or connect the disk", "没有文件夹 {0}：请先创建，或连接磁盘")                                                         \
+  X(backup_inside, "{0} lies in {1}, and would be lost with it: give a place outside, best on another disk",                                                                      \
+    "{0} 位于 {1} 之内，会一同丢失：请给出其外的位置，最好在另一磁盘上")                                                                                                          \
+  X(last_backup, "last backup", "上次备份")                                                                                                                                       \
+  X(backup_age, "{0}, in {1}", "{0}，位于 {1}")                                                                                                                                   \
+  X(no_backup, "none is known", "未知")                                                                                                                                           \
+  X(backup_lacks, "it lacks the keys agreed on with {0}: run caduceus patient backup --dir {1} --out FILE",                                                                       \
+    "其中缺少与 {0} 商定的密钥：请运行 caduceus patient backup --dir {1} --out 文件")                                                                                             \
+  X(warns_no_backup, "You have no backup: if this computer is lost, so are your keys. Make one now, best on another disk.",                                                       \
+    "您还没有备份：电脑一旦丢失，您的密钥也会丢失。请立即备份，最好存放在另一磁盘上。")                                                                                           \
+  X(warns_old_backup,                                                                                                                                                             \
+    "Your backup lacks the keys agreed on with {0}: make a new one, or you are locked out there if this computer is lost.",                                                       \
+    "您的备份中缺少与 {0} 商定的密钥：请重新备份，否则电脑丢失后将无法再与其联系。")                                                                                              \
+  X(minutes_ago, "{0} min ago", "{0} 分钟前")                                                                                                                                     \
+  X(hours_ago, "{0} h ago", "{0} 小时前")                                                                                                                                         \
+  X(days_ago, "{0} days ago", "{0} 天前")                                                                                                                                         \
+  X(new_passphrase, "the new passphrase: ", "新口令：")                                                                                                                           \
+  X(passphrase_changed, "the passphrase was changed. Backups made before open with the old one: make a new one",                                                                  \
+    "口令已更改。此前的备份仍需旧口令：请重新备份")                                                                                                                               \
+  /* Emergency index. */                                                                                                                                                          \
+  X(emergency_index, "emergency index", "急诊目录")                                                                                                                               \
+  X(no_emergency_index, "none, so nobody finds your records then: caduceus patient emergency card --dir {0}",                                                                     \
+    "无，届时无人能找到您的病历：caduceus patient emergency card --dir {0}")                                                                                                      \
+  X(index_has_all, "has all your records", "包含您的全部病历")                                                                                                                    \
+  X(index_lacks, "{0} of your records are not in it yet: caduceus patient sync puts them there",                                                                                  \
+    "尚有 {0} 份病历未加入：caduceus patient sync 会将其加入")                                                                                                                    \
+  X(index_waits, "your emergency index is not up to date yet: {0}", "急诊目录尚未更新：{0}")                                                                                      \
+  X(index_is_written, "waiting for the chain: {0} of your records are not in your emergency index yet",                                                                           \
+    "正在等待上链：尚有 {0} 份病历未加入急诊目录")                                                                                                                                \
+  X(warns_no_index, "Emergency access is not set up: if you are unconscious, no doctor finds your records.",                                                                      \
+    "尚未设置急诊访问：若您昏迷，医生将无法找到您的病历。")                                                                                                                       \
+  X(warns_not_in_index, "{0} of your records would not be found in an emergency yet: syncing adds them once they are on the chain.",                                              \
+    "紧急情况下尚有 {0} 份病历无法找到：上链后，同步时会自动加入。")                                                                                                              \
+  X(summary_title, "Patient summary", "患者摘要")                                                                                                                                 \
+  X(summary_in_words, "{0} ({1}) stands in the file in words alone: its record is not written as FHIR wants it",                                                                  \
+    "{0}（{1}）在文件中仅以文字列出：该病历不符合 FHIR 格式")                                                                                                                     \
+  /* Records. */                                                                                                                                                                  \
+  X(hospitals_visited, "hospitals that know you", "认识您的医院")                                                                                                                 \
+  X(records_confirmed, "of these confirmed on the chain", "其中已在链上确认")                                                                                                     \
+  X(record_confirmed, "confirmed on the chain", "已在链上确认")                                                                                                                   \
+  X(record_in_block, "on the chain, confirmed soon", "已上链，即将确认")                                                                                                          \
+  X(record_on_its_way, "on its way to the chain: about 20 s", "正在上链：约 20 秒")                                                                                               \
+  X(record_late, "not on the chain: ask {0} why", "未上链：请向 {0} 询问原因")                                                                                                    \
+  X(record_replaced_by, "replaced by {0}", "已被 {0} 取代")                                                                                                                       \
+  X(record_withdrawn, "withdrawn by the doctor", "医生已撤回")                                                                                                                    \
+  X(no_records_yet, "you have no records yet: visit a hospital, and they come by mail", "您还没有病历：就诊后会通过信件收到")                                                     \
+  X(several_places, "several hospitals have a record {0}: write one of {1}", "多家医院都有病历 {0}：请写明其中之一：{1}")                                                         \
+  X(place_elsewhere, "{0} is a record of {1}, and this is about records of {2}", "{0} 是 {1} 的病历，而此处涉及的是 {2} 的病历")                                                  \
+  X(hospitals_there_are, "there is no hospital {0} here: there are {1}", "这里没有医院 {0}：有 {1}")                                                                              \
+  X(read_which, "which record? Give --record 1.2, or --all", "读取哪份病历？请给出 --record 1.2 或 --all")                                                                        \
+  X(all_read, "{0} records were written to {1}; {2} were there before", "已将 {0} 份病历写入 {1}；{2} 份此前已有")                                                                \
+  X(erased_not_read, "{0} records were erased by their hospitals", "{0} 份病历已被医院删除")                                                                                      \
+  X(not_all_read, "{0} records were not received; the same command tries them again:", "{0} 份病历未能取得，再次运行同一命令会重试：")                                            \
+  X(so_far_read, "{0} of {1} records are here", "已取得 {0} 份病历，共 {1} 份")                                                                                                   \
+  X(so_far_received, "{0} of {1} MB received", "已接收 {0} MB，共 {1} MB")                                                                                                        \
+  X(too_long_to_show, "{0} is longer than {1} MB: save it by caduceus patient read --record {0} --out FILE",                                                                      \
+    "{0} 超过 {1} MB：请用 caduceus patient read --record {0} --out 文件 保存")                                                                                                   \
+  /* Requests and grants. */                                                                                                                                                      \
+  X(doctor_of, "{0} of {1}", "{1} 的 {0}")                                                                                                                                        \
+  X(works_there_no_longer, ", who no longer works at {0},", "（已不在 {0} 任职）")                                                                                                \
+  X(once, "once", "1 次")                                                                                                                                                         \
+  X(so_many_times, "{0} times", "{0} 次")                                                                                                                                         \
+  X(request_sentence, "{0} asks for records of {1}, for {2} h, {3}: {4} (\"{5}\")",                                                                                               \
+    "{0} 请求查看 {1} 的病历，{2} 小时内 {3}：{4}（“{5}”）")                                                                                                                      \
+  X(records_there, "your records of {0}: {1}", "您在 {0} 的病历：{1}")                                                                                                            \
+  X(newest_records_there, "your newest records of {0}: {1}", "您在 {0} 的最新病历：{1}")                                                                                          \
+  X(keys_come_first, "{0} has asked you something: you see it once the doctor has synced again",                                                                                  \
+    "{0} 向您提出了请求：待医生再次同步后即可看到")                                                                                                                               \
+  X(no_requests, "no doctor waits for your word", "没有医生在等您答复")                                                                                                           \
+  X(how_to_answer, "answer by: caduceus patient grant {0} --records 1.1,1.2, or caduceus patient deny {0}",                                                                       \
+    "答复方式：caduceus patient grant {0} --records 1.1,1.2，或 caduceus patient deny {0}")                                                                                       \
+  X(you_said_no, "you said no to {0}", "您已拒绝 {0}")                                                                                                                            \
+  X(you_said_no_unsent, "you said no to {0}, who learns it with the next sync", "您已拒绝 {0}，下次同步时对方会得知")                                                             \
+  X(denied_before, "you have answered this request: you said no to {0}", "您已答复该请求：您拒绝了 {0}")                                                                          \
+  X(granted_before, "you have answered this request. {0}", "您已答复该请求。{0}")                                                                                                 \
+  X(grant_sentence, "{0} may read records of {1} until {2}, {3}, for {4}: {5}",                                                                                                   \
+    "{0} 可在 {2} 之前查看 {1} 的病历，共 {3}，用途：{4}：{5}")                                                                                                                   \
+  X(how_to_revoke, "take it back by: caduceus patient revoke {0}", "撤销方式：caduceus patient revoke {0}")                                                                       \
+  X(grant_unsent, "the doctor gets it with the next sync", "下次同步时医生会收到")                                                                                                \
+  X(grant_to_whom, "which request do you answer? See caduceus patient requests. Without a request, give --doctor",                                                                \
+    "您答复哪个请求？见 caduceus patient requests。若无请求，请给出 --doctor")                                                                                                    \
+  X(unasked_needs, "without a request, give --hospital, --purpose and --hours", "没有请求时，请给出 --hospital、--purpose 和 --hours")                                            \
+  X(no_keys_with_doctor, "{0} has to ask you once (caduceus doctor ask), and you both sync: from then on you can give records unasked",                                           \
+    "请 {0} 先请求一次（caduceus doctor ask），双方各同步一次：此后您便可主动授权")                                                                                               \
+  X(several_doctors, "several doctors are called {0}: write one of {1}", "有多位医生名为 {0}：请写明其中之一：{1}")                                                               \
+  X(asked_time_is_over, "the time that the doctor asked for is over: say for how long, by --hours",                                                                               \
+    "医生所请求的时间已过：请用 --hours 指定时长")                                                                                                                                \
+  X(doctor_is_dismissed, "{0} no longer works at {1}. If you still want to grant this, add --yes",                                                                                \
+    "{0} 已不在 {1} 任职。若仍要授权，请加上 --yes")                                                                                                                              \
+  X(given_in_force, "in force, used {0} of {1}", "有效，已用 {0}/{1} 次")                                                                                                         \
+  X(given_used_up, "used up", "已用完")                                                                                                                                           \
+  X(grant_ended, "ended", "已到期")                                                                                                                                               \
+  X(grant_being_revoked, "taken back, {0} does not know yet", "已撤销，{0} 尚未收到")                                                                                             \
+  X(grant_is_revoked, "revoked", "已撤销")                                                                                                                                        \
+  X(no_grants, "no doctor may read your records, except in an emergency", "除紧急情况外，没有医生可以查看您的病历")                                                               \
+  X(seen_stays, "The doctor's app deletes its copies. What the doctor has already seen, printed or saved cannot be taken back.",                                                  \
+    "医生的应用会删除其中的副本。医生已经看过、打印或另存的内容无法收回。")                                                                                                       \
+  X(you_revoked, "{0} can no longer read your records of {1} by this grant. Other grants and emergency access are not affected.",                                                 \
+    "{0} 不能再凭此授权查看您在 {1} 的病历。其他授权和紧急访问不受影响。")                                                                                                        \
+  /* Refusals. */                                                                                                                                                                 \
+  /* Emergency index and accesses. */                                                                                                                                             \
+  X(concern_other_records, "ALARM: {0} gave records that your grant does not name", "警报：{0} 提供了您的授权未包含的病历")                                                       \
+  X(concern_not_in_force, "ALARM: {0} answered before your grant began, or after it had ended",                                                                                   \
+    "警报：{0} 在您的授权生效之前或到期之后作答")                                                                                                                                 \
+  X(concern_too_many_uses, "ALARM: {0} answered more often than you granted", "警报：{0} 作答次数超过授权次数")                                                                   \
+  X(for_reason, "reason {0} of the consortium's list", "原因：联盟列表第 {0} 项")                                                                                                 \
+  X(which_grant, "which grant? Give its number: caduceus patient grants shows them",                                                                                              \
+    "哪个授权？请给出编号：caduceus patient grants 可查看")                                                                                                                       \
+  X(which_request, "which request? Give its number: caduceus patient requests shows them",                                                                                        \
+    "哪个请求？请给出编号：caduceus patient requests 可查看")                                                                                                                     \
+  X(no_index_yet, "you have no emergency index yet: run caduceus patient biometrics enrol first",                                                                                 \
+    "您还没有急诊目录：请先运行 caduceus patient biometrics enrol")                                                                                                               \
+  X(holder_is_older, "{0} runs release 0.1.0, which cannot hold the lock of your index: choose another, or wait for its upgrade",                                                 \
     "{0} 运行的是 0.1.0 版本，无法保管急诊目录的锁：请选择其他医院，或等待其升级")
 
 // What is said about recovery codes and sealed backups.

@@ -98,8 +98,12 @@
   X(lock_refused, "{0}: {1}. The patient has set up: {2}", "{0}：{1}。患者已设置：{2}")                                                                                                                            \
   X(which_finger, "say which finger was scanned (--finger). The patient has set up: {0}",                                                                                                                          \
     "请说明扫描的是哪根手指（--finger）。患者已设置：{0}")                                                                                                                                                         \
-  X(access_opened_by, "{0} asked to open your emergency index with your {2} ({1})", "{0} 请求用您的{2}打开急诊目录（{1}）")                                                                                        \
+  X(access_opened_by, "{0} asked to open your emergency index ({1}), by the {2}", "{0} 请求用{2}打开急诊目录（{1}）")                                                                                              \
   X(access_looked_up, "{0} searched by identity number, or by name and birth date, and found you ({1})",                                                                                                           \
     "{0} 按证件号码或姓名和出生日期查找到了您（{1}）")                                                                                                                                                             \
+  X(chain_confirms, "waiting for the chain to confirm it", "正在等待链上确认")                                                                                                                                     \
+  X(records_are_asked_for, "asking the hospitals for the records", "正在向各医院调取病历")                                                                                                                         \
+  X(card_file_is_long, "{0} is too long for the code of a card: type the code into a text file, or give the photo to the doctor's app",                                                                            \
+    "{0} 太长，不是卡的代码：请把代码输入文本文件，或在医生应用中使用照片")                                                                                                                                        \
   X(desk_looked_up, "{0} searched for a patient in an emergency, and found {1}", "{0} 在急诊中查找患者，找到 {1}")                                                                                                 \
   X(desk_found_nobody, "{0} searched for a patient in an emergency, and found nobody", "{0} 在急诊中查找患者，未找到")

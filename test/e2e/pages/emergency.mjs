@@ -60,7 +60,7 @@ async function open(he, scan, pin) {
 
 async function object(she) {
   await she.follow('Who read');
-  await she.sees('asked for emergency access by your right index finger');
+  await she.sees('asked for emergency access by the right index finger');
   await she.sees('you were unconscious');
   await she.look();
   await she.press('This was not right');

@@ -4,7 +4,7 @@ import { upload } from "../api.ts";
 import { Button, Form, Notice, Page, Qr, Select } from "../parts/index.ts";
 import { TouchesField } from "../parts/touches.tsx";
 import { say } from "../words/desk.ts";
-import { allFingers, type Lock, lockOptions } from "../words/locks.ts";
+import { allFingers, type Lock, lockName, lockOptions } from "../words/locks.ts";
 import { say as sayTouches } from "../words/touches.ts";
 import { call } from "./operations.ts";
 
@@ -12,6 +12,7 @@ const shownFor = 300_000; // ms
 
 export function TakeFinger() {
   const [code, setCode] = useState("");
+  const [finger, setFinger] = useState<Lock>("right-index");
   useEffect(() => {
     const timer = setTimeout(() => setCode(""), shownFor);
     return () => clearTimeout(timer);
@@ -20,6 +21,7 @@ export function TakeFinger() {
     <Page title={say("take_finger")} lead={say(code ? "finger_show" : "take_finger_why")}>
       {code ? (
         <>
+          <h2>{say("code_of_finger", { finger: lockName(finger) })}</h2>
           <div class="finger-code no-print">
             <Qr text={code.toUpperCase()} label={say("finger_code")} />
           </div>
@@ -31,14 +33,13 @@ export function TakeFinger() {
           </div>
         </>
       ) : (
-        <Touches onCode={setCode} />
+        <Touches finger={finger} onFinger={setFinger} onCode={setCode} />
       )}
     </Page>
   );
 }
 
-function Touches({ onCode }: { onCode: (code: string) => void }) {
-  const [finger, setFinger] = useState<Lock>("right-index");
+function Touches({ finger, onFinger, onCode }: { finger: Lock; onFinger: (finger: Lock) => void; onCode: (code: string) => void }) {
   const [touches, setTouches] = useState<File[]>([]);
   const send = async () => {
     if (touches.length === 0) throw new Error(say("no_touch_yet"));
@@ -47,7 +48,7 @@ function Touches({ onCode }: { onCode: (code: string) => void }) {
   };
   return (
     <Form send={say("show_to_phone")} onSend={send}>
-      <Select label={sayTouches("which_finger")} value={finger} options={lockOptions(allFingers)} onValue={setFinger} />
+      <Select label={sayTouches("which_finger")} value={finger} options={lockOptions(allFingers)} onValue={onFinger} />
       <TouchesField touches={touches} wanted={4} onTouches={setTouches} judge={(input) => call("finger-touch", input)} />
     </Form>
   );

@@ -96,7 +96,7 @@ function Opened({ of }: { of: Case }) {
       {needsPin && <PinField id={of.case} />}
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
       {error && <Notice tone="bad">{error}</Notice>}
-      <Troubles of={{ error: chartError }} />
+      <Troubles of={{ error: chartError, troubles: openingTroubles.get(of.case) }} />
       {isIdle && (
         <div class="actions">
           {unread.length > 0 && (
@@ -121,12 +121,11 @@ function Opened({ of }: { of: Case }) {
           <HospitalAnswers of={of.hospitals} />
         </>
       )}
-      {!chart && !of.entries.some((entry) => entry.for_summary) && <Notice>{say("no_summary")}</Notice>}
+      {!chart && !of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
       {reading && (
         <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
       )}
       <SideBySide of={records} patient={of.patient} />
-      <Troubles of={{ troubles: openingTroubles.get(of.case) }} />
       <Records of={of} have={have} isBusy={isBusy} />
     </Page>
   );

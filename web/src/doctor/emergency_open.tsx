@@ -1,17 +1,17 @@
 // Opens the emergency index of a patient who cannot say yes. All on one page, since every second counts.
 import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
-import { formatList, formatTime } from "../format.ts";
-import { Card, Choice, Form, Notice, Page, TextField } from "../parts/index.ts";
+import { formatList } from "../format.ts";
+import { Choice, Form, Notice, Page, TextField } from "../parts/index.ts";
 import { type Lookup, LookupFields } from "../parts/lookup_fields.tsx";
 import { TouchesField } from "../parts/touches.tsx";
-import { addressOf, go } from "../route.ts";
-import { say, tell } from "../words/doctor.ts";
+import { go } from "../route.ts";
+import { say } from "../words/doctor.ts";
 import { isFinger, type Lock, lockName, lockOptions } from "../words/locks.ts";
 import { say as sayTouches } from "../words/touches.ts";
 import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
-import { type Identified, identifiedBy, IdentifiedPatient, WhoIsIt } from "./emergency_patient.tsx";
-import { patientName } from "./names.tsx";
+import { emergencyCardIn, type Identified, identifiedBy, IdentifiedPatient, WhoIsIt } from "./emergency_patient.tsx";
+import { OpenCases } from "./open_cases.tsx";
 import { call, type Justified, useReport } from "./operations.ts";
 
 const reasons = ["unconscious", "injury", "heart", "stroke", "breathing", "allergy", "poisoning", "confused", "other"] as const;
@@ -48,10 +48,10 @@ export function EmergencyOpen({ patient }: { patient?: string }) {
   };
   return (
     <Page title={say("emergency")} lead={say("emergency_why")}>
-      <OpenCases />
       <div class="urgent">
         {isSearching ? <SearchForm why={why} onEnd={endSearch} /> : <OpenForm who={who} why={why} onWho={setWho} onSearch={() => setSearching(true)} />}
       </div>
+      <OpenCases />
     </Page>
   );
 }
@@ -85,20 +85,30 @@ interface OpenInput {
   onSearch: () => void;
 }
 
+async function keyOf(who: Identified, touches: readonly File[], finger?: Lock) {
+  if (who.code) return { card: await upload(new File([who.code], "card")) };
+  return { known: who.patient, finger, scan: await Promise.all(touches.map((touch) => upload(touch))) };
+}
+
+// Among namesakes a finger that does not fit is no reason to scan again.
+function adviceAfter(reason: Error, who: Identified): Error {
+  const candidates = who.search?.candidates ?? [];
+  if (candidates.length < 2 || !reason.message.includes("biometrics_differ")) return reason;
+  return new Error(say("try_next", { n: candidates.indexOf(who.patient) + 1 }));
+}
+
 function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
   const [text, setText] = useState("");
   const [touches, setTouches] = useState<File[]>([]);
   const [finger, setFinger] = useState<Lock>();
+  const needsFinger = who ? !who.code : text.trim() !== "" && !emergencyCardIn(text);
   const open = async () => {
-    const named = who ?? identifiedBy(text);
-    const justified = why.read(!named && !text.trim() && say("who_she_is"), !named?.code && touches.length === 0 && say("a_scan"));
-    const key = named?.code
-      ? { card: await upload(new File([named.code], "card")) }
-      : { known: named?.patient ?? text.trim(), finger, scan: await Promise.all(touches.map((touch) => upload(touch))) };
-    const { report, troubles } = await call("emergency-open", { ...key, ...justified }).catch(async (reason: Error) => {
-      // A typed name may be of a patient with several fingers, of which the form has to offer the choice.
-      if (!who && "known" in key) await call("emergency-locks", { known: key.known ?? "" }).then(({ report }) => onWho({ patient: report.patient }), () => {});
-      throw reason;
+    const justified = why.read(!who && !text.trim() && say("who_she_is"), needsFinger && touches.length === 0 && say("a_scan"));
+    const named = who ?? identifiedBy(text) ?? { patient: (await call("emergency-locks", { known: text.trim() })).report.patient };
+    const key = await keyOf(named, touches, finger);
+    const { report, troubles } = await call("emergency-open", { ...key, ...justified }).catch((reason: Error) => {
+      if (!named.code) onWho(named); // shows which fingers there are
+      throw reason.message.includes("--finger") ? new Error(say("still_missing", { what: say("a_finger") })) : adviceAfter(reason, named);
     });
     openingTroubles.set(report.case, troubles);
     readMostUrgent(report.case, justified.pin ?? "");
@@ -107,10 +117,8 @@ function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
   return (
     <Form send={say("open_now")} kind="danger" onSend={open}>
       {who ? <IdentifiedPatient who={who} onWho={onWho} /> : <WhoIsIt text={text} onText={setText} onWho={onWho} onSearch={onSearch} />}
-      {who && !who.code && <EnrolledFingers key={who.patient} patient={who.patient} finger={finger} onFinger={setFinger} />}
-      {(who ? !who.code : text.trim() && !/^\s*sos:/i.test(text)) && (
-        <TouchesField touches={touches} wanted={2} onTouches={setTouches} judge={(input) => call("finger-touch", input)} />
-      )}
+      {who && needsFinger && <EnrolledFingers key={who.patient} patient={who.patient} finger={finger} onFinger={setFinger} />}
+      {needsFinger && <TouchesField touches={touches} wanted={2} onTouches={setTouches} judge={(input) => call("finger-touch", input)} />}
       {why.fields}
     </Form>
   );
@@ -135,25 +143,3 @@ function EnrolledFingers({ patient, finger, onFinger }: { patient: string; finge
   return <Notice tone="warning">{say(locks.includes("scan") ? "only_scan_file" : locks.includes("card") ? "only_card" : "no_lock")}</Notice>;
 }
 
-// Emergencies that are open: he gets back to each with one press.
-export function OpenCases() {
-  const { report } = useReport("emergency-cases", { offline: true });
-  return (
-    <>
-      {report?.cases.map((one) => (
-        <Card
-          key={one.case}
-          tone="bad"
-          title={tell("case_of", { name: patientName(one.patient_name, one.patient) })}
-          actions={
-            <a class="button main" href={addressOf("emergency", one.case)}>
-              {say("go_on")}
-            </a>
-          }
-        >
-          <p>{say("case_until", { time: formatTime(one.until) })}</p>
-        </Card>
-      ))}
-    </>
-  );
-}

@@ -13,11 +13,20 @@ export interface Identified {
   search?: { candidates: string[]; troubles: string[] };
 }
 
-// Reads what the code of either card says. The program checks the digits of an emergency card.
+// Recognises an emergency card, also if its beginning was not typed. The program checks the digits.
+export function emergencyCardIn(text: string): Identified | undefined {
+  const code = text
+    .normalize("NFKC")
+    .replace(/\s/g, "")
+    .toLowerCase()
+    .replace(/^(?=[\da-f]+:\d+:)/, "sos:");
+  const [, name, version] = /^sos:([^:]*):?(\d*)/.exec(code) ?? [];
+  return name === undefined ? undefined : { patient: `patient:${name}#${version}`, code };
+}
+
+// Reads what the code of either card says.
 export function identifiedBy(text: string): Identified | undefined {
-  const [, name, version] = /^sos:([^:]*):?(\d*)/.exec(text.replace(/\s/g, "").toLowerCase()) ?? [];
-  if (name !== undefined) return { patient: `patient:${name}#${version}`, code: text };
-  return cardInText(text) && { patient: takeCode(text) };
+  return emergencyCardIn(text) ?? (cardInText(text) && { patient: takeCode(text) });
 }
 
 type OnWho = (who?: Identified) => void;

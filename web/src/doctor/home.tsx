@@ -5,7 +5,7 @@ import { Button, Card, Empty, List, Loading, Notice, Page, TextField, Troubles }
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
 import { CardButtons } from "./card.tsx";
-import { OpenCases } from "./emergency_open.tsx";
+import { OpenCases } from "./open_cases.tsx";
 import { readGrant } from "./grant.tsx";
 import { shortId } from "./identity.ts";
 import { patientName } from "./names.tsx";

@@ -22,6 +22,12 @@ const scanFileBytes = 512;
 // The reader is on the computer that runs the program.
 const isReaderHere = () => ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
 
+async function unlessAmong(known: readonly File[], touch: File): Promise<File> {
+  const [content, ...others] = await Promise.all([touch, ...known].map((one) => one.text()));
+  if (others.some((other) => other === content)) throw new Error(say("same_touch"));
+  return touch;
+}
+
 export function TouchesField({ touches, wanted, onTouches, judge }: Input) {
   const work = useWork();
   const judged = async (picture?: File): Promise<File> => {
@@ -34,10 +40,12 @@ export function TouchesField({ touches, wanted, onTouches, judge }: Input) {
       const good: File[] = [];
       const poor: string[] = [];
       for (const picture of pictures) {
-        await judged(picture).then(
-          (touch) => good.push(touch),
-          (reason: Error) => poor.push(picture ? `${picture.name}: ${reason.message}` : reason.message),
-        );
+        await judged(picture)
+          .then((touch) => unlessAmong([...touches, ...good], touch))
+          .then(
+            (touch) => good.push(touch),
+            (reason: Error) => poor.push(picture ? `${picture.name}: ${reason.message}` : reason.message),
+          );
       }
       onTouches([...touches, ...good]);
       if (poor.length > 0) throw new Error(poor.join("\n"));

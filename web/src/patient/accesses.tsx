@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { formatClock, formatTime } from "../format.ts";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
-import { lockName } from "../words/locks.ts";
+import { isFinger, lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { type Access, call, type Concern, datedTitle, type Dispute, type DoctorsRequest, isSafe, useReport } from "./operations.ts";
 
@@ -183,6 +183,7 @@ export function AccessCard({ of: access, dispute, onChange }: AccessInput) {
         {formatTime(access.time)} · {whyOf(access)}
         {access.signed && <> · {say("signed")}</>}
       </p>
+      {access.opened_by && isFinger(access.opened_by) && <p class="hint">{say("finger_may_differ")}</p>}
       {access.concern && (
         <Notice tone={isAlarm(access.concern) ? "bad" : "info"}>{tell(access.concern, { hospital: access.hospital })}</Notice>
       )}

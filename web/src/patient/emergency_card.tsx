@@ -13,7 +13,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
   const [card, setCard] = useState<{ code?: string; made?: number; error?: string }>();
   const [showsNumber, setShowsNumber] = useState(false);
   const hasCard = status.locks.includes("card");
-  const version = hasCard && `slot ${status.slot}`;
+  const version = hasCard && status.locks_changed;
   useEffect(() => {
     if (!version) return setCard(undefined);
     call("emergency-card", { offline: true }).then(

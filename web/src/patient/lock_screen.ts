@@ -27,7 +27,7 @@ export function paintLockScreen(cardCode: string, name: string): Promise<Blob> {
   rectangle("#0d6354", 0, 0, width, height);
   context.fillStyle = "#fff";
   context.textAlign = "center";
-  let y = 700;
+  let y = 660;
   const write = (text: string, size: number) => {
     context.font = `600 ${size}px system-ui, sans-serif`;
     for (const line of lines(context, text, width - 2 * margin)) {
@@ -38,6 +38,8 @@ export function paintLockScreen(cardCode: string, name: string): Promise<Blob> {
   write(say("purse_head"), 72);
   if (name) write(name, 52);
   write(say("purse_text"), 40);
+
+  write(cardCode.replace(/:(?=[^:]*-)/, ": "), 34);
 
   const code = qrPath(cardCode);
   const size = 560;

@@ -13,7 +13,7 @@ export interface Status {
   doctors: string[]; // to whom she can give records unasked
   questions: number;
   has_biometrics: boolean;
-  slot: string; // changes when new locks become active
+  locks_changed: number;
   locks: Lock[];
   locks_pending: boolean;
   found_by_number: boolean;

@@ -175,6 +175,10 @@ export const { say, tell, table } = wordsOf({
   why_wrong_hint: ["She and her other doctors read this.", "患者和她的其他医生会看到。"],
 
   // Emergencies.
+  search_found: ["{n} {n|patient matches|patients match}. Confirm with a fingerprint.", "找到 {n} 位患者，请用指纹确认。"],
+  try_next: ["The finger does not fit match {n}. Try another match with the same touches. If none fits, take new touches.", "指纹与第 {n} 位不符。请用同一组指纹尝试其他人；都不符时再重新采集。"],
+  a_finger: ["which finger it is", "是哪根手指"],
+  no_records_listed: ["No records are listed for this patient.", "没有列出该患者的任何病历。"],
   emergency_why: ["For a patient who cannot consent. Use their emergency card or their fingerprint. They will see who opened their records, when and why.", "用于无法表示同意的患者。请使用其急救卡或指纹。患者事后会看到谁在何时、因何打开了病历。"],
   open_now: ["Open the records", "打开病历"],
   scan_emergency_card: ["Scan the patient's card", "扫描患者的卡"],
@@ -189,7 +193,6 @@ export const { say, tell, table } = wordsOf({
   no_card_search: ["No card: search for the patient", "没有卡：查找患者"],
   search_why: ["Give an identity number, or a name with the date of birth. The search is recorded, and whoever it finds will see it.", "请填写证件号码，或姓名和出生日期。查找会被记录，被找到的患者可以看到。"],
   search_now: ["Search", "查找"],
-  search_found: ["{n} {n|patient matches|patients match}. The fingerprint confirms it.", "找到 {n} 位患者，请用指纹确认。"],
   try_in_turn: ["Try one after the other, with the same touches", "请用同一组指纹逐一尝试"],
   candidate: ["Match {n}", "第 {n} 位"],
   found_nobody: ["Nobody was found by this. The patient may still have records: only those who chose it can be found this way. Check the spelling, and look for an emergency card.", "未找到匹配的患者，但患者仍可能有病历：只有选择了允许查找的患者才能以此方式找到。请核对拼写，并查找急救卡。"],

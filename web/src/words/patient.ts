@@ -256,10 +256,11 @@ export const { say, tell, table } = wordsOf({
 
   // Emergencies.
   emergency_title: ["If you are unconscious", "如果您昏迷不醒"],
+  opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital} 的 {doctor} 通过{lock}请求急诊访问"],
+  finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
   first_card_why: ["If you are unconscious, this card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭此卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
   card_later: ["Not now", "暂不"],
   emergency_lead: ["A doctor scans your emergency card or your finger, and can then read your records. Nobody can do it in secret: you see afterwards who it was.", "医生扫描您的急救卡或指纹后即可查看您的病历。任何人都无法暗中这样做，事后您会看到是谁。"],
-  opened: ["{doctor} of {hospital} asked for emergency access by your {lock}", "{hospital} 的 {doctor} 通过您的{lock}请求急诊访问"],
   looked_up: ["{doctor} of {hospital} searched for you in an emergency", "{hospital} 的 {doctor} 在急诊中查找了您"],
   needs_card: ["Make an emergency card. It takes one tap.", "请生成急救卡，点按一下即可。"],
   not_active: ["Your change is not active yet", "您的更改尚未生效"],

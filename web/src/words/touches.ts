@@ -2,6 +2,7 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, table } = wordsOf({
+  same_touch: ["this picture has been added already", "此图片已添加过"],
   from_reader: ["Take a touch from the reader", "用指纹仪采集一次"],
   pictures: ["Pictures of the finger", "指纹图片"],
   pictures_hint: [

@@ -23,6 +23,8 @@ std::vector<LockName> own_locks(const WriteSet& step) {
   const auto vault = vault_of(step);
   if (!vault) return {};
   EmergencySetup setup = setup_of(step);
+  std::erase_if(setup.locks.items,
+                [&](const LockName& one) { return one.kind == ScanKind::card && one.number < setup.choices.least_card; });
   return setup.slot == vault->slot.hash() ? std::move(setup.locks.items) : std::vector{LockName()};
 }
 
@@ -56,12 +58,13 @@ void draw_card(WriteSet& step, const Identity& patient, const G1& holders_key, t
 }
 
 Checked<void> enrol_locks(WriteSet& step, const PatientSelf& self, const G1& holders_key, threshold::Locks locks,
-                          std::vector<Identity> first, Rng& rng) {
+                          std::vector<Identity> first, Time now, Rng& rng) {
   EmergencySetup setup = setup_of(step);
   setup.locks.items = locks.names();
   VaultKey key(rng.bytes<32>());
   const EncodedSlot slot{encode(threshold::make_slot(self.ppub, self.keys.signing, holders_key, key, std::move(locks), rng))};
   if (slot.value.size() > most_slot_bytes) return reject(Reject::too_long);
+  setup.changed = std::max(now, setup.changed + 1);
   setup.slot = hash_of_slot(slot);
   step.put(emergency_setups, only, setup);
   begin_matching_vault(step, std::move(key), slot, std::move(first));

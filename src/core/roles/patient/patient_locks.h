@@ -12,13 +12,14 @@ struct EmergencySetup {
   List<threshold::LockName, 8> locks;  // of that slot
   std::optional<EmergencyCard> card;  // the newest that this wallet made
   EmergencyChoices choices;
+  Time changed;  // when that slot was made; later than the one before, whatever the clock says
 
-  static auto fields(auto& self, auto visit) { return visit(self.slot, self.locks, self.card, self.choices); }
+  static auto fields(auto& self, auto visit) { return visit(self.slot, self.locks, self.card, self.choices, self.changed); }
 };
 inline constexpr Table<Byte, EmergencySetup> emergency_setups{148};  // one, under 0; backups have it
 
 [[nodiscard]] EmergencySetup setup_of(const WriteSet& step);
-// Lists what opens the wallet's keyslot, of whatever version.
+// Lists what opens the wallet's keyslot, of whatever version, and is not cancelled.
 [[nodiscard]] std::vector<threshold::LockName> own_locks(const WriteSet& step);
 // Returns the card of own_locks(), if this wallet has its secret.
 [[nodiscard]] std::optional<EmergencyCard> own_card(const WriteSet& step);
@@ -29,7 +30,7 @@ void draw_card(WriteSet& step, const Identity& patient, const G1& holders_key, t
 void cancel_cards(WriteSet& step, threshold::Locks& locks);
 // Does what enrol_by_matching() does, with a slot of version 4. Errors: Reject::too_long.
 [[nodiscard]] Checked<void> enrol_locks(WriteSet& step, const PatientSelf& self, const G1& holders_key, threshold::Locks locks,
-                                        std::vector<Identity> first, Rng& rng);
+                                        std::vector<Identity> first, Time now, Rng& rng);
 
 // Chooses by what the patient may be found. Without either, nobody finds them.
 void choose_handles(WriteSet& step, const std::optional<Handle>& by_number, const std::optional<Handle>& by_name, Time now);

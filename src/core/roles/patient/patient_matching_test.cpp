@@ -2,6 +2,7 @@
 #include "core/roles/patient/patient_matching.h"
 
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "test/patient_wallet.h"
 
@@ -27,6 +28,29 @@ struct patient_matching : PatientTest {
     return step([&](WriteSet& one) { return slot_is_kept(one, setting, keepers, count == setting.members.size(), Sharing::now); });
   }
 };
+
+TEST_F(patient_matching, the_later_card_wins_whichever_device_stored_its_backup_last) {
+  const auto make_card_at = [&](WriteSet& device, Time now) {
+    threshold::Locks locks;
+    draw_card(device, self.identity(), G1::generator(), locks, now, world.rng);
+    ASSERT_TRUE(enrol_locks(device, self, G1::generator(), locks, members(1).members, now, world.rng));
+  };
+  MemoryTables shared;
+  WriteSet first(shared);
+  make_card_at(first, Time(5000));
+  first.put(indexed_records, TransactionHash{1}, IndexedRecord());
+  shared.apply(first);
+  WriteSet replacing(shared), idle(shared);
+  make_card_at(replacing, Time(1000));  // by a slow clock
+  choose_handles(idle, Handle{7}, {}, Time(6000));
+
+  EXPECT_TRUE(merge_setups(replacing, idle));
+  EXPECT_EQ(own_card(replacing).value().number, 6U);
+  EXPECT_EQ(setup_of(replacing).choices, (EmergencyChoices{6, Time(6000), Handle{7}, {}}));
+  EXPECT_FALSE(merge_setups(idle, replacing));
+  EXPECT_EQ(setup_of(idle).card.value().number, 6U);
+  EXPECT_FALSE(idle.get(indexed_records, TransactionHash{1})) << "it is under the old vault key";
+}
 
 TEST_F(patient_matching, she_is_asked_until_she_enrols_again_and_no_backup_has_the_slot) {
   const SlotSetting twenty = members(20);

@@ -21,6 +21,16 @@ constexpr std::array backed_up{visits.id, doctors.id,        vaults.id,         
 // Returns what an entry of a table takes in a backup.
 std::size_t cost_of(ByteView key, ByteView value) { return 9 + key.size() + value.size(); }
 
+template <class K, class V>
+void erase_all(WriteSet& step, const Table<K, V>& table) {
+  std::vector<K> keys;
+  step.for_each_under(table, {}, [&](K key, const V& /*value*/) {
+    keys.push_back(std::move(key));
+    return true;
+  });
+  for (const K& key : keys) step.erase(table, key);
+}
+
 }  // namespace
 
 std::size_t Recovery::places() const { return static_cast<std::size_t>(std::ranges::count(left.items, number, &LeftBackup::number)); }
@@ -85,6 +95,7 @@ void BackedUpTables::for_each_from(TableId table, ByteView first, const Visit& v
 }
 
 bool stays(const WriteSet& step, TableId table, ByteView key) {
+  if (table == emergency_setups.id) return true;
   if (table == held_exclusions.id) {
     const auto subject = decode<Bytes32>(key);
     return subject && step.get(held_exclusions, *subject);
@@ -98,6 +109,29 @@ bool stays(const WriteSet& step, TableId table, ByteView key) {
   }
   const auto visit = step.get(visits, *with);
   return visit && visit->state() == AgreementState::active;
+}
+
+bool stays_with_index(const WriteSet& step, TableId table, ByteView key) {
+  constexpr std::array of_index{vaults.id, token_slots.id, next_entry.id, calls.id, old_entries.id, indexed_records.id};
+  return std::ranges::count(of_index, table) > 0 || stays(step, table, key);
+}
+
+bool merge_setups(WriteSet& step, const WriteSet& other) {
+  if (!step.get(emergency_setups, only) && !other.get(emergency_setups, only)) return false;
+  EmergencySetup own = setup_of(step), theirs = setup_of(other);
+  const auto own_vault = vault_of(step), their_vault = vault_of(other);
+  const bool is_same = own_vault && their_vault && own_vault->slot.hash() == their_vault->slot.hash();
+  const bool keeps_own = is_same ? own_vault->is_on_med && !their_vault->is_on_med : !their_vault || own.changed > theirs.changed;
+  if (!keeps_own && !is_same) {
+    erase_all(step, indexed_records);
+    erase_all(step, hospital_entries);
+    step.erase(next_entry, only);
+  }
+  const EmergencyChoices choices = merged(own.choices, theirs.choices);
+  EmergencySetup& later = keeps_own ? own : theirs;
+  later.choices = choices;
+  step.put(emergency_setups, only, later);
+  return keeps_own;
 }
 
 std::vector<Identity> places_for_backup(std::vector<Identity> hospitals, const Identity& relay, const Bytes32& locator) {

@@ -70,6 +70,11 @@ class BackedUpTables final : public Tables {
 // Says whether the wallet's own entry stays although a newer backup has another one: an agreement that is in force is not
 // given up for the one that it replaced, nor an exclusion for an earlier choice. Later ones come from the hospitals.
 [[nodiscard]] bool stays(const WriteSet& step, TableId table, ByteView key);
+// Does the same for a wallet that keeps its own keyslot and index.
+[[nodiscard]] bool stays_with_index(const WriteSet& step, TableId table, ByteView key);
+// Merges the emergency setup of another device's backup into the wallet's. The later keyslot wins, whichever backup was stored
+// last. Returns true if that is the wallet's own; otherwise the wallet forgets what it knew of its own index.
+[[nodiscard]] bool merge_setups(WriteSet& step, const WriteSet& other);
 
 // Orders hospitals as places for her backup: her relay, then the others by chance, though always alike for one locator.
 [[nodiscard]] std::vector<Identity> places_for_backup(std::vector<Identity> hospitals, const Identity& relay, const Bytes32& locator);
