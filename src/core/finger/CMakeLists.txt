@@ -1,4 +1,7 @@
 caduceus_library(finger
-  HEADERS finger_code.h finger_kind.h invented_finger.h minutiae.h pair_spectrum.h picture.h plane.h ridge_period.h ridges.h wave.h
-  SOURCES finger_code.cpp invented_finger.cpp minutiae.cpp pair_spectrum.cpp picture.cpp plane.cpp ridge_period.cpp ridges.cpp wave.cpp
+  HEADERS dice.h finger_code.h finger_kind.h flow.h framing.h invented_finger.h minutia_pair.h minutiae.h pair_spectrum.h picture.h plane.h
+          quality.h ridge_period.h ridges.h wave.h
+  SOURCES finger_code.cpp flow.cpp framing.cpp invented_finger.cpp minutia_pair.cpp minutiae.cpp pair_spectrum.cpp picture.cpp plane.cpp
+          quality.cpp ridge_period.cpp ridges.cpp wave.cpp
   USES base)
+target_compile_options(finger PRIVATE -fno-math-errno)  # lets square roots and rounding be single instructions

@@ -1,75 +1,72 @@
 #include "core/finger/finger_code.h"
 
 #include <bit>
-#include <cmath>
+#include <numeric>
 
 #include "core/base/check.h"
-#include "core/finger/ridge_period.h"
+#include "core/base/result.h"
+#include "core/finger/framing.h"
+#include "core/finger/quality.h"
 
 namespace caduceus::finger {
 namespace {
 
-constexpr std::size_t least_side = 96;
-constexpr float most_pixels = 640 * 640;
+constexpr float least_fit = 0.1F;
+constexpr float similarity_of_copies = 0.98F;
 
-// Returns the picture, scaled down if it has more pixels than a fingertip needs.
-Plane gray_plane(const Picture& picture) {
-  const ByteView pixels = picture.gray.expose();
-  Plane gray = plane_of(static_cast<int>(picture.width), static_cast<int>(picture.height), [&](int x, int y) {
-    return static_cast<float>(pixels[static_cast<std::size_t>(y) * picture.width + static_cast<std::size_t>(x)]);
-  });
-  const float factor = std::sqrt(most_pixels / static_cast<float>(pixels.size()));
-  if (factor < 1) gray = scaled(gray, factor);
-  return gray;
-}
+void add_to(Spectrum& sum, const Touch& touch) { std::ranges::transform(sum, touch.spectrum, sum.begin(), std::plus<>()); }
 
-Spectrum sum_without(std::span<const Touch> touches, const Touch* left_out) {
-  Spectrum sum(code_bits);
-  for (const Touch& touch : touches) {
-    if (&touch != left_out) std::ranges::transform(sum, touch.spectrum, sum.begin(), std::plus<>());
-  }
-  return sum;
-}
-
-std::optional<Misfit> misfit_of(std::span<const Touch> touches) {
-  std::optional<Misfit> worst;
-  float least = 0.1F;
+std::optional<std::size_t> find_copy(std::span<const Touch> touches) {
   for (std::size_t i = 0; i < touches.size(); ++i) {
-    const auto is_copy = [&](const Touch& earlier) { return similarity(earlier.spectrum, touches[i].spectrum) > 0.99F; };
-    if (std::ranges::any_of(touches.first(i), is_copy)) return Misfit{i, Problem::same_touch};
-    const float fit = similarity(touches[i].spectrum, sum_without(touches, &touches[i]));
-    if (fit > least) continue;
-    least = fit;
-    worst = Misfit{i, Problem::other_finger};
+    const auto is_copy = [&](const Touch& earlier) { return similarity(earlier.spectrum, touches[i].spectrum) > similarity_of_copies; };
+    if (std::ranges::any_of(touches.first(i), is_copy)) return i;
   }
-  return worst;
+  return std::nullopt;
+}
+
+// Grows a group from one touch, always by the touch that fits the group best. Returns the touches that stay outside.
+std::vector<std::size_t> outsiders_of(std::span<const Touch> touches, std::size_t first) {
+  std::vector<std::size_t> outside(touches.size());
+  std::iota(outside.begin(), outside.end(), 0);
+  std::erase(outside, first);
+  Spectrum group = touches[first].spectrum;
+  const auto fit = [&](std::size_t i) { return similarity(group, touches[i].spectrum); };
+  while (!outside.empty()) {
+    const std::size_t best = std::ranges::max(outside, {}, fit);
+    if (fit(best) < least_fit) break;
+    add_to(group, touches[best]);
+    std::erase(outside, best);
+  }
+  return outside;
+}
+
+// Returns a touch that is outside the largest group. Two touches each of two fingers make two groups.
+std::optional<std::size_t> find_stranger(std::span<const Touch> touches) {
+  std::vector<std::size_t> fewest = outsiders_of(touches, 0);
+  for (std::size_t first = 1; first < touches.size() && !fewest.empty(); ++first) {
+    if (auto outside = outsiders_of(touches, first); outside.size() < fewest.size()) fewest = std::move(outside);
+  }
+  return fewest.empty() ? std::nullopt : std::optional(fewest.front());
 }
 
 }  // namespace
 
 tl::expected<Touch, Problem> read_touch(const Picture& picture) {
-  if (is_too_large(picture.width, picture.height)) return tl::unexpected(Problem::too_large);
-  if (picture.gray.size() != picture.width * picture.height) return tl::unexpected(Problem::not_a_picture);
-  if (std::min(picture.width, picture.height) < least_side) return tl::unexpected(Problem::too_small);
-  const Plane gray = gray_plane(picture);
-  const auto period = ridge_period(gray);
-  if (!period) return tl::unexpected(Problem::faint);
-  const Ridges ridges = ridges_of(scaled(gray, working_period / *period));
-  if (sum_of(ridges.trust) < 0.15F * sum_of(ridges.marked)) return tl::unexpected(Problem::smudged);
-  if (sum_of(ridges.trust) < 120 * working_period * working_period) return tl::unexpected(Problem::partial);
-  Minutiae minutiae = minutiae_of(ridges);
-  if (minutiae.size() < 6) return tl::unexpected(Problem::partial);
-  if (minutiae.size() > 300) return tl::unexpected(Problem::smudged);
-  Spectrum spectrum = spectrum_of(minutiae);
-  return Touch{std::move(minutiae), std::move(spectrum)};
+  TRY(const Plane print, framed(picture));
+  const Ridges ridges = ridges_of(print);
+  const Minutiae minutiae = minutiae_of(ridges);
+  if (const auto flaw = flaw_of(ridges, minutiae)) return tl::unexpected(*flaw);
+  return Touch{spectrum_of(minutiae, ridges)};
 }
 
 tl::expected<Code, Misfit> code_of(std::span<const Touch> touches, Use use) {
   CHECK(!touches.empty());
-  if (use == Use::enrol && touches.size() > 1) {
-    if (const auto misfit = misfit_of(touches)) return tl::unexpected(*misfit);
+  if (use == Use::enrol) {
+    if (const auto copy = find_copy(touches)) return tl::unexpected(Misfit{*copy, Problem::same_touch});
+    if (const auto stranger = find_stranger(touches)) return tl::unexpected(Misfit{*stranger, Problem::other_finger});
   }
-  const Spectrum sum = sum_without(touches, nullptr);
+  Spectrum sum(code_bits);
+  for (const Touch& touch : touches) add_to(sum, touch);
   Code code;
   for (std::size_t i = 0; i < code_bits; ++i) code.expose()[i / 8] |= static_cast<Byte>((sum[i] > 0 ? 1U : 0U) << (i % 8));
   return code;

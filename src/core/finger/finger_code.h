@@ -13,7 +13,6 @@ namespace caduceus::finger {
 
 // Touch is what is kept of one picture. It can be copied, and wipes its memory.
 struct Touch {
-  Minutiae minutiae;
   Spectrum spectrum;
 };
 

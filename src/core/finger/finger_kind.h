@@ -8,6 +8,6 @@ namespace caduceus::finger {
 inline constexpr std::size_t code_bits = 2048;
 
 // The most bits in which two codes may differ and still count as the same finger.
-inline constexpr std::size_t tolerance = 840;
+inline constexpr std::size_t tolerance = 870;
 
 }  // namespace caduceus::finger

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/finger/dice.h"
 #include "core/finger/wave.h"
 
 namespace caduceus::finger {
@@ -12,56 +13,38 @@ constexpr int skin_height = 260;
 constexpr int drawn_width = 320;
 constexpr int drawn_height = 400;
 
-// Dice is SplitMix64. Its numbers are for drawing only.
-class Dice {
- public:
-  Dice(std::uint64_t finger, std::uint64_t purpose) : state_(mixed(mixed(finger) + purpose)) {}
+Complex jitter(Dice& dice, float x, float y) { return Complex{dice.between(-x, x), dice.between(-y, y)}; }
 
-  float between(float low, float high) {
-    state_ += 0x9e3779b97f4a7c15;
-    return low + (high - low) * static_cast<float>(mixed(state_) >> 40) / (1 << 24);
-  }
-  Complex within(float x, float y) { return Complex{between(-x, x), between(-y, y)}; }
-
-  // Returns noise of about ±1 that changes over `grain` pixels.
-  Plane clouds(int width, int height, int grain) {
-    return scaled(plane_of(width / grain + 1, height / grain + 1, [&](int, int) { return between(-1, 1); }), static_cast<float>(grain));
-  }
-
- private:
-  static std::uint64_t mixed(std::uint64_t z) {
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9;
-    z = (z ^ z >> 27) * 0x94d049bb133111eb;
-    return z ^ z >> 31;
-  }
-
-  std::uint64_t state_;
-};
+// Returns noise of about ±1 that changes over `grain` pixels.
+Plane clouds(Dice& dice, int width, int height, int grain) {
+  return scaled(plane_of(width / grain + 1, height / grain + 1, [&](int, int) { return dice.between(-1, 1); }), static_cast<float>(grain));
+}
 
 // Returns the normals of a loop (a core and a delta) or a whorl (two of each), by the model of Sherlock and Monro.
 Plane draw_flow(Dice& dice) {
   const bool is_whorl = dice.between(0, 1) < 0.4F;
   const float side = dice.between(-1, 1) < 0 ? -1 : 1;
-  const Complex core = point_at(skin_width / 2, skin_height / 2 - 15) + dice.within(10, 12);
-  const Complex delta = core + Complex(side * 58, 75) + dice.within(18, 18);
-  const Complex second_core = core + Complex(0, 20) + dice.within(12, 10);
-  const Complex second_delta = core + Complex(-side * 66, 78) + dice.within(14, 14);
+  const Complex core = point_at(skin_width / 2, skin_height / 2 - 15) + jitter(dice, 10, 12);
+  const Complex delta = core + Complex(side * 58, 75) + jitter(dice, 18, 18);
+  const Complex second_core = core + Complex(0, 20) + jitter(dice, 12, 10);
+  const Complex second_delta = core + Complex(-side * 66, 78) + jitter(dice, 14, 14);
+  const Plane sway = clouds(dice, skin_width, skin_height, 60);
   return plane_of(skin_width, skin_height, [&](int x, int y) {
     const Complex here = point_at(x, y);
     Complex doubled = (here - core) * std::conj(here - delta);
     if (is_whorl) doubled *= (here - second_core) * std::conj(here - second_delta);
     const float arch = 1.1F * (here - core).real() / skin_width * ramp(here.imag(), delta.imag(), core.imag());
-    return (std::arg(doubled * std::polar(1.F, arch)) + pi) / 2;
+    return (std::arg(doubled * std::polar(1.F, arch + 0.45F * sway(x, y))) + pi) / 2;
   });
 }
 
 // Grows ridges from scattered seeds along the flow. Minutiae arise where they meet.
 Plane grow_skin(std::uint64_t finger) {
   Dice dice(finger, 0);
-  const Plane normal = draw_flow(dice), swell = dice.clouds(skin_width, skin_height, 50);
-  const Plane period = plane_like(normal, [&](int x, int y) { return working_period + 0.6F * swell(x, y); });
-  Plane skin = plane_like(normal, [&](int, int) { return dice.between(0, 1) < 0.004F ? 10.F : 0.F; });
-  for (int round = 0; round < 8; ++round) {
+  const Plane normal = draw_flow(dice), swell = clouds(dice, skin_width, skin_height, 50);
+  const Plane period = plane_like(normal, [&](int x, int y) { return working_period + 0.9F * swell(x, y); });
+  Plane skin = plane_like(normal, [&](int, int) { return dice.between(0, 1) < 0.01F ? 10.F : 0.F; });
+  for (int round = 0; round < 6; ++round) {
     skin = wave_of(skin, normal, period).real;
     skin = plane_like(skin, [&](int x, int y) { return std::clamp(4 * skin(x, y), -1.F, 1.F); });
   }
@@ -73,11 +56,11 @@ Plane grow_skin(std::uint64_t finger) {
 Picture draw_touch(std::uint64_t finger, unsigned touch) {
   const Plane skin = grow_skin(finger);
   Dice dice(finger, std::uint64_t{touch} + 1);
-  const Complex turn = std::polar(working_period / 9, dice.between(-0.3F, 0.3F)), stretch = dice.within(0.015F, 0.015F);
-  const Complex middle = point_at(drawn_width / 2, drawn_height / 2) + dice.within(16, 16);
-  const Complex contact = point_at(skin_width / 2, skin_height / 2) + dice.within(10, 12), radii = Complex(88, 112) + dice.within(6, 6);
+  const Complex turn = std::polar(working_period / 9, dice.between(-0.3F, 0.3F)), stretch = jitter(dice, 0.015F, 0.015F);
+  const Complex middle = point_at(drawn_width / 2, drawn_height / 2) + jitter(dice, 16, 16);
+  const Complex contact = point_at(skin_width / 2, skin_height / 2) + jitter(dice, 10, 12), radii = Complex(88, 112) + jitter(dice, 6, 6);
   const float pressure = dice.between(-0.2F, 0.25F);
-  const Plane damp = dice.clouds(drawn_width, drawn_height, 32), pores = dice.clouds(drawn_width, drawn_height, 2);
+  const Plane damp = clouds(dice, drawn_width, drawn_height, 32), pores = clouds(dice, drawn_width, drawn_height, 2);
 
   Picture picture{drawn_width, drawn_height, 500, SecretBytes(std::size_t{drawn_width} * drawn_height)};
   auto pixel = picture.gray.expose().begin();

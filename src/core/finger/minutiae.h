@@ -7,14 +7,15 @@
 namespace caduceus::finger {
 
 struct Minutia {
-  Complex place;     // in mean ridge periods
+  Complex place;     // in pixels
   Complex heading;   // along the ridge, towards the side that has one ridge more
-  float weight = 0;  // 0 to 1: how likely another touch shows it, too
+  float curvature = 0;  // how far the ridges turn from behind it to ahead of it
+  float weight = 0;  // grows with the chance that another touch shows it, too
 };
 
 using Minutiae = WipedVector<Minutia>;
 
-// REQUIRES: some of the ridges are trusted.
+// Returns the minutiae of the trusted ridges: at most 200, which is more than a fingertip has.
 [[nodiscard]] Minutiae minutiae_of(const Ridges& ridges);
 
 }  // namespace caduceus::finger

@@ -1,63 +1,98 @@
 #include "core/finger/pair_spectrum.h"
 
+#include <array>
 #include <cmath>
 #include <numeric>
 
+#include "core/finger/dice.h"
 #include "core/finger/finger_kind.h"
+#include "core/finger/minutia_pair.h"
 
 namespace caduceus::finger {
 namespace {
 
-// Term holds frequencies: in the angles of two minutiae to the line between them, and in that line's length.
-struct Term {
-  int first, second, length;
+constexpr int term_count = code_bits / 2;
+constexpr int coordinate_count = 8;
+constexpr float longest_pair = 19;  // in periods
 
-  // Grows with how much two touches of one finger differ in this term.
-  [[nodiscard]] int noise() const {
-    return 144 * (first * first + second * second) + 25 * (first + second) * (first + second) + 256 * length * length;
-  }
-};
+using Coordinates = std::array<float, coordinate_count>;
 
-std::vector<Term> steadiest_terms() {
-  std::vector<Term> terms;
-  for (int first = -16; first <= 16; ++first) {
-    for (int second = -16; second <= first; ++second) {
-      if (first % 2 == 0 && second % 2 == 0) continue;  // these are alike in all fingers
-      for (int length = 2; length < 30; ++length) terms.push_back({first, second, length});
-    }
-  }
-  std::ranges::stable_sort(terms, {}, &Term::noise);
-  terms.resize(code_bits / 2);
-  return terms;
+// Scales each number of a pair so that two touches differ by about as much in each. Long ways are less exact.
+Coordinates coordinates_of(const MinutiaPair& pair) {
+  const float second_curvature = pair.is_opposed ? -pair.second_curvature : pair.second_curvature;
+  return {5.3F * pair.across / std::sqrt(1 + 0.3F * length_of({pair.across, 0.2F * pair.along})),
+          2.7F * pair.along / std::sqrt(1 + 0.32F * pair.length),
+          10 * pair.turn / std::sqrt(1 + std::abs(pair.turn)),
+          10 * pair.bend,
+          14 * pair.narrowing,
+          2.6F * (pair.first_curvature + second_curvature),
+          2.3F * (pair.first_curvature - second_curvature),
+          pi};  // gives each term a phase of its own
 }
 
-void add_pair(const Minutia& a, const Minutia& b, Spectrum& sum) {
-  static const std::vector<Term> terms = steadiest_terms();
-  const Complex line = b.place - a.place;
-  const float distance = length_of(line), fade = ramp(distance, 1, 2.3F) * ramp(distance, 18, 12.5F);
-  if (fade == 0) return;
-  const float weight = a.weight * b.weight * fade / std::sqrt(distance), length = 4.8F * std::log1p(distance / 6.7F);
-  const float first = std::arg(a.heading / line), second = std::arg(b.heading / line);
-  for (std::size_t k = 0; const Term& term : terms) {
-    const float phase =
-        static_cast<float>(term.first) * first + static_cast<float>(term.second) * second + static_cast<float>(term.length) * length;
-    sum[k++] += weight * std::cos(phase);
-    sum[k++] += weight * std::sin(phase);
+// Draws a frequency. Slow ones are left out, since they are alike in all fingers.
+Coordinates draw_frequency(Dice& dice) {
+  while (true) {
+    Coordinates frequency{};
+    for (float& part : frequency) part = dice.between(-1, 1);
+    const float of_place = frequency[0] * frequency[0] + frequency[1] * frequency[1];
+    if (of_place > 0.2F && of_place + frequency[2] * frequency[2] < 1) return frequency;
   }
+}
+
+// Returns one column a term, in turns for each unit of a coordinate.
+Plane term_frequencies() {
+  Dice dice(0, 0);
+  Plane table(term_count, coordinate_count);
+  for (int term = 0; term < term_count; ++term) {
+    for (int row = 0; const float part : draw_frequency(dice)) table(term, row++) = part / (2 * pi);
+  }
+  return table;
+}
+
+// Stands in for a sine with two parabolas, which a compiler vectorises.
+float parabolic_sine(float turns) {
+  const float rest = turns - static_cast<float>(static_cast<int>(turns + std::copysign(0.5F, turns)));
+  return rest * (0.5F - std::abs(rest));
+}
+
+void add_terms(const MinutiaPair& pair, float weight, Spectrum& spectrum) {
+  static const Plane table = term_frequencies();
+  const Coordinates coordinates = coordinates_of(pair);
+  const float* const frequencies = table.row(0);
+  float* const __restrict sums = spectrum.data();
+  for (std::size_t term = 0; term < term_count; ++term) {
+    float turns = 0;
+    for (std::size_t row = 0; row < coordinate_count; ++row) turns += coordinates[row] * frequencies[row * term_count + term];
+    sums[term] += weight * parabolic_sine(turns);
+    sums[term + term_count] += weight * parabolic_sine(turns + 0.25F);
+  }
+}
+
+void add_pair(const Minutia& first, const Minutia& second, const Ridges& ridges, Spectrum& spectrum) {
+  if (length_of(second.place - first.place) > 1.25F * longest_pair * working_period) return;
+  const MinutiaPair pair = pair_of(first, second, ridges);
+  const float strength =
+      first.weight * second.weight * ramp(pair.length, 0.5F, 4.3F) * ramp(pair.length, longest_pair, 0.6F * longest_pair);
+  if (strength < 0.02F) return;
+  // Opposed pairs count against the others, which cancels what all fingers of one pattern have in common.
+  const float weight = (pair.is_opposed ? -strength : strength) / (1 + 0.1F * pair.turn * pair.turn);
+  add_terms(pair, weight, spectrum);
+  add_terms(pair.reversed(), weight, spectrum);
 }
 
 float dot(const Spectrum& a, const Spectrum& b) { return std::inner_product(a.begin(), a.end(), b.begin(), 0.F); }
 
 }  // namespace
 
-Spectrum spectrum_of(const Minutiae& minutiae) {
-  Spectrum sum(code_bits);
-  for (const Minutia& a : minutiae) {
-    for (const Minutia& b : minutiae) add_pair(a, b, sum);
+Spectrum spectrum_of(const Minutiae& minutiae, const Ridges& ridges) {
+  Spectrum spectrum(code_bits);
+  for (std::size_t i = 0; i < minutiae.size(); ++i) {
+    for (std::size_t j = 0; j < i; ++j) add_pair(minutiae[i], minutiae[j], ridges, spectrum);
   }
-  const float length = std::sqrt(dot(sum, sum) + 1e-18F);
-  for (float& value : sum) value /= length;
-  return sum;
+  const float factor = std::pow(dot(spectrum, spectrum) + 1e-9F, -0.35F);
+  for (float& value : spectrum) value *= factor;
+  return spectrum;
 }
 
 float similarity(const Spectrum& a, const Spectrum& b) { return dot(a, b) / std::sqrt(dot(a, a) * dot(b, b) + 1e-18F); }

@@ -6,16 +6,22 @@
 namespace caduceus::finger {
 namespace {
 
+// Returns one half of a symmetric filter. The middle tap is halved, since both halves have it.
 std::vector<float> gaussian_taps(float sigma, int reach) {
   std::vector<float> taps;
-  for (int i = -reach; i <= reach; ++i) taps.push_back(std::exp(static_cast<float>(-i * i) / (2 * sigma * sigma)));
-  const float sum = std::accumulate(taps.begin(), taps.end(), 0.F);
+  for (int i = 0; i <= reach; ++i) taps.push_back(std::exp(static_cast<float>(-i * i) / (2 * sigma * sigma)));
+  taps.front() /= 2;
+  const float sum = 2 * std::accumulate(taps.begin(), taps.end(), 0.F);
   for (float& tap : taps) tap /= sum;
   return taps;
 }
 
 void add_row(float* to, const float* from, int count, float factor) {
   for (int x = 0; x < count; ++x) to[x] += factor * from[x];
+}
+
+void add_rows(float* to, const float* first, const float* second, int count, float factor) {
+  for (int x = 0; x < count; ++x) to[x] += factor * (first[x] + second[x]);
 }
 
 // The Catmull-Rom kernel.
@@ -55,14 +61,17 @@ float Plane::at(Complex point) const {
 Plane blurred(const Plane& plane, float sigma) {
   const int reach = static_cast<int>(std::ceil(2.5F * sigma)), width = plane.width();
   const std::vector<float> taps = gaussian_taps(sigma, reach);
+  const auto tap = [&](int i) { return taps[static_cast<std::size_t>(i)]; };
   Plane out(width, plane.height()), padded(width + 2 * reach, 1);
   float* const line = padded.row(0) + reach;
   for (int y = 0; y < plane.height(); ++y) {
     std::fill_n(line, width, 0.F);
-    for (int from = y - reach; const float tap : taps) add_row(line, plane.row(std::clamp(from++, 0, plane.height() - 1)), width, tap);
+    for (int i = 0; i <= reach; ++i) {
+      add_rows(line, plane.row(std::max(y - i, 0)), plane.row(std::min(y + i, plane.height() - 1)), width, tap(i));
+    }
     std::fill_n(line - reach, reach, line[0]);
     std::fill_n(line + width, reach, line[width - 1]);
-    for (const float* from = line - reach; const float tap : taps) add_row(out.row(y), from++, width, tap);
+    for (int i = 0; i <= reach; ++i) add_rows(out.row(y), line - i, line + i, width, tap(i));
   }
   return out;
 }

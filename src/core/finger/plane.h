@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cmath>
 #include <complex>
 #include <numbers>
 #include <vector>
@@ -20,7 +21,16 @@ using WipedVector = std::vector<T, WipingAllocator<T>>;
 
 [[nodiscard]] inline Complex point_at(int x, int y) { return {static_cast<float>(x), static_cast<float>(y)}; }
 [[nodiscard]] inline float length_of(Complex z) { return std::sqrt(std::norm(z)); }
-[[nodiscard]] inline Complex direction_of(Complex z) { return z / (length_of(z) + 1e-12F); }
+
+// Returns a vector as it looks to somebody who faces in `direction`: ahead is real, and to the side is imaginary.
+[[nodiscard]] inline Complex seen_from(Complex direction, Complex vector) { return vector * std::conj(direction); }
+
+// Returns std::arg(z) to within 0.001, several times faster.
+[[nodiscard]] inline float angle_of(Complex z) {
+  const float x = std::abs(z.real()), y = std::abs(z.imag()), t = (y - x) / (y + x + 1e-30F);
+  const float from_vertical = pi / 4 - t * (0.995354F + t * t * (0.079331F * t * t - 0.288679F));
+  return std::copysign(pi / 2 - std::copysign(from_vertical, z.real()), z.imag());
+}
 
 // Returns 0 at `zero`, 1 at `one`, and a straight line between them.
 [[nodiscard]] inline float ramp(float value, float zero, float one) { return std::clamp((value - zero) / (one - zero), 0.F, 1.F); }
@@ -43,6 +53,9 @@ class Plane {
 
   // Returns the nearest pixel that is inside.
   [[nodiscard]] float nearest(int x, int y) const { return (*this)(std::clamp(x, 0, width_ - 1), std::clamp(y, 0, height_ - 1)); }
+  [[nodiscard]] float nearest(Complex point) const {
+    return nearest(static_cast<int>(std::lrint(point.real())), static_cast<int>(std::lrint(point.imag())));
+  }
   // Interpolates between the four nearest pixels.
   [[nodiscard]] float at(Complex point) const;
 

@@ -11,12 +11,12 @@ struct Contrast {
 };
 
 Contrast contrast_of(const Plane& gray) {
-  const Plane fine = blurred(gray, 0.5F), coarse = blurred(gray, 2.7F);
+  const Plane fine = blurred(gray, 0.5F), coarse = blurred(gray, 2);
   const Plane band = plane_like(gray, [&](int x, int y) { return fine(x, y) - coarse(x, y); });
-  const Plane power = blurred(plane_like(gray, [&](int x, int y) { return band(x, y) * band(x, y); }), 3.3F);
+  const Plane power = blurred(plane_like(gray, [&](int x, int y) { return band(x, y) * band(x, y); }), 2.5F);
   const float strong = quantile(power, 0.95F) + 1;
-  return {plane_like(gray, [&](int x, int y) { return band(x, y) / std::sqrt(2 * power(x, y) + 0.02F * strong); }),
-          blurred(plane_like(gray, [&](int x, int y) { return power(x, y) > 0.03F * strong ? 1.F : 0.F; }), 4)};
+  return {plane_like(gray, [&](int x, int y) { return band(x, y) / std::sqrt(2 * power(x, y) + 0.006F * strong); }),
+          blurred(plane_like(gray, [&](int x, int y) { return power(x, y) > 0.02F * strong ? 1.F : 0.F; }), 4)};
 }
 
 // Returns Scharr's gradient. REQUIRES: the pixel is not on the edge.
@@ -39,7 +39,7 @@ Plane normals_of(const Plane& ridges, float sigma) {
   sine = blurred(sine, sigma);
   const Plane wide_cosine = blurred(cosine, 9), wide_sine = blurred(sine, 9);
   return plane_like(ridges, [&](int x, int y) {
-    const float angle = std::atan2(sine(x, y) + 0.5F * wide_sine(x, y), cosine(x, y) + 0.5F * wide_cosine(x, y)) / 2;
+    const float angle = angle_of({cosine(x, y) + 0.5F * wide_cosine(x, y), sine(x, y) + 0.5F * wide_sine(x, y)}) / 2;
     return angle < 0 ? angle + pi : angle;
   });
 }
@@ -53,7 +53,7 @@ Plane periods_of(const Wave& wave, const Plane& marked) {
       const Complex back = std::conj(wave.at(x, y, normal));
       weights(x, y) = std::norm(back);
       if (weights(x, y) == 0) continue;
-      const float right = std::arg(wave.at(x + 1, y, normal) * back), down = std::arg(wave.at(x, y + 1, normal) * back);
+      const float right = angle_of(wave.at(x + 1, y, normal) * back), down = angle_of(wave.at(x, y + 1, normal) * back);
       steps(x, y) = weights(x, y) * (right * std::cos(normal) + down * std::sin(normal));
     }
   }
@@ -68,10 +68,10 @@ Plane periods_of(const Wave& wave, const Plane& marked) {
 Plane trust_of(const Plane& clarity, const Plane& marked) {
   const auto is_clear = [&](int x, int y) {
     const bool is_inside = x > 0 && y > 0 && x + 1 < marked.width() && y + 1 < marked.height();
-    return is_inside && clarity(x, y) > 0.3F && marked(x, y) > 0.5F ? 1.F : 0.F;
+    return is_inside && clarity(x, y) > 0.27F && marked(x, y) > 0.5F ? 1.F : 0.F;
   };
   const Plane clear = blurred(plane_like(marked, is_clear), 5);
-  return plane_like(marked, [&](int x, int y) { return ramp(clarity(x, y), 0.3F, 0.6F) * ramp(clear(x, y), 0.85F, 0.95F); });
+  return plane_like(marked, [&](int x, int y) { return ramp(clarity(x, y), 0.27F, 0.6F) * ramp(clear(x, y), 0.64F, 0.96F); });
 }
 
 }  // namespace
@@ -79,13 +79,14 @@ Plane trust_of(const Plane& clarity, const Plane& marked) {
 Ridges ridges_of(const Plane& gray) {
   Contrast contrast = contrast_of(gray);
   const Plane assumed = plane_like(gray, [&](int x, int y) { return contrast.marked(x, y) < 0.1F ? 0 : working_period; });
-  const Wave first = wave_of(contrast.even, normals_of(contrast.even, 4), assumed);
-  Plane period = periods_of(first, contrast.marked);
-  const Plane cleaner = plane_like(gray, [&](int x, int y) { return (contrast.even(x, y) + first.real(x, y)) / 2; });
-  Wave wave = wave_of(cleaner, normals_of(cleaner, 3.3F), period);
-  Plane clarity = blurred(plane_like(gray, [&](int x, int y) { return length_of(wave.at(x, y, 0)); }), 6);
-  Plane trust = trust_of(clarity, contrast.marked);
-  return {std::move(wave), std::move(period), std::move(contrast.marked), std::move(clarity), std::move(trust)};
+  Wave wave = wave_of(contrast.even, normals_of(contrast.even, 6), assumed);
+  for (int round = 0; round < 2; ++round) {
+    const Plane cleaner = plane_like(gray, [&](int x, int y) { return (contrast.even(x, y) + wave.real(x, y)) / 2; });
+    wave = wave_of(cleaner, normals_of(cleaner, 4), periods_of(wave, contrast.marked));
+  }
+  Flow flow(wave);
+  Plane period = periods_of(wave, contrast.marked), clarity = blurred(wave.amplitude(), 7), trust = trust_of(clarity, contrast.marked);
+  return {std::move(wave), std::move(flow), std::move(period), std::move(contrast.marked), std::move(clarity), std::move(trust)};
 }
 
 }  // namespace caduceus::finger

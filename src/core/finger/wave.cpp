@@ -19,7 +19,7 @@ struct Filter {
 };
 
 Filter gabor_filter(float normal, float period) {
-  constexpr float across = 2.7F, along = 3.3F;
+  constexpr float across = 2.4F, along = 3;
   Filter filter;
   for (int y = 0; y < filter_height; ++y) {
     for (int x = 0; x < filter_height; ++x) {

@@ -17,6 +17,10 @@ struct Wave {
   [[nodiscard]] Complex at(int x, int y, float towards) const {
     return {real(x, y), std::abs(normal(x, y) - towards) > pi / 2 ? -imaginary(x, y) : imaginary(x, y)};
   }
+
+  [[nodiscard]] Plane amplitude() const {
+    return plane_like(real, [&](int x, int y) { return length_of({real(x, y), imaginary(x, y)}); });
+  }
 };
 
 // Filters each pixel for ridges of its own normal and period. A pixel whose period is 0 is left out.
