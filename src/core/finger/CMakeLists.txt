@@ -5,3 +5,5 @@ caduceus_library(finger
           quality.cpp ridge_period.cpp ridges.cpp wave.cpp
   USES base)
 target_compile_options(finger PRIVATE -fno-math-errno)  # lets square roots and rounding be single instructions
+
+caduceus_test(finger SOURCES finger_code_test.cpp USES finger)
