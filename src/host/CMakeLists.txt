@@ -39,6 +39,8 @@ caduceus_library(picture
   USES finger
   PRIVATE_USES PNG::PNG TIFF::TIFF ${TURBOJPEG})
 
+caduceus_test(picture SOURCES picture/picture_file_test.cpp USES picture)
+
 find_library(ROCKSDB rocksdb REQUIRED)
 find_package(pugixml REQUIRED)
 

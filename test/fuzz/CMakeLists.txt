@@ -11,9 +11,9 @@ caduceus_unit(core_target_units core_targets base_targets.cpp med_targets.cpp ro
   signature_targets.cpp sup_targets.cpp threshold_targets.cpp trie_targets.cpp)
 add_library(fuzz_core_targets OBJECT target.cpp ${core_target_units})
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
-caduceus_unit(other_target_units other_targets app_targets.cpp host_targets.cpp)
+caduceus_unit(other_target_units other_targets app_targets.cpp host_targets.cpp picture_targets.cpp)
 add_executable(fuzz ${other_target_units})
-target_link_libraries(fuzz PRIVATE fuzz_core_targets commands)
+target_link_libraries(fuzz PRIVATE fuzz_core_targets commands picture)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
 target_link_libraries(fuzz_core PRIVATE fuzz_core_targets)
 if(CADUCEUS_FUZZ)
@@ -67,4 +67,4 @@ caduceus_fuzz_targets(300
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
   timeout_certificate vault_request verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message
-  authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)
+  authority_answer authority_request chain_snapshot door_frame enrolment_token member picture relay)
