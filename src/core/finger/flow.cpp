@@ -17,8 +17,8 @@ Flow::Flow(const Wave& wave) {
 Complex Flow::along(Complex place, Complex towards) const {
   const Complex doubled(cosine_.nearest(place), sine_.nearest(place));
   if (doubled == Complex()) return towards;
-  const Complex direction = std::polar(1.F, angle_of(doubled) / 2);
-  return seen_from(towards, direction).real() < 0 ? -direction : direction;
+  const Complex tangent = std::polar(1.F, angle_of(doubled) / 2);
+  return seen_from(towards, tangent).real() < 0 ? -tangent : tangent;
 }
 
 float Flow::swirl(Complex place) const {
