@@ -36,7 +36,8 @@ async function writeAndShare(text) {
 function dealtAfter(round) {
   return until('all hospitals have new shares', async () => {
     const now = await at('h4', 'shares');
-    return now.round > round && now.lacking.length === 0 && now.phase === 'over';
+    assert.ok(now.round > round && now.lacking.length === 0 && now.phase === 'over', `after round ${round}: ${JSON.stringify(now)}`);
+    return true;
   });
 }
 
