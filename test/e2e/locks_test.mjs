@@ -114,6 +114,19 @@ async function devicesAgree() {
   await opens('dr-garcia', byCard('third'));
 }
 
+// A phone replaces the card and is never opened again.
+async function changeOutlivesItsDevice() {
+  await patient('sync'); // leaves no backup due, by which this device would take over
+  const { code } = await net.of('new-phone', 'patient', 'emergency', 'card', '--new', '--patience', '0');
+  await patient('sync');
+  const shown = await patient('emergency', 'card', '--offline');
+  assert.ok([undefined, code].includes(shown.code), 'the other device shows the new card or none');
+  await net.of('next-phone', 'patient', 'recover', '--code-file', net.path('recovery'), '--at', net.network.hospitals.h2.records);
+  await isActive('next-phone');
+  file('fourth', code);
+  await opens('dr-lee', byCard('fourth'));
+}
+
 async function main() {
   await net.up();
   const invented = async (finger, touches) => dirname((await net.touches(finger, touches))[0]);
@@ -121,7 +134,15 @@ async function main() {
     process.argv.slice(3);
   await patient('visit', '--hospital', 'h1');
   await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-a', 'card'), file('note.txt', 'allergic to penicillin'));
-  for (const step of [scanFileStays, fingerOpens, mistakesCostNothing, lookupFinds, newCardCancels, devicesAgree]) {
+  for (const step of [
+    scanFileStays,
+    fingerOpens,
+    mistakesCostNothing,
+    lookupFinds,
+    newCardCancels,
+    devicesAgree,
+    changeOutlivesItsDevice,
+  ]) {
     await step({ enrolled, scanned, strangers });
     console.log(`ok ${step.name}`);
   }

@@ -71,7 +71,8 @@ class Lookup {
     const std::set<Identity> unreachable = watch_.unreachable(committed);
     std::vector<HolderTalks::Question> questions;
     for (const Identity& member : ordered) {
-      if (unreachable.contains(member)) {
+      // The own hospital has just answered, and its probe may have waited for that.
+      if (unreachable.contains(member) && member != session_.self().hospital()) {
         troubles_.push_back(session_.say(Phrase::lookup_incomplete, {member.name.value}));
         continue;
       }

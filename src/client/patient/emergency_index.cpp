@@ -268,7 +268,10 @@ Result<std::optional<threshold::Locks>> newest_locks(Wallet& wallet) {
   const bool is_named = index && index->slot;
   if (!vault && !is_named) return threshold::Locks();
   const bool is_own = vault && (!vault->is_on_med || !is_named);
-  const auto slot = bytes_of_slot(wallet, is_own ? vault->slot.hash() : index->slot->slot, wallet.chains().hospitals());
+  const std::vector<Identity> members = wallet.chains().hospitals();
+  auto slot = bytes_of_slot(wallet, is_own ? vault->slot.hash() : index->slot->slot, members);
+  // Another device began that change, and may be lost with its slot.
+  if (!slot && is_own && is_named && !vault->slot.keyslot) slot = bytes_of_slot(wallet, index->slot->slot, members);
   auto locks = slot ? roles::locks_of(*slot) : reject(Reject::keyslot_unknown);
   if (!locks) return std::nullopt;
   return *std::move(locks);
@@ -285,6 +288,15 @@ Result<void> check_slot(Wallet& wallet) {
   pat::scan_again(step);
   TRY_VOID(wallet.commit(step));
   return wallet.fail(Phrase::newer_slot);
+}
+
+void deposit_slot(Wallet& wallet) {
+  const auto card = wallet.card();
+  const auto vault = pat::vault_of(wallet.step());
+  bool had_it = false;
+  for (const Identity& hospital : vault->holders.items) {
+    if (!card || leave_slot_at(wallet, hospital, {*card, vault->slot.matching, {}}, {}, had_it)) return;
+  }
 }
 
 bool is_slot_upkeep_due(Wallet& wallet) {

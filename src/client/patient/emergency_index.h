@@ -12,6 +12,9 @@ namespace caduceus {
 // Asks the members to keep the slot, until as many have it as MED can name. One that had it before and does not answer
 // now stays named. Failure: fewer than 2k − 1 have it; neither the wallet nor a hospital has its bytes.
 [[nodiscard]] Result<void> leave_slot(Wallet& wallet);
+// Tries to leave a new slot at one hospital before it is due, so that a recovered wallet can finish the change.
+// REQUIRES: no earlier slot is on its way to MED; a hospital keeps only one that MED does not name.
+void deposit_slot(Wallet& wallet);
 // Says whether leave_slot() is due again, for a slot that is on MED.
 [[nodiscard]] bool is_slot_upkeep_due(Wallet& wallet);
 

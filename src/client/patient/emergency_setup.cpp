@@ -35,13 +35,16 @@ struct LockChange {
   }
 
   Result<void> finish(std::vector<Identity> first = {}) {
+    const auto before = pat::vault_of(step);
     // MED names the slot's keepers, so they are drawn by chance: they are to say nothing of where the patient is treated.
-    if (const auto before = pat::vault_of(step); first.empty() && before) first = before->holders.items;
+    if (first.empty() && before) first = before->holders.items;
     if (const auto members = wallet.chains().hospitals(); first.empty()) first = {members[wallet.rng().bytes<1>()[0] % members.size()]};
     if (!pat::enrol_locks(step, wallet.self(), holders_key, std::move(locks), std::move(first), wall_clock(), wallet.rng()))
       return wallet.fail(Phrase::too_many_locks);
     TRY_VOID(wallet.commit(step));
-    return tell_choices(wallet);
+    TRY_VOID(tell_choices(wallet));
+    if (before && before->is_on_med) deposit_slot(wallet);
+    return {};
   }
 };
 
@@ -171,6 +174,8 @@ Result<void> follow_other_devices(Wallet& wallet) {
   if (!vault->is_on_med || !check_slot(wallet)) {
     TRY_VOID(catch_up(wallet));
     TRY_VOID(check_slot(wallet));
+  } else {
+    TRY_VOID(catch_up_on_choices(wallet));
   }
   wallet.slot_compared = wall_clock();
   return {};

@@ -3,6 +3,7 @@
 
 #include "client/patient/patient_operations.h"
 #include "client/patient/wallet_backup.h"
+#include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
 
 namespace caduceus {
@@ -81,6 +82,15 @@ std::optional<SealedBackup> newer_at(Wallet& wallet, const Identity& hospital, c
   return is_newer ? std::move(found->backup) : std::nullopt;
 }
 
+Result<roles::WriteSet> tables_in(const Wallet& wallet, const BackupKeys& keys, const SecretBytes& content) {
+  static const roles::MemoryTables empty;
+  roles::WriteSet step(empty);
+  const Stays nothing = [](const roles::WriteSet& /*step*/, roles::TableId /*table*/, ByteView /*key*/) { return false; };
+  TRY_VOID(take_over_backup(wallet_contents, content.expose(), SecretBytes(ByteView(keys.passphrase.expose())), step, nothing,
+                            wallet.language()));
+  return step;
+}
+
 // Takes over what another copy of the wallet has sealed, and goes on above its number.
 Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBackup& newer) {
   const auto content = open_backup(keys, newer);
@@ -92,10 +102,7 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
     return wallet.fail(Phrase::recovery_code_ended);
   }
   const SecretBytes passphrase(ByteView(keys.passphrase.expose()));
-  const roles::MemoryTables empty;
-  roles::WriteSet theirs(empty);
-  const Stays nothing = [](const roles::WriteSet& /*step*/, roles::TableId /*table*/, ByteView /*key*/) { return false; };
-  TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, theirs, nothing, wallet.language()));
+  TRY(const roles::WriteSet theirs, tables_in(wallet, keys, *content));
   const Stays stays = pat::merge_setups(step, theirs) ? pat::stays_with_index : pat::stays;
   TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, step, stays, wallet.language()));
   pat::Recovery recovery = *pat::recovery_of(step);
@@ -281,6 +288,28 @@ Result<void> catch_up(Wallet& wallet) {
   const BackupKeys keys = BackupKeys::of(recovery->code);
   const auto newer = newer_at(wallet, card.relay, keys, recovery->number + 1);
   return newer ? take_over(wallet, keys, *newer) : Result<void>();
+}
+
+Result<void> catch_up_on_choices(Wallet& wallet) {
+  const auto recovery = pat::recovery_of(wallet.step());
+  if (!recovery) return {};
+  TRY(const roles::Card card, wallet.card());
+  const BackupKeys keys = BackupKeys::of(recovery->code);
+  const auto newer = newer_at(wallet, card.relay, keys, recovery->number + 1);
+  const SecretBytes content = newer ? open_backup(keys, *newer).value() : SecretBytes();
+  if (content.size() == 0) return {};
+  TRY(const roles::WriteSet theirs, tables_in(wallet, keys, content));
+  roles::WriteSet step = wallet.step();
+  pat::EmergencySetup setup = pat::setup_of(step);
+  const roles::EmergencyChoices choices = merged(setup.choices, pat::setup_of(theirs).choices);
+  if (std::exchange(setup.choices, choices) == choices) return {};
+  const bool was_backed_up = recovery->essentials == pat::essentials_of(wallet.tables());
+  step.put(pat::emergency_setups, pat::only, setup);
+  TRY_VOID(wallet.commit(step));
+  // That backup has these choices. A new one would make this device take over, and write the same index.
+  pat::Recovery after = *pat::recovery_of(wallet.step());
+  if (was_backed_up) after.essentials = pat::essentials_of(wallet.tables());
+  return keep(wallet, after);
 }
 
 void add_recovery(std::vector<Operation<Wallet>>& table) {

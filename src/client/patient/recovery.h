@@ -58,4 +58,8 @@ struct Recoverer {
 // and the same call goes on there. Errors: both wallets are one patient's, or of two networks.
 [[nodiscard]] Result<Report> replace_keys(Wallet& old, Wallet& wallet);
 
+// Takes only the emergency choices out of a newer backup, and so learns of a cancelled card while another device is still
+// writing the index for the new one.
+[[nodiscard]] Result<void> catch_up_on_choices(Wallet& wallet);
+
 }  // namespace caduceus

@@ -105,5 +105,8 @@
   X(records_are_asked_for, "asking the hospitals for the records", "正在向各医院调取病历")                                                                                                                         \
   X(card_file_is_long, "{0} is too long for the code of a card: type the code into a text file, or give the photo to the doctor's app",                                                                            \
     "{0} 太长，不是卡的代码：请把代码输入文本文件，或在医生应用中使用照片")                                                                                                                                        \
+  X(warns_locks_pending,                                                                                                                                                                                           \
+    "Your change to emergency access is not active yet, so a new card or finger does not work. Keep the app open, or sync, until this is gone.",                                                                   \
+    "您对急诊访问的更改尚未生效，新卡或新指纹暂时无法使用。请保持应用打开或继续同步，直到此提示消失。")                                                                                                            \
   X(desk_looked_up, "{0} searched for a patient in an emergency, and found {1}", "{0} 在急诊中查找患者，找到 {1}")                                                                                                 \
   X(desk_found_nobody, "{0} searched for a patient in an emergency, and found nobody", "{0} 在急诊中查找患者，未找到")

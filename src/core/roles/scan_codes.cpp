@@ -50,7 +50,9 @@ Checked<std::pair<std::string, Digits>> read_code(ByteView typed, std::string_vi
   for (std::string_view rest = text.substr(head.size()); !rest.empty(); rest.remove_prefix(rest.front() == '-' ? 1 : 2)) {
     if (rest.front() == '-') continue;
     Byte byte = 0;
-    if (rest.size() < 2 || std::from_chars(rest.data(), rest.data() + 2, byte, 16).ptr != rest.data() + 2)
+    const std::string_view pair = rest.substr(0, 2);
+    const char* const end = pair.data() + pair.size();
+    if (pair.size() < 2 || std::from_chars(pair.data(), pair.data() + pair.size(), byte, 16).ptr != end)
       return reject(Reject::code_mistyped);
     bytes.append({&byte, 1});
   }

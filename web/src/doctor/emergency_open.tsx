@@ -90,25 +90,27 @@ async function keyOf(who: Identified, touches: readonly File[], finger?: Lock) {
   return { known: who.patient, finger, scan: await Promise.all(touches.map((touch) => upload(touch))) };
 }
 
-// Among namesakes a finger that does not fit is no reason to scan again.
-function adviceAfter(reason: Error, who: Identified): Error {
-  const candidates = who.search?.candidates ?? [];
-  if (candidates.length < 2 || !reason.message.includes("biometrics_differ")) return reason;
-  return new Error(say("try_next", { n: candidates.indexOf(who.patient) + 1 }));
-}
-
 function OpenForm({ who, why, onWho, onSearch }: OpenInput) {
   const [text, setText] = useState("");
   const [touches, setTouches] = useState<File[]>([]);
   const [finger, setFinger] = useState<Lock>();
   const needsFinger = who ? !who.code : text.trim() !== "" && !emergencyCardIn(text);
+  // Among namesakes a finger that does not fit is no reason to scan again.
+  const adviceAfter = (reason: Error, tried: Identified): string => {
+    if (reason.message.includes("--finger")) return say("still_missing", { what: say("a_finger") });
+    if (tried.code || !reason.message.includes("biometrics_differ")) return reason.message;
+    const candidates = tried.search?.candidates ?? [];
+    if (candidates.length > 1) return say("try_next", { n: candidates.indexOf(tried.patient) + 1 });
+    setTouches([]);
+    return say("finger_differs");
+  };
   const open = async () => {
     const justified = why.read(!who && !text.trim() && say("who_she_is"), needsFinger && touches.length === 0 && say("a_scan"));
     const named = who ?? identifiedBy(text) ?? { patient: (await call("emergency-locks", { known: text.trim() })).report.patient };
     const key = await keyOf(named, touches, finger);
     const { report, troubles } = await call("emergency-open", { ...key, ...justified }).catch((reason: Error) => {
       if (!named.code) onWho(named); // shows which fingers there are
-      throw reason.message.includes("--finger") ? new Error(say("still_missing", { what: say("a_finger") })) : adviceAfter(reason, named);
+      throw new Error(adviceAfter(reason, named));
     });
     openingTroubles.set(report.case, troubles);
     readMostUrgent(report.case, justified.pin ?? "");

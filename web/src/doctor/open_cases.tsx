@@ -12,6 +12,7 @@ export function OpenCases() {
   const newest = cases.filter((one) => cases.find((other) => other.patient === one.patient) === one);
   return (
     <>
+      {newest.length > 0 && <h2>{say("earlier_cases")}</h2>}
       {newest.map((one) => (
         <OpenCase key={one.case} of={one} />
       ))}

@@ -9,7 +9,7 @@ import { EmergencyCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
 import { Fingers } from "./fingers.tsx";
-import type { Setup } from "./lock_change.tsx";
+import { Pending, type Setup } from "./lock_change.tsx";
 import { call, useReport } from "./operations.ts";
 import { recordAddress } from "./summary.tsx";
 
@@ -49,7 +49,7 @@ function Standing({ status, onChange }: Setup) {
   return (
     <>
       {!status.has_biometrics && !status.locks_pending && <Notice tone="warning" title={say("would_see_nothing")}>{say("needs_card")}</Notice>}
-      {status.locks_pending && <Notice tone="warning" title={say("not_active")}>{say("not_active_why")}</Notice>}
+      <Pending status={status} />
       {status.unconfirmed_choices.length > 0 && (
         <Notice tone="warning">{say("choices_wait", { hospitals: formatList(status.unconfirmed_choices) })}</Notice>
       )}
@@ -79,7 +79,7 @@ function Story() {
     <section class="year">
       <h2>{say("story")}</h2>
       {report && emergencies.length === 0 && <p class="quiet">{say("story_none")}</p>}
-      {emergencies.length > 0 && <Notice>{say("story_after")}</Notice>}
+      {emergencies.some((one) => one.kind !== "looked_up") && <Notice>{say("story_after")}</Notice>}
       <List
         of={emergencies}
         keyOf={(one) => `${one.time} ${one.hospital} ${one.htxu}`}

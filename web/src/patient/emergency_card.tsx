@@ -4,7 +4,7 @@ import { formatDate } from "../format.ts";
 import { Button, Qr, Troubles } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
-import { ConfirmedChange, type Setup } from "./lock_change.tsx";
+import { ConfirmedChange, Pending, type Setup } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
@@ -22,7 +22,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
     );
   }, [version]);
   const make = async () => {
-    setCard((await call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 })).report);
+    await call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 });
     await onChange();
   };
   const cancel = () => call("emergency-remove", { lock: "card", patience: 0 }).then(onChange);
@@ -33,6 +33,7 @@ export function EmergencyCard({ status, onChange }: Setup) {
       <Troubles of={{ error: card?.error }} />
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
+      <Pending status={status} />
       <div class="actions">
         {hasCard && <ConfirmedChange label={say("new_card")} effect={say("new_card_why")} change={make} />}
         {hasCard && <ConfirmedChange label={say("cancel_card")} effect={say("cancel_card_why")} change={cancel} />}

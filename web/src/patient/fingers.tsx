@@ -7,7 +7,7 @@ import { textIn } from "../text_in_file.ts";
 import { allFingers, type Lock, lockName, lockOptions } from "../words/locks.ts";
 import { say } from "../words/patient.ts";
 import { say as sayTouches } from "../words/touches.ts";
-import { ConfirmedChange, type Setup } from "./lock_change.tsx";
+import { ConfirmedChange, Pending, type Setup } from "./lock_change.tsx";
 import { call } from "./operations.ts";
 
 export function Fingers({ status, onChange }: Setup) {
@@ -43,6 +43,7 @@ export function Fingers({ status, onChange }: Setup) {
         </p>
       )}
       <WorkNews of={work} />
+      <Pending status={status} />
       <div class="actions">
         <ScanButton onCode={enrol}>{say("add_finger")}</ScanButton>
         {!inBrowser && <Button onPress={() => setHasPictures(true)}>{say("have_pictures")}</Button>}

@@ -1,6 +1,7 @@
 // What the parts of the emergency page share.
 import { useState } from "preact/hooks";
-import { Button, Dialog, Form } from "../parts/index.ts";
+import { Button, Dialog, Form, Notice } from "../parts/index.ts";
+import { say } from "../words/patient.ts";
 import type { Status } from "./operations.ts";
 
 export interface Setup {
@@ -25,4 +26,13 @@ export function ConfirmedChange({ label, effect, change }: { label: string; effe
       )}
     </>
   );
+}
+
+// Stands wherever a change is made, since a phone shows only a part of the page.
+export function Pending({ status }: Pick<Setup, "status">) {
+  return status.locks_pending ? (
+    <Notice tone="warning" title={say("not_active")}>
+      {say("not_active_why")}
+    </Notice>
+  ) : null;
 }

@@ -175,6 +175,8 @@ export const { say, tell, table } = wordsOf({
   why_wrong_hint: ["She and her other doctors read this.", "患者和她的其他医生会看到。"],
 
   // Emergencies.
+  earlier_cases: ["Emergencies that you opened earlier", "您此前发起的急诊"],
+  finger_differs: ["The finger does not fit this patient. Check that it is the right person and the right finger, and take three new touches. Only a few attempts are allowed a day, and the patient sees each.", "指纹与该患者不符。请确认是患者本人且手指正确，然后重新按压三次。每天只能尝试几次，患者可以看到每一次尝试。"],
   search_found: ["{n} {n|patient matches|patients match}. Confirm with a fingerprint.", "找到 {n} 位患者，请用指纹确认。"],
   try_next: ["The finger does not fit match {n}. Try another match with the same touches. If none fits, take new touches.", "指纹与第 {n} 位不符。请用同一组指纹尝试其他人；都不符时再重新采集。"],
   a_finger: ["which finger it is", "是哪根手指"],

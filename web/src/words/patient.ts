@@ -256,6 +256,7 @@ export const { say, tell, table } = wordsOf({
 
   // Emergencies.
   emergency_title: ["If you are unconscious", "如果您昏迷不醒"],
+  new_card_why: ["Your old card, and every photo of it, stops working at once. Keep this app open for a few minutes afterwards: until it has finished, the new card does not work either. Then print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。之后请保持本应用打开几分钟：设置完成之前，新卡也无法使用。完成后请重新打印并更换锁屏。您的指纹不受影响。"],
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital} 的 {doctor} 通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
   first_card_why: ["If you are unconscious, this card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭此卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
@@ -271,7 +272,6 @@ export const { say, tell, table } = wordsOf({
   card_is_key: ["Carry it on paper, or put it on your lock screen. It is a key: any doctor of these hospitals can open your records with it, and a photo of it works as well.", "请打印后随身携带，或设为手机锁屏。它是一把钥匙：联盟医院的任何医生都能凭它打开您的病历，照片同样有效。"],
   make_card: ["Make my emergency card", "生成我的急救卡"],
   new_card: ["Replace the card", "更换急救卡"],
-  new_card_why: ["Your old card, and every photo of it, stops working at once. The new one works after a few minutes: print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。新卡几分钟后生效：请重新打印并更换锁屏。您的指纹不受影响。"],
   cancel_card: ["Cancel the card", "注销急救卡"],
   cancel_card_why: ["Your card stops working at once. Without a fingerprint, no doctor can then see your allergies in an emergency.", "急救卡将立即失效。如果没有登记指纹，急诊时医生将看不到您的过敏信息。"],
   card_elsewhere: ["Your card was made on another device, and can be shown only there.", "您的急救卡是在另一台设备上生成的，只能在该设备上显示。"],
