@@ -77,7 +77,7 @@ wallet_unit(linked member
   host/runtime/ epoch_files sealed_tables wall_clock
   host/store/ keystore_file store
   client/words/ columns refusals
-  client/operation/ chart_report command report
+  client/operation/ chart_report command output report
   client/consortium/ enrolling enrolment member member_backup
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient

@@ -3,6 +3,8 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "http/output_description.h"
+
 namespace caduceus {
 namespace {
 
@@ -80,13 +82,26 @@ json schema_of(const CommandDescription& command) {
 
 json reference(const std::string& name) { return {{"$ref", "#/components/" + name}}; }
 
-json operation_of(const std::string& party, const CommandDescription& command) {
+json answer_with(const OutputType& output) {
+  const json text{{"type", "string"}}, texts{{"type", "array"}, {"items", text}};
+  const json answer{
+      {"type", "object"},
+      {"required", {"report", "lines", "troubles", "missing"}},
+      {"properties",
+       {{"report", reference("schemas/" + std::string(output.name))}, {"lines", texts}, {"troubles", texts}, {"missing", text}}}};
+  return {{"description", "done; \"report\" is what the command prints with --json"},
+          {"content", {{"application/json", {{"schema", answer}}}}}};
+}
+
+json operation_of(const std::string& party, const ApiOperation& operation) {
+  const CommandDescription& command = operation.command.description();
   return {{"operationId", command.name},
           {"summary", command.description},
           {"description", "On the command line: caduceus " + command.example},
           {"tags", {party}},
+          {"x-writes", operation.effect == Effect::writes},
           {"requestBody", {{"required", true}, {"content", {{"application/json", {{"schema", schema_of(command)}}}}}}},
-          {"responses", {{"200", reference("responses/Answer")}, {"default", reference("responses/Problem")}}}};
+          {"responses", {{"200", answer_with(*operation.output)}, {"default", reference("responses/Problem")}}}};
 }
 
 // What is beside the operations.
@@ -113,19 +128,15 @@ void add_others(json& paths) {
                                     {"responses", answers("application/json", {{"type", "object"}, {"properties", {{"file", text}}}})}};
 }
 
-json components() {
-  const json text{{"type", "string"}}, texts{{"type", "array"}, {"items", text}};
-  const json answer{{"type", "object"},
-                    {"required", {"report", "lines", "troubles", "missing"}},
-                    {"properties",
-                     {{"report", {{"type", "object"}, {"description", "what the command prints with --json"}}},
-                      {"lines", texts},
-                      {"troubles", texts},
-                      {"missing", text}}}};
+json components(NamedOutputs outputs) {
+  const json text{{"type", "string"}};
+  const OutputType& any = OutputTypeOf<NoOutput>::value;
+  outputs.add(any);
   const json problem{{"type", "object"},
                      {"properties", {{"type", text}, {"title", text}, {"status", {{"type", "integer"}}}, {"detail", text}}}};
-  return {{"responses",
-           {{"Answer", {{"description", "done"}, {"content", {{"application/json", {{"schema", answer}}}}}}},
+  return {{"schemas", outputs.schemas()},
+          {"responses",
+           {{"Answer", answer_with(any)},
             {"Problem",
              {{"description", "not done; \"detail\" says why, for people"},
               {"content", {{"application/problem+json", {{"schema", problem}}}}}}}}}};
@@ -154,27 +165,30 @@ std::string comment_of(std::string text) {
 
 }  // namespace
 
-json openapi(const Command& party, const std::string& version) {
+json openapi(const PartyApi& api, const std::string& version) {
   json paths = json::object();
-  const std::string& name = party.description().name;
-  for (const Command& one : party.description().commands) {
-    paths["/api/v1/" + name + "/" + one.description().name]["post"] = operation_of(name, one.description());
+  const std::string& name = api.party;
+  NamedOutputs outputs;
+  for (const ApiOperation& one : api.operations) {
+    paths["/api/v1/" + name + "/" + one.command.description().name]["post"] = operation_of(name, one);
+    outputs.add(*one.output);
   }
   add_others(paths);
   return {{"openapi", "3.1.0"},
           {"info", {{"title", "Caduceus: " + name}, {"version", version}}},
           {"paths", std::move(paths)},
-          {"components", components()}};
+          {"components", components(std::move(outputs))}};
 }
 
-std::string typescript(const std::vector<Command>& parties) {
-  std::string text = "// Made by `caduceus api types`: what the operations take (POST /api/v1/PARTY/OPERATION).\n";
-  for (const Command& party : parties) {
-    std::string name = party.description().name;
+std::string typescript(const std::vector<PartyApi>& parties) {
+  std::string text = "// Made by `caduceus api types`: what the operations take and return (POST /api/v1/PARTY/OPERATION).\n";
+  NamedOutputs outputs;
+  for (const PartyApi& api : parties) {
+    std::string name = api.party;
     name.front() = static_cast<char>(name.front() - 'a' + 'A');
     text += "\nexport type " + name + "Inputs = {\n";
-    for (const Command& one : party.description().commands) {
-      const CommandDescription& command = one.description();
+    for (const ApiOperation& one : api.operations) {
+      const CommandDescription& command = one.command.description();
       text += "  " + comment_of(command.description) + "  " + json(command.name).dump() + ": {";
       for (const OptionDescription& option : command.options) {
         text += "\n    " + comment_of(option.description) + "    " + json(option.key()).dump() + (option.is_required ? ": " : "?: ") +
@@ -182,9 +196,16 @@ std::string typescript(const std::vector<Command>& parties) {
       }
       text += command.options.empty() ? "};\n" : "\n  };\n";
     }
+    text += "};\n\nexport type " + name + "Operations = {\n";
+    for (const ApiOperation& one : api.operations) {
+      const std::string key = json(one.command.description().name).dump();
+      text += "  " + key + ": { input: " + name + "Inputs[" + key + "]; report: " + std::string(one.output->name) +
+              "; writes: " + (one.effect == Effect::writes ? "true" : "false") + " };\n";
+      outputs.add(*one.output);
+    }
     text += "};\n";
   }
-  return text;
+  return text + outputs.typescript();
 }
 
 }  // namespace caduceus

@@ -9,24 +9,34 @@
 
 namespace caduceus {
 
-// Returns the operations of a table as commands under one that has the party's name. Each has the name that it has in
-// an address: "biometrics-enrol".
+struct ApiOperation {
+  Command command;  // has the name that it has in an address: "biometrics-enrol"
+  Effect effect;
+  const OutputType* output;
+};
+
+struct PartyApi {
+  std::string party;
+  std::vector<ApiOperation> operations;  // in the table's order
+};
+
 template <class S>
-[[nodiscard]] Command described(const std::string& party, const std::vector<Operation<S>>& table) {
-  const Command all(party);
+[[nodiscard]] PartyApi described(const std::string& party, const std::vector<Operation<S>>& table) {
+  PartyApi all{party, {}};
   for (const Operation<S>& one : table) {
     std::string name = one.name;
     std::ranges::replace(name, ' ', '-');
-    const Command command = all.add_command(name, one.description, one.example);
+    const Command command(name, one.description, one.example);
     // The description points into the input, which lives as long as what would run with it.
     command.runs([run = one.begin(command)] { return Result<void>(); });
+    all.operations.push_back({command, one.effect, one.output ? one.output : &OutputTypeOf<NoOutput>::value});
   }
   return all;
 }
 
 // Returns an OpenAPI 3.1 document of one party's operations.
-[[nodiscard]] nlohmann::json openapi(const Command& party, const std::string& version);
-// Returns TypeScript types of what the operations of all parties take.
-[[nodiscard]] std::string typescript(const std::vector<Command>& parties);
+[[nodiscard]] nlohmann::json openapi(const PartyApi& api, const std::string& version);
+// Returns TypeScript types of what the operations of all parties take and return.
+[[nodiscard]] std::string typescript(const std::vector<PartyApi>& parties);
 
 }  // namespace caduceus

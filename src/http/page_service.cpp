@@ -215,14 +215,14 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
     if (settings_.is_in_house) me["house"] = true;
     return json_response(me);
   }
-  if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.party, release_version()));
+  if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.api, release_version()));
   if (request.path == "/api/v1/events") {
     HttpResponse response = HttpResponse::of(200, "text/event-stream", events_.greeting(request.header("last-event-id")));
     response.is_event_stream = request.method == "GET";
     response.channel = channel_;
     return response;
   }
-  const bool is_operation = request.path.starts_with("/api/v1/" + served_.party.description().name + "/");
+  const bool is_operation = request.path.starts_with("/api/v1/" + served_.api.party + "/");
   if (is_operation) return problem(405, say(language_of(request), Phrase::page_wrong_method, {request.path, "POST"}));
   return problem(404, say(language_of(request), Phrase::page_unknown_request, {request.path}));
 }
@@ -242,9 +242,10 @@ void PageService::send_content(const HttpRequest& request, const Answer& answer)
 
 void PageService::run_operation(HttpRequest& request, const Answer& answer) {
   const Language language = language_of(request);
-  const std::string before = "/api/v1/" + served_.party.description().name + "/";
-  const std::vector<Command>& all = served_.party.description().commands;
-  const auto found = std::ranges::find_if(all, [&](const Command& one) { return before + one.description().name == request.path; });
+  const std::string before = "/api/v1/" + served_.api.party + "/";
+  const std::vector<ApiOperation>& all = served_.api.operations;
+  const auto found =
+      std::ranges::find_if(all, [&](const ApiOperation& one) { return before + one.command.description().name == request.path; });
   if (found == all.end()) return answer(problem(404, say(language, Phrase::page_unknown_request, {request.path})));
   const ServedOperation& operation = served_.operations[static_cast<std::size_t>(found - all.begin())];
   const Command command;

@@ -96,7 +96,7 @@ class PageService final : public HttpService {
   [[nodiscard]] static std::unique_ptr<PageService> open(S& session, const Pages<S>& pages, PageSettings settings, HttpServer& server) {
     Served served{session, described(std::string(caduceus::name(settings.who.role)), pages.operations), {}, {}, pages.is_content_here, {}};
     for (const Operation<S>& one : pages.operations) {
-      const bool is_change = std::ranges::find(pages.changes, one.name) != pages.changes.end();
+      const bool is_change = one.effect == Effect::writes || std::ranges::find(pages.changes, one.name) != pages.changes.end();
       served.operations.push_back({is_change, [&session, begin = one.begin](const Command& command) -> Run {
                                      return [&session, run = begin(command)] { return run(session); };
                                    }});
@@ -139,7 +139,7 @@ class PageService final : public HttpService {
   };
   struct Served {
     Session& session;
-    Command party;  // describes the operations, in their order
+    PartyApi api;
     std::vector<ServedOperation> operations;
     std::function<Result<RecordContent>(const std::string&)> content;
     bool is_content_here;

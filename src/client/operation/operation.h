@@ -1,5 +1,5 @@
 // One table says what a person can do with an open session: patient_operations(), doctor_operations(),
-// desk_operations(). Each operation is a function that takes a session and an input, and returns a Report. The command
+// desk_operations(). Each operation is a function that takes a session and an input, and returns a typed report. The command
 // line, the pages' API, its description and the pages' types are made from the table.
 #pragma once
 
@@ -13,9 +13,11 @@
 #include <string_view>
 
 #include "client/operation/command.h"
+#include "client/operation/output.h"
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
 #include "core/base/bytes.h"
+#include "core/base/identity.h"
 
 namespace caduceus {
 
@@ -54,6 +56,9 @@ class Session {
   }
   [[nodiscard]] tl::unexpected<Failure> refused(Phrase what, Reject reason) const { return refused(say(what), reason); }
 
+  // Returns what people call a hospital or a doctor, in the session's language.
+  [[nodiscard]] virtual std::string display_name(const Identity& who) const { return who.name.value; }
+
   // Long work says how far it is, in a sentence. REQUIRES: `hear` may be called on any thread that works.
   void on_progress(std::function<void(const std::string&)> hear) { hear_ = std::move(hear); }
   void tell(const std::string& how_far) const {
@@ -65,6 +70,28 @@ class Session {
   std::function<void(const std::string&)> hear_;
 };
 
+// What an operation returns: its output for programs (output.h), and the lines that say() adds for people.
+template <class Output>
+struct Reported : Report {
+  Output output{};
+
+  Reported() = default;
+  explicit Reported(Output made) : output(std::move(made)) {}
+  Report& add(Shown) = delete;  // keys belong in the output
+};
+
+// Returns the report with its output as JSON.
+template <class Output>
+[[nodiscard]] Result<Report> untyped(Result<Reported<Output>> done) {
+  if (!done) return tl::unexpected(std::move(done.error()));
+  nlohmann::json output = output_json(done->output);
+  return with_keys(std::move(*done), std::move(output));
+}
+
+// Whether an operation changes what others report, or sends anything in the user's name. Refreshing a cache is reading.
+// After one that writes, all pages ask again for what they show.
+enum class Effect : std::uint8_t { reads, writes };
+
 // REQUIRES: S is a Session.
 template <class S>
 struct Operation {
@@ -75,6 +102,8 @@ struct Operation {
   std::string example;  // without "caduceus"
   // Adds the options of one call to a command, and returns what runs with the values that they got.
   std::function<Run(const Command&)> begin;
+  Effect effect = Effect::reads;
+  const OutputType* output = nullptr;  // null in the browser wallet, which describes no API
 };
 
 // An Input has its options as members, and lists them in declare(Command).
@@ -90,6 +119,27 @@ template <class S, class Input>
 [[nodiscard]] Operation<S> operation(std::string name, std::string description, std::string example,
                                      Result<Report> (*run)(S&, const Input&)) {
   return operation<S, Input, decltype(run)>(std::move(name), std::move(description), std::move(example), run);
+}
+
+// An Input has its options as members, and lists them in declare(Command).
+template <class S, class Input, class Run>
+[[nodiscard]] Operation<S> operation(Effect effect, std::string name, std::string description, std::string example, Run run) {
+  const auto begin = [run](const Command& command) {
+    auto input = std::make_shared<Input>();
+    input->declare(command);
+    return [run, input](S& session) { return session.said(untyped(run(session, *input))); };
+  };
+#ifdef __wasm__
+  const OutputType* const output = nullptr;
+#else
+  const OutputType* const output = &OutputTypeOf<decltype(std::invoke_result_t<Run, S&, const Input&>::value_type::output)>::value;
+#endif
+  return {std::move(name), std::move(description), std::move(example), begin, effect, output};
+}
+template <class S, class Input, class Output>
+[[nodiscard]] Operation<S> operation(Effect effect, std::string name, std::string description, std::string example,
+                                     Result<Reported<Output>> (*run)(S&, const Input&)) {
+  return operation<S, Input, decltype(run)>(effect, std::move(name), std::move(description), std::move(example), run);
 }
 
 // The input of an operation that takes nothing.

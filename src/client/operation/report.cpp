@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "client/words/columns.h"
+#include "core/base/check.h"
 #include "core/base/shown_text.h"
 
 namespace caduceus {
@@ -39,6 +40,12 @@ std::string ShownValue::text() const {
 Report& Report::say_in_columns(const std::vector<std::vector<std::string>>& rows) {
   for (std::string& line : in_columns(rows)) say(std::move(line));
   return *this;
+}
+
+Report with_keys(Report report, nlohmann::json output) {
+  CHECK(std::ranges::all_of(report.shown, [](const Shown& one) { return one.key.empty(); }));
+  for (auto& [key, value] : output.get_ref<nlohmann::json::object_t&>()) report.add({key, "", std::move(value)});
+  return report;
 }
 
 nlohmann::json to_json(const std::vector<Shown>& all) {

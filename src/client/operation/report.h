@@ -71,10 +71,14 @@ struct Report {
   }
   // Adds a line for people.
   Report& say(std::string line) { return add({"", "", std::move(line)}); }
+  // Adds a line for people with a label.
+  Report& say(std::string label, ShownValue value) { return add({"", std::move(label), std::move(value)}); }
   // Adds a line for people a row, aligned in columns.
   Report& say_in_columns(const std::vector<std::vector<std::string>>& rows);
 };
 
+// Returns the report with the keys of an operation's output. REQUIRES: it has no keys of its own.
+[[nodiscard]] Report with_keys(Report report, nlohmann::json output);
 // Returns the members of an answer as one object.
 [[nodiscard]] nlohmann::json to_json(const std::vector<Shown>& all);
 // Returns the lines for people, with aligned values.

@@ -74,12 +74,14 @@ void TouchInput::declare(const Command& command) {
   command.add_option("--picture", picture, "a picture of the touch; without it the reader is used").is_secret();
 }
 
-Result<Report> take_touch(const Session& session, const TouchInput& input) {
+Result<Reported<GoodTouch>> take_touch(const Session& session, const TouchInput& input) {
   TRY(const SecretBytes file, input.picture.empty() ? picture_from_reader(session) : read_whole(input.picture, longest_picture));
   const auto picture = decode_picture(file.expose());
   if (!picture) return session.fail(advice_for(picture.error()));
   if (const auto touch = finger::read_touch(*picture); !touch) return session.fail(advice_for(touch.error()));
-  return Report{{"png", "", to_hex(to_png(*picture).expose())}}.say(session.say(Phrase::touch_taken));
+  Reported report(GoodTouch{to_hex(to_png(*picture).expose())});
+  report.say(session.say(Phrase::touch_taken));
+  return report;
 }
 
 }  // namespace caduceus

@@ -12,13 +12,19 @@ struct TouchInput {
   void declare(const Command& command);
 };
 
+struct GoodTouch {
+  std::string png;  // hexadecimal
+  CADUCEUS_KEYS(GoodTouch, png);
+};
+
 // Reports a good touch as a PNG, and keeps nothing. Failure: the touch is poor; no reader gives one.
-[[nodiscard]] Result<Report> take_touch(const Session& session, const TouchInput& input);
+[[nodiscard]] Result<Reported<GoodTouch>> take_touch(const Session& session, const TouchInput& input);
 
 template <class S>
 [[nodiscard]] Operation<S> touch_operation(std::string example) {
-  return operation<S, TouchInput>("finger touch", "check one touch of a finger, from a picture or from this computer's reader",
-                                  std::move(example), take_touch);
+  return operation<S, TouchInput>(Effect::reads, "finger touch",
+                                  "check one touch of a finger, from a picture or from this computer's reader", std::move(example),
+                                  take_touch);
 }
 
 }  // namespace caduceus
