@@ -70,7 +70,7 @@ clinical::ChartInput visits_input(std::size_t count) {
 std::size_t charted_size(const clinical::ChartInput& input) {
   const clinical::Chart chart = chart_of(input);
   const clinical::ChartPresenter presenter(chart);
-  return presenter.is_complete() ? to_json(presenter).dump().size() : 0;
+  return presenter.is_complete() ? output_json(chart_summary(presenter)).dump().size() : 0;
 }
 
 }  // namespace

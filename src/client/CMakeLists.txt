@@ -9,7 +9,7 @@ caduceus_library(words
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
-  HEADERS operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h
+  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h
   SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
 

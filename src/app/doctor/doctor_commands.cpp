@@ -205,11 +205,10 @@ void add_doctor_restore(const Command& doctor) {
 Pages<DoctorSession> doctor_pages() {
   Pages<DoctorSession> pages;
   pages.operations = doctor_operations();
-  pages.changes = {"sync", "write",  "correct",    "withdraw",    "ask", "fetch", "emergency open", "emergency read", "emergency refresh",
-                   "pin",  "backup", "token make", "token revoke"};
+  pages.changes = {"ask"};
   pages.content = [](DoctorSession& session, const std::string& what) { return session.said(received_content(session, what)); };
   pages.is_content_here = true;
-  pages.round = [](DoctorSession& session) { return session.said(sync_round(session)); };
+  pages.round = [](DoctorSession& session) { return session.said(untyped(sync_round(session))); };
   return pages;
 }
 

@@ -30,10 +30,34 @@ Bytes32 hash_of_token(std::string_view token) { return hash({as_bytes("access to
 
 fs::path ended_token(fs::path file, TokenEnd reason) { return file += reason == TokenEnd::dismissal ? ".dismissal" : ".passphrase"; }
 
-using nlohmann::json;
+using TokenRightName = OneOf<"read", "write", "ask">;
+struct MadeToken {
+  std::string token;
+  std::string name;
+  std::vector<TokenRightName> may;
+  CADUCEUS_KEYS(MadeToken, token, name, may);
+};
+struct TokenRow {
+  std::string id;
+  std::string name;
+  std::vector<TokenRightName> may;
+  std::vector<std::string> patients;
+  std::string for_;  // which patients, in words
+  Time made;
+  std::optional<Time> used;
+  CADUCEUS_KEYS(TokenRow, id, name, may, patients, for_, made, used);
+};
+struct TokenRows {
+  std::vector<TokenRow> tokens;
+  CADUCEUS_KEYS(TokenRows, tokens);
+};
+struct RevokedToken {
+  std::string revoked;
+  CADUCEUS_KEYS(RevokedToken, revoked);
+};
 
-constexpr std::array<std::pair<std::string_view, TokenRight>, 3> token_rights{
-    {{"read", TokenRight::read}, {"write", TokenRight::write}, {"ask", TokenRight::ask}}};
+constexpr std::array<std::pair<TokenRightName, TokenRight>, 3> token_rights{
+    {{TokenRightName("read"), TokenRight::read}, {TokenRightName("write"), TokenRight::write}, {TokenRightName("ask"), TokenRight::ask}}};
 
 // With --offline none of these asks anybody, so a page is answered beside what waits for the network.
 struct MakeTokenInput : OfflineInput {
@@ -63,8 +87,8 @@ struct RevokeTokenInput : OfflineInput {
 
 AccessTokens tokens_of(DoctorSession& session) { return {session.folder(), session.chains().member().table_key()}; }
 
-json rights_of(const TokenTerms& terms) {
-  json all = json::array();
+std::vector<TokenRightName> rights_of(const TokenTerms& terms) {
+  std::vector<TokenRightName> all;
   for (const auto& [name, right] : token_rights) {
     if (terms.may(right)) all.push_back(name);
   }
@@ -78,12 +102,12 @@ std::string patients_of(const DoctorSession& session, const TokenTerms& terms) {
   return all.empty() ? session.say(Phrase::token_for_all) : all;
 }
 
-Result<Report> make_token(DoctorSession& session, const MakeTokenInput& input) {
+Result<Reported<MadeToken>> make_token(DoctorSession& session, const MakeTokenInput& input) {
   TokenTerms terms{{one_line(input.name)}, 0, {}, session.now()};
   if (terms.name.value.empty()) return session.fail(Phrase::text_empty, {"--name"});
   if (terms.name.value.size() > 64) return session.fail(Phrase::text_too_long, {"--name", "64"});
   for (const auto& [name, right] : token_rights) {
-    if (std::ranges::find(input.rights, name) != input.rights.end()) terms.rights |= static_cast<Byte>(right);
+    if (std::ranges::find(input.rights, name.text()) != input.rights.end()) terms.rights |= static_cast<Byte>(right);
   }
   for (const std::string& known : input.known) {
     const CardInput hers{{}, known};
@@ -101,44 +125,39 @@ Result<Report> make_token(DoctorSession& session, const MakeTokenInput& input) {
     TRY_VOID(tokens.revoke(hash_of_token(token)));
     return failure("the passphrase was changed: start again with the new one to make a token");
   }
-  return Report{{"token", session.say(Phrase::access_token), token},
-                {"name", "", terms.name.value},
-                {"may", "", rights_of(terms)},
-                {"", "", session.say(Phrase::token_shown_once, {terms.name.value})}};
+  Reported report(MadeToken{token, terms.name.value, rights_of(terms)});
+  report.say(session.say(Phrase::access_token), token).say(session.say(Phrase::token_shown_once, {terms.name.value}));
+  return report;
 }
 
-Result<Report> list_tokens(DoctorSession& session, const OfflineInput& /*input*/) {
-  json tokens = json::array();
+Result<Reported<TokenRows>> list_tokens(DoctorSession& session, const OfflineInput& /*input*/) {
+  Reported<TokenRows> report;
   std::vector<std::vector<std::string>> rows;
   for (const AccessToken& one : tokens_of(session).all()) {
     const std::string id = to_hex(one.id), used = one.used ? to_text(*one.used) : session.say(Phrase::token_not_used);
-    json patients = json::array();
+    std::vector<std::string> patients;
     for (const Identity& patient : one.terms.patients.items) patients.push_back(to_string(patient));
-    const json rights = rights_of(one.terms);
-    tokens.push_back({{"id", id},
-                      {"name", one.terms.name.value},
-                      {"may", rights},
-                      {"patients", std::move(patients)},
-                      {"for", patients_of(session, one.terms)},
-                      {"made", one.terms.made.value()},
-                      {"used", one.used ? json(one.used->value()) : json()}});
-    rows.push_back({id.substr(0, 8), one_line(one.terms.name.value), ShownValue(rights.get<std::vector<std::string>>()).text(),
+    const auto rights = rights_of(one.terms);
+    report.output.tokens.push_back(
+        {id, one.terms.name.value, rights, std::move(patients), patients_of(session, one.terms), one.terms.made, one.used});
+    rows.push_back({id.substr(0, 8), one_line(one.terms.name.value), ShownValue(output_json(rights)).text(),
                     patients_of(session, one.terms), session.say(Phrase::token_used, {used})});
   }
-  Report report{{"tokens", "", std::move(tokens)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
 }
 
-Result<Report> revoke_token(DoctorSession& session, const RevokeTokenInput& input) {
+Result<Reported<RevokedToken>> revoke_token(DoctorSession& session, const RevokeTokenInput& input) {
   const AccessTokens tokens = tokens_of(session);
   std::vector<Bytes32> known;
   for (const AccessToken& one : tokens.all()) known.push_back(one.id);
   const auto id = choose_id(input.token, known);
   if (!id) return session.fail(Phrase::no_such_token, {one_line(input.token)});
   TRY_VOID(tokens.revoke(*id));
-  return Report{{"revoked", session.say(Phrase::token_revoked), to_hex(*id).substr(0, 8)}};
+  Reported report(RevokedToken{to_hex(*id).substr(0, 8)});
+  report.say(session.say(Phrase::token_revoked), report.output.revoked);
+  return report;
 }
 
 }  // namespace
@@ -237,12 +256,12 @@ Result<std::size_t> change_passphrase_and_end_tokens(const fs::path& folder, con
 }
 
 void add_tokens(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("token make", "let another program ask your agent by FHIR: the token is shown once",
+  table.push_back(operation(Effect::writes, "token make", "let another program ask your agent by FHIR: the token is shown once",
                             "doctor token make --dir dr-lee --name 'ward system' --may read,write", make_token));
-  table.push_back(operation("token list", "which programs have a token, what for, and when it was used", "doctor token list --dir dr-lee",
-                            list_tokens));
-  table.push_back(
-      operation("token revoke", "end a token: the next request with it is refused", "doctor token revoke 3f --dir dr-lee", revoke_token));
+  table.push_back(operation(Effect::reads, "token list", "which programs have a token, what for, and when it was used",
+                            "doctor token list --dir dr-lee", list_tokens));
+  table.push_back(operation(Effect::writes, "token revoke", "end a token: the next request with it is refused",
+                            "doctor token revoke 3f --dir dr-lee", revoke_token));
 }
 
 }  // namespace caduceus

@@ -20,9 +20,10 @@ namespace caduceus {
 // Says whether a record may be FHIR. Without a list, only a title that ends like a file's name says that it is not.
 [[nodiscard]] bool is_for_summary(const roles::EmergencyCase& opened, const IndexEntry& entry);
 
+using ListStateName = OneOf<"answered", "no_answer", "older_release", "not_asked">;
 struct HospitalStanding {
   std::string hospital;    // empty: the sentence is about all
-  std::string_view state;  // "answered", "no_answer", "older_release" or "not_asked"
+  ListStateName state;
   Time as_of;
   clinical::Coverage coverage;
 };

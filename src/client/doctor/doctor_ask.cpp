@@ -82,8 +82,8 @@ Result<void> receive_answer(DoctorSession& session, const AskInput& input, const
   report.add({"state", "", name_of(answer.state)})
       .add({"words", "", answer.words})
       .add({"grant", "", answer.grant ? nlohmann::json(to_hex(*answer.grant)) : nlohmann::json()})
-      .add({"records", "", records_json(session, reading.records)})
-      .add({"missing", "", to_json(reading.missing)});
+      .add({"records", "", output_json(received_rows(session, reading.records, {}).records)})
+      .add({"missing", "", output_json(received_rows(session, {}, reading.missing).missing)});
   add_records(session, reading.records, report);
   const bool is_denied = answer.state == roles::AnswerState::denied;
   report.missing = is_denied       ? session.say(Phrase::she_denied, {one_line(answer.words)})

@@ -86,14 +86,19 @@ Result<std::vector<Result<sup::Committed>>> back_together(DoctorSession& session
   return outcomes;
 }
 
+struct ChosenPinOutput {
+  std::string hospital;
+  bool pin = false;
+  CADUCEUS_KEYS(ChosenPinOutput, hospital, pin);
+};
 struct PinInput {
   TypedPin pin;
 
   void declare(const Command& command) { pin.declare(command); }
 };
 
-Result<Report> choose_pin(DoctorSession& session, const PinInput& input) {
-  Report report;
+Result<Reported<ChosenPinOutput>> choose_pin(DoctorSession& session, const PinInput& input) {
+  Reported<ChosenPinOutput> report;
   deliver_first(session, report);
   TRY(const SecretBytes pin, input.pin.read_new(session));
   roles::WriteSet chosen = session.step();
@@ -113,8 +118,8 @@ Result<Report> choose_pin(DoctorSession& session, const PinInput& input) {
     const bool has_another = refusal != nullptr && refusal->reason.value == name(Reject::pin_taken);
     return has_another ? session.fail(Phrase::reset_pin, {why, session.self().identity().name.value}) : failure(why);
   }
-  report.add({"hospital", session.say(Phrase::hospital), to_string(hospital)});
-  report.add({"pin", session.say(Phrase::pin_confirms), true});
+  report.output = {to_string(hospital), true};
+  report.say(session.say(Phrase::hospital), to_string(hospital)).say(session.say(Phrase::pin_confirms), true);
   return report;
 }
 
@@ -167,7 +172,8 @@ Result<PinOptions> TypedPin::confirming(const DoctorSession& session) const {
 }
 
 void add_pin(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("pin", "choose the PIN that confirms emergencies to your hospital", "doctor pin --dir dr-lee", choose_pin));
+  table.push_back(
+      operation(Effect::writes, "pin", "choose the PIN that confirms emergencies to your hospital", "doctor pin --dir dr-lee", choose_pin));
 }
 
 }  // namespace caduceus

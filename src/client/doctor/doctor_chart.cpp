@@ -63,14 +63,20 @@ struct ShowRecordInput : OfflineInput {
   }
 };
 
-Result<Report> show_chart(DoctorSession& session, const ChartOfInput& input) {
+struct HeldChart {
+  DoctorSummary summary;
+  std::vector<FetchedRow> records;
+  CADUCEUS_KEYS(HeldChart, summary, records);
+};
+
+Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInput& input) {
   if (input.of_case.empty() && input.patient.card.empty() && input.patient.known.empty()) return session.fail(Phrase::chart_whose);
   std::optional<roles::EmergencyCase> opened;
   if (!input.of_case.empty()) {
     TRY(opened, case_named(session, input.of_case));
   }
   TRY(const Identity patient, opened ? Result<Identity>(opened->patient) : input.patient.read_identity(session));
-  Report report;
+  Reported<HeldChart> report;
   if (!input.is_offline) report.troubles = refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX));
   if (!input.is_offline) check_rights(session, patient, report.troubles);
   TRY_VOID(check_may_read(session));
@@ -81,11 +87,11 @@ Result<Report> show_chart(DoctorSession& session, const ChartOfInput& input) {
   for (const ReadableRecord& one : chart.records) {
     if (one.fetched) fetched.push_back({one.hospital, one.title, one.file, *one.fetched});
   }
-  add_chart(chart, report);
-  return report.add({"records", "", records_json(session, fetched)});
+  report.output = {add_chart(chart, report), received_rows(session, fetched, {}).records};
+  return report;
 }
 
-Result<Report> show_record(DoctorSession& session, const ShowRecordInput& input) {
+Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRecordInput& input) {
   TRY(const Identity patient, input.patient.read_identity(session));
   const auto named = [&] {
     std::vector<ReadableRecord> all = readable_records(session, patient);
@@ -102,7 +108,7 @@ Result<Report> show_record(DoctorSession& session, const ShowRecordInput& input)
   const clinical::Resources record(as_text(bytes->expose()));
   if (!record.is_fhir()) return session.fail(Phrase::chart_no_fhir, {found.front().name()});
   const DoctorChart whole = chart_of(readable_records(session, patient), session.language(), session.now());
-  Report report = record_report(record, source_of(found.front()), whole.chart);
+  auto report = record_report(record, source_of(found.front()), whole.chart);
   report.troubles = troubles;
   return report;
 }
@@ -168,24 +174,22 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet&
   return chart_of(std::move(records), language, now, std::move(coverage));
 }
 
-void add_chart(const DoctorChart& chart, Report& report) {
+DoctorSummary add_chart(const DoctorChart& chart, Report& report) {
   const clinical::ChartPresenter presenter(chart.chart);
-  const auto count = [&](clinical::Content content) {
-    return std::ranges::count_if(chart.chart.sources,
-                                 [&](const clinical::Source& one) { return one.feeds_chart() && one.content == content; });
-  };
-  nlohmann::json summary = caduceus::to_json(presenter);
-  summary["read"] = count(clinical::Content::fhir);
-  summary["other"] = count(clinical::Content::document) + count(clinical::Content::unreadable);
-  report.add({"summary", "", std::move(summary)});
+  DoctorSummary summary{chart_summary(presenter)};
+  for (const clinical::Source& one : chart.chart.sources) {
+    if (one.feeds_chart() && one.content == clinical::Content::fhir) ++summary.read;
+    if (one.is_left_out() && one.content != clinical::Content::not_fetched) ++summary.other;
+  }
   say_chart(presenter, report);
+  return summary;
 }
 
 void add_charts(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("chart",
+  table.push_back(operation(Effect::reads, "chart",
                             "sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results",
                             "doctor chart --dir dr-lee --patient card", show_chart));
-  table.push_back(operation("show", "show one FHIR record in words, with its status",
+  table.push_back(operation(Effect::reads, "show", "show one FHIR record in words, with its status",
                             "doctor show --dir dr-lee --patient card --record h1:1.2", show_record));
 }
 

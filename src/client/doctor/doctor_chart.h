@@ -2,7 +2,7 @@
 #pragma once
 
 #include "client/doctor/readable_records.h"
-#include "client/operation/report.h"
+#include "client/operation/chart_report.h"
 #include "core/clinical/chart.h"
 #include "core/roles/doctor/doctor_cases.h"
 
@@ -25,7 +25,13 @@ struct DoctorChart {
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
                                    Language language, Time now);
 
-// Adds the chart under the key "summary", and for people.
-void add_chart(const DoctorChart& chart, Report& report);
+struct DoctorSummary {
+  Flattened<ChartSummary> chart;
+  std::uint64_t read = 0;  // FHIR records that it sums up
+  std::uint64_t other = 0;  // records that have to be read by themselves
+  CADUCEUS_KEYS(DoctorSummary, chart, read, other);
+};
+// Returns the chart for programs, and adds it to the report for people.
+[[nodiscard]] DoctorSummary add_chart(const DoctorChart& chart, Report& report);
 
 }  // namespace caduceus

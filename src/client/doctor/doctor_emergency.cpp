@@ -1,7 +1,5 @@
 // caduceus doctor emergency: a patient who cannot consent (docs/protocol.md §7). All of it lies on SUP before anything
 // is shown, and the patient sees it when she wakes.
-#include <nlohmann/json.hpp>
-
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
 #include "client/doctor/doctor_backing.h"
@@ -25,7 +23,70 @@
 namespace caduceus {
 namespace {
 
-using nlohmann::json;
+struct CaseHospitalRow {
+  std::string hospital;
+  ListStateName state;
+  std::optional<Time> as_of;
+  std::string text;
+  CADUCEUS_KEYS(CaseHospitalRow, hospital, state, as_of, text);
+};
+struct CaseEndedRow {
+  std::string hospital;
+  std::string place;
+  RecordStatusName status;
+  CADUCEUS_KEYS(CaseEndedRow, hospital, place, status);
+};
+struct CaseEntryRow {
+  std::string hospital;
+  std::string place;
+  std::string htxm;
+  std::string title;
+  std::string date;
+  std::vector<std::string> keywords;
+  bool for_summary = false;
+  bool is_newer = false;  // it was written after the patient's index was last updated
+  CADUCEUS_KEYS(CaseEntryRow, hospital, place, htxm, title, date, keywords, for_summary, is_newer);
+};
+struct CaseLists {
+  std::string case_;
+  std::vector<CaseEntryRow> entries;
+  std::vector<CaseEndedRow> ended;
+  std::vector<CaseHospitalRow> hospitals;
+  CADUCEUS_KEYS(CaseLists, case_, entries, ended, hospitals);
+};
+struct ScanComparison {
+  std::vector<std::string> holders;
+  std::uint64_t sent = 0;
+  std::uint64_t received = 0;
+  std::uint64_t ms = 0;
+  CADUCEUS_KEYS(ScanComparison, holders, sent, received, ms);
+};
+struct OpenedCase {
+  Flattened<CaseLists> lists;
+  std::string htxu;
+  Omittable<ScanComparison> comparison{};
+  CADUCEUS_KEYS(OpenedCase, lists, htxu, comparison);
+};
+struct CaseRow {
+  Flattened<CaseLists> lists;
+  std::string patient;
+  std::optional<std::string> patient_name;
+  std::uint64_t reason = 0;
+  Time opened;
+  Time until;
+  CADUCEUS_KEYS(CaseRow, lists, patient, patient_name, reason, opened, until);
+};
+struct CaseRows {
+  std::vector<CaseRow> cases;
+  CADUCEUS_KEYS(CaseRows, cases);
+};
+struct CaseReading {
+  Flattened<ReceivedRows> received;
+  std::vector<CaseHospitalRow> hospitals;
+  std::vector<std::string> htxu;
+  DoctorSummary summary;
+  CADUCEUS_KEYS(CaseReading, received, hospitals, htxu, summary);
+};
 
 struct OpenInput {
   CardInput patient;
@@ -73,46 +134,40 @@ bool is_newer(const roles::EmergencyCase& opened, const IndexEntry& entry) {
   return hospital != nullptr && std::ranges::count(hospital->newer.items, entry.place) > 0;
 }
 
-json hospitals_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  json all = json::array();
+std::vector<CaseHospitalRow> hospitals_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  std::vector<CaseHospitalRow> all;
   for (const HospitalStanding& one : standings_of(opened, session.language())) {
-    all.push_back({{"hospital", one.hospital},
-                   {"state", one.state},
-                   {"as_of", one.as_of == Time(0) ? json() : json(one.as_of.value())},
-                   {"text", one.coverage.text}});
+    all.push_back({one.hospital, one.state, one.as_of == Time(0) ? std::nullopt : std::optional(one.as_of), one.coverage.text});
   }
   return all;
 }
 
 // Names the records of the index that were corrected or withdrawn since. Their titles may be another patient's, and stay out.
-json ended_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+std::vector<CaseEndedRow> ended_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
   const roles::WriteSet view = session.step();
-  json all = json::array();
+  std::vector<CaseEndedRow> all;
   for (const IndexEntry& entry : opened.entries.items) {
     const auto known = view.get(roles::known_statuses, {entry.hospital, entry.htxm});
     if (!known || !has_ended(known->status.state)) continue;
-    all.push_back(
-        {{"hospital", entry.hospital.name.value}, {"place", to_text(entry.place)}, {"status", name_of(chart_status(known->status.state))}});
+    all.push_back({entry.hospital.name.value, to_text(entry.place), chart_status(known->status.state)});
   }
   return all;
 }
 
-json entries_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
-  json all = json::array();
+std::vector<CaseEntryRow> entries_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  std::vector<CaseEntryRow> all;
   for (const IndexEntry* entry : live_entries(session.step(), opened)) {
-    json keywords = json::array();
+    std::vector<std::string> keywords;
     for (const auto& keyword : entry->keywords.items) keywords.push_back(keyword.value);
     const std::string title = roles::title_of(*entry);
-    all.push_back({{"hospital", entry->hospital.name.value},
-                   {"place", to_text(entry->place)},
-                   {"htxm", to_hex(entry->htxm)},
-                   {"title", title},
-                   {"date", day_in(title)},
-                   {"keywords", std::move(keywords)},
-                   {"for_summary", is_for_summary(opened, *entry)},
-                   {"is_newer", is_newer(opened, *entry)}});
+    all.push_back({entry->hospital.name.value, to_text(entry->place), to_hex(entry->htxm), title, day_in(title), std::move(keywords),
+                   is_for_summary(opened, *entry), is_newer(opened, *entry)});
   }
   return all;
+}
+
+CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+  return {to_hex(opened.htxu()), entries_of(session, opened), ended_of(session, opened), hospitals_of(session, opened)};
 }
 
 void say_entries(const DoctorSession& session, const roles::EmergencyCase& opened, Report& report) {
@@ -133,25 +188,22 @@ void say_entries(const DoctorSession& session, const roles::EmergencyCase& opene
 }
 
 // Asks the hospitals for their lists, and reports the case with them.
-Result<Report> listed_case(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
-                           const std::set<Identity>& unreachable = {}) {
+Result<Reported<OpenedCase>> listed_case(DoctorSession& session, roles::EmergencyCase& opened, HospitalWatch& watch,
+                                         const std::set<Identity>& unreachable = {}) {
   TRY(std::vector<std::string> troubles, ask_for_lists(session, opened, watch, unreachable));
   const std::string id = to_hex(opened.htxu());
-  Report report{{"case", "", id},
-                {"htxu", "", id},
-                {"entries", "", entries_of(session, opened)},
-                {"ended", "", ended_of(session, opened)},
-                {"hospitals", "", hospitals_of(session, opened)}};
+  Reported report(OpenedCase{lists_of(session, opened), id});
   report.troubles = std::move(troubles);
   report.say(session.say(Phrase::case_line, {id}));
   say_entries(session, opened, report);
-  return report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
+  report.say(session.say(Phrase::read_all_of, {id.substr(0, 8)}));
+  return report;
 }
 
-json comparison_of(const MatchingReport& matching) {
-  json holders = json::array();
-  for (const Identity& holder : matching.quorum) holders.push_back(holder.name.value);
-  return {{"holders", std::move(holders)}, {"sent", matching.sent}, {"received", matching.received}, {"ms", matching.took.count()}};
+ScanComparison comparison_of(const MatchingReport& matching) {
+  ScanComparison made{{}, matching.sent, matching.received, static_cast<std::uint64_t>(matching.took.count())};
+  for (const Identity& holder : matching.quorum) made.holders.push_back(holder.name.value);
+  return made;
 }
 
 // Returns whose index is to be opened, and by what.
@@ -171,15 +223,15 @@ Result<std::pair<Identity, threshold::Scan>> presented(const DoctorSession& sess
   return card.error() == Reject::scan_kind ? session.fail(Phrase::not_an_emergency_card) : session.refused(Phrase::lock_card, card.error());
 }
 
-Result<Report> open_index(DoctorSession& session, const OpenInput& input) {
+Result<Reported<OpenedCase>> open_index(DoctorSession& session, const OpenInput& input) {
   TRY(const std::uint16_t reason, input.reason.read(session));
   TRY(const auto shown, presented(session, input));
   TRY(const PinOptions pin, input.pin.confirming(session));
   HospitalWatch watch(session.chains());
   MatchingReport matching;
   TRY(roles::EmergencyCase opened, open_case(session, {shown.first, shown.second, reason, pin, watch}, matching));
-  TRY(Report report, listed_case(session, opened, watch, watch.unreachable(opened.committed.value())));
-  if (!matching.quorum.empty()) report.add({"comparison", "", comparison_of(matching)});
+  TRY(auto report, listed_case(session, opened, watch, watch.unreachable(opened.committed.value())));
+  if (!matching.quorum.empty()) report.output.comparison = comparison_of(matching);
   report.troubles.insert(report.troubles.begin(), matching.lies.begin(), matching.lies.end());
   return report;
 }
@@ -191,7 +243,7 @@ struct RefreshInput {
     command.add_option("--case", of_case, "what emergency open gave; its beginning is enough").required();
   }
 };
-Result<Report> refresh_case(DoctorSession& session, const RefreshInput& input) {
+Result<Reported<OpenedCase>> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY_VOID(check_may_read(session));
   if (distance(opened.terms.ts3, session.now()) > emergency_life) return session.fail(Phrase::list_expired);
@@ -210,31 +262,22 @@ std::vector<roles::EmergencyCase> open_cases(const DoctorSession& session) {
   return all;
 }
 
-Result<Report> cases(DoctorSession& session, const OfflineInput& /*input*/) {
+Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*input*/) {
   const roles::WriteSet view = session.step();
-  json all = json::array();
-  Report report;
+  Reported<CaseRows> report;
   const auto may_read = check_may_read(session);
   if (!may_read) report.troubles.push_back(session.say(may_read.error()));
   for (const roles::EmergencyCase& one : may_read ? open_cases(session) : std::vector<roles::EmergencyCase>()) {
     const auto name = view.get(roles::patient_names, one.patient);
     const Time opened = one.terms.ts3, until = opened + roles::case_life;
     const std::string id = to_hex(one.htxu());
-    all.push_back({{"case", id},
-                   {"patient", to_string(one.patient)},
-                   {"patient_name", name ? json(name->value) : json()},
-                   {"reason", one.terms.reason},
-                   {"opened", opened.value()},
-                   {"until", until.value()},
-                   {"entries", entries_of(session, one)},
-                   {"ended", ended_of(session, one)},
-                   {"hospitals", hospitals_of(session, one)}});
+    report.output.cases.push_back({lists_of(session, one), to_string(one.patient), name ? std::optional(name->value) : std::nullopt,
+                                   one.terms.reason, opened, until});
     const std::string whose = name ? one_line(name->value) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
     report.say(session.say(Phrase::open_case_line, {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
     say_entries(session, one, report);
   }
-  if (all.empty()) report.say(session.say(Phrase::nothing_here));
-  report.add({"cases", "", std::move(all)});
+  if (report.output.cases.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
 }
 
@@ -282,18 +325,14 @@ Result<PlacesByHospital> choose(DoctorSession& session, const ReadInput& input, 
   return words.empty() ? session.fail(Phrase::which_records) : session.fail(Phrase::no_keyword, {words});
 }
 
-Result<Report> read_records(DoctorSession& session, const ReadInput& input) {
+Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInput& input) {
   TRY(const roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY(const PlacesByHospital wanted, choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
   TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));
-  json requests = json::array();
-  for (const TransactionHash& htxu : reading.htxus) requests.push_back(to_hex(htxu));
-  Report report{{"records", "", records_json(session, reading.records)},
-                {"missing", "", to_json(reading.missing)},
-                {"hospitals", "", hospitals_of(session, opened)},
-                {"htxu", "", std::move(requests)}};
-  add_chart(chart_of(session, opened), report);
+  Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}});
+  for (const TransactionHash& htxu : reading.htxus) report.output.htxu.push_back(to_hex(htxu));
+  report.output.summary = add_chart(chart_of(session, opened), report);
   report.say("");
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
@@ -313,13 +352,13 @@ Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std:
 }
 
 void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("emergency open", "open a patient's index by their emergency card, or by a finger",
+  table.push_back(operation(Effect::writes, "emergency open", "open a patient's index by their emergency card, or by a finger",
                             "doctor emergency open --dir dr-lee --patient card --scan touches --reason unconscious", open_index));
-  table.push_back(
-      operation("emergency cases", "the indexes that are open, and which records they name", "doctor emergency cases --dir dr-lee", cases));
-  table.push_back(operation("emergency refresh", "ask the patient's hospitals again for records that the index lacks",
+  table.push_back(operation(Effect::reads, "emergency cases", "the indexes that are open, and which records they name",
+                            "doctor emergency cases --dir dr-lee", cases));
+  table.push_back(operation(Effect::writes, "emergency refresh", "ask the patient's hospitals again for records that the index lacks",
                             "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
-  table.push_back(operation("emergency read", "read records that the index names: a summary first, then the files",
+  table.push_back(operation(Effect::writes, "emergency read", "read records that the index names: a summary first, then the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
   table.push_back(touch_operation<DoctorSession>("doctor finger touch --dir dr-lee --picture touch.png"));
 }

@@ -185,11 +185,16 @@ Result<std::optional<RecordPlaces>> places_of(const DoctorSession& session, cons
   return RecordPlaces{std::move(places)};
 }
 
+struct FetchOutput {
+  Flattened<ReceivedRows> received;
+  Omittable<bool> kept{};
+  Omittable<bool> repeated{};
+  CADUCEUS_KEYS(FetchOutput, received, kept, repeated);
+};
+
 // Ends a report with what was read. `is_kept`: it lay in the folder already.
-Report with_reading(const DoctorSession& session, const Reading& reading, bool is_kept, Report report) {
-  report.add({"records", "", records_json(session, reading.records)})
-      .add({"missing", "", to_json(reading.missing)})
-      .add({"kept", "", is_kept});
+Reported<FetchOutput> with_reading(const DoctorSession& session, const Reading& reading, bool is_kept, Reported<FetchOutput> report) {
+  report.output = {received_rows(session, reading.records, reading.missing), is_kept};
   if (is_kept) report.say(session.say(Phrase::lies_here_already));
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);
@@ -204,18 +209,17 @@ Result<std::optional<Reading>> look_in_folder(DoctorSession& session, const Fetc
   return fetched_before(session, id, places, input.out);
 }
 
-Result<Report> repeat(DoctorSession& session, const FetchInput& input, const roles::GrantId& id, Report report) {
+Result<Reported<FetchOutput>> repeat(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
+                                     Reported<FetchOutput> report) {
   TRY(const auto reading, fetch_again(session, id, input.out));
   if (reading) return with_reading(session, *reading, false, std::move(report));
-  report.add({"repeated", "", true})
-      .add({"records", "", nlohmann::json::array()})
-      .add({"missing", "", nlohmann::json::array()})
-      .say(session.say(Phrase::same_answer));
+  report.output.repeated = true;
+  report.say(session.say(Phrase::same_answer));
   return report;
 }
 
-Result<Report> fetch(DoctorSession& session, const FetchInput& input) {
-  Report report;
+Result<Reported<FetchOutput>> fetch(DoctorSession& session, const FetchInput& input) {
+  Reported<FetchOutput> report;
   deliver_first(session, report);
   TRY(const roles::GrantId id, grant_named(session, input.grant));
   if (input.again) return repeat(session, input, id, std::move(report));
@@ -310,7 +314,7 @@ Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::
 }
 
 void add_fetching(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("fetch", "read records by a grant, and hold them against the chain",
+  table.push_back(operation(Effect::writes, "fetch", "read records by a grant, and hold them against the chain",
                             "doctor fetch --dir dr-lee --grant 3f… --records 1.1,1.2 --out fetched", fetch));
 }
 

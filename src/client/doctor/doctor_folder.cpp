@@ -52,6 +52,12 @@ bool is_doctors_entry(TableId table, ByteView key, ByteView value) {
 }
 constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, first_table, last_table, is_doctors_entry};
 
+struct DoctorBackup {
+  std::string backup;
+  std::uint64_t entries = 0;
+  std::uint64_t bytes = 0;
+  CADUCEUS_KEYS(DoctorBackup, backup, entries, bytes);
+};
 struct BackupInput {
   std::filesystem::path out;
 
@@ -69,13 +75,15 @@ std::vector<Bytes32> agreements_of(const roles::WriteSet& step) {
   return all;
 }
 
-Result<Report> back_up(DoctorSession& session, const BackupInput& input) {
+Result<Reported<DoctorBackup>> back_up(DoctorSession& session, const BackupInput& input) {
   const BackupSource source{doctors_contents, session.folder(), session.tables(), agreements_of(session.step())};
   TRY(const BackedUp done,
       write_backup(source, session.passphrase(), input.out, IfExists::fail, session.now(), session.random(), session.language()));
-  return Report{{"backup", session.say(Phrase::backup), input.out.string()},
-                {"entries", session.say(Phrase::entries), done.entries},
-                {"bytes", session.say(Phrase::bytes), done.bytes}};
+  Reported report(DoctorBackup{input.out.string(), done.entries, done.bytes});
+  report.say(session.say(Phrase::backup), input.out.string())
+      .say(session.say(Phrase::entries), done.entries)
+      .say(session.say(Phrase::bytes), done.bytes);
+  return report;
 }
 
 // What the doctor signed since the backup is unknown: the restored folder signs again from the second epoch after now
@@ -113,7 +121,7 @@ Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretB
 }
 
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("backup", "your whole folder in one file, under its passphrase",
+  table.push_back(operation(Effect::writes, "backup", "your whole folder in one file, under its passphrase",
                             "doctor backup --dir dr-lee --out dr-lee.backup", back_up));
 }
 

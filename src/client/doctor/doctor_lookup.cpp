@@ -111,7 +111,17 @@ Result<std::vector<threshold::LockName>> locks_of_patient(DoctorSession& session
   return locks_of(session, watch, vault);
 }
 
-Result<Report> find_patient(DoctorSession& session, const FindInput& input) {
+struct PatientLocks {
+  std::string patient;
+  std::optional<std::vector<std::string>> locks;  // null: no hospital said
+  CADUCEUS_KEYS(PatientLocks, patient, locks);
+};
+struct FoundPatients {
+  std::vector<PatientLocks> candidates;
+  CADUCEUS_KEYS(FoundPatients, candidates);
+};
+
+Result<Reported<FoundPatients>> find_patient(DoctorSession& session, const FindInput& input) {
   TRY(const std::uint16_t reason, input.reason.read(session));
   TRY(const LookupInput::Handles handles, input.by.read(session, session.self().net));
   TRY(const PinOptions pin, input.pin.confirming(session));
@@ -123,34 +133,36 @@ Result<Report> find_patient(DoctorSession& session, const FindInput& input) {
     if (handle && lookup.candidates().empty()) TRY_VOID(lookup.ask(*handle, reason, pin));
   }
 
-  Report report;
+  Reported<FoundPatients> report;
   report.troubles = lookup.troubles();
-  nlohmann::json found = nlohmann::json::array();
+  std::vector<PatientLocks>& found = report.output.candidates;
   for (const Identity& patient : lookup.candidates()) {
     const auto locks = locks_of_patient(session, watch, patient);
-    found.push_back({{"patient", to_string(patient)}, {"locks", locks ? nlohmann::json(lock_keys(*locks)) : nlohmann::json()}});
-    report.add({"", to_string(patient), locks ? locks_in_words(session.language(), *locks) : session.say(locks.error())});
+    found.push_back({to_string(patient), locks ? std::optional(lock_keys(*locks)) : std::nullopt});
+    report.say(to_string(patient), locks ? locks_in_words(session.language(), *locks) : session.say(locks.error()));
   }
   if (!lookup.are_all()) report.troubles.push_back(session.say(Phrase::lookup_has_more));
   report.say(session.say(found.empty() ? Phrase::lookup_nobody : Phrase::lookup_confirm));
-  return report.add({"candidates", "", std::move(found)});
+  return report;
 }
 
-Result<Report> show_locks(DoctorSession& session, const CardInput& input) {
+Result<Reported<PatientLocks>> show_locks(DoctorSession& session, const CardInput& input) {
   TRY(const Identity patient, input.read_identity(session));
   HospitalWatch watch(session.chains());
   TRY(const auto locks, locks_of_patient(session, watch, patient));
-  return Report{{"patient", "", to_string(patient)},
-                {"locks", "", lock_keys(locks)},
-                {"", session.say(Phrase::locks_label), locks_in_words(session.language(), locks)}};
+  Reported report(PatientLocks{to_string(patient), lock_keys(locks)});
+  report.say(session.say(Phrase::locks_label), locks_in_words(session.language(), locks));
+  return report;
 }
 
 }  // namespace
 
 void add_lookup(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("emergency find", "find a patient without a card; the search is recorded, and the patient sees it",
+  table.push_back(operation(Effect::writes, "emergency find",
+                            "find a patient without a card; the search is recorded, and the patient sees it",
                             "doctor emergency find --dir dr-lee --name 'Ann Lee' --born 1948-01-31 --reason unconscious", find_patient));
-  table.push_back(operation("emergency locks", "show which fingers a patient has enrolled, and whether they have an emergency card",
+  table.push_back(operation(Effect::reads, "emergency locks",
+                            "show which fingers a patient has enrolled, and whether they have an emergency card",
                             "doctor emergency locks --dir dr-lee --patient card", show_locks));
 }
 

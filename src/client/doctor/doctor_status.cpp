@@ -20,7 +20,24 @@ namespace {
 
 constexpr std::uint64_t renewal_time = 30ULL * 86'400'000;  // ms: enough to get a new licence
 
-using nlohmann::json;
+struct DoctorStatus {
+  std::string identity;
+  std::string hospital;
+  Time expires;
+  std::optional<bool> revoked;  // null: nobody was asked
+  std::optional<std::uint64_t> sup;
+  std::uint64_t patients = 0;
+  std::uint64_t questions = 0;
+  std::uint64_t grants = 0;
+  std::uint64_t cases = 0;
+  std::uint64_t deliveries = 0;
+  std::uint64_t letters = 0;
+  std::vector<std::string> hospitals;
+  bool has_pin = false;
+  std::vector<std::string> warnings;
+  CADUCEUS_KEYS(DoctorStatus, identity, hospital, expires, revoked, sup, patients, questions, grants, cases, deliveries, letters, hospitals,
+                has_pin, warnings);
+};
 
 template <class K, class V>
 std::size_t count(const roles::WriteSet& view, const roles::Table<K, V>& table, const auto& counts) {
@@ -40,37 +57,42 @@ std::size_t count_ended(const roles::WriteSet& view) {
          count(view, roles::doctor_grant_histories, is_revoked);
 }
 
-void add_counts(const DoctorSession& session, const roles::WriteSet& view, const DoctorStanding& standing, Report& report) {
+void add_counts(const DoctorSession& session, const roles::WriteSet& view, const DoctorStanding& standing, Reported<DoctorStatus>& report) {
   const auto waits = [](const roles::AskedQuestion& asked) { return asked.state == roles::AnswerState::waits; };
   const auto any = [](const auto& /*value*/) { return true; };
-  report.add({"patients", session.say(Phrase::patients_met), count(view, roles::doctor_patients, any)})
-      .add({"questions", session.say(Phrase::unanswered_questions), count(view, roles::doctor_questions, waits)})
-      .add({"grants", session.say(Phrase::grants_in_force), roles::grants_in_force(view, session.now())})
-      .add({"cases", session.say(Phrase::emergencies), count(view, roles::doctor_cases, any)})
-      .add({"deliveries", session.say(Phrase::deliveries_waiting), standing.deliveries})
-      .add({"letters", session.say(Phrase::letters_waiting), standing.letters});
+  report.output.patients = count(view, roles::doctor_patients, any);
+  report.output.questions = count(view, roles::doctor_questions, waits);
+  report.output.grants = roles::grants_in_force(view, session.now());
+  report.output.cases = count(view, roles::doctor_cases, any);
+  report.output.deliveries = standing.deliveries;
+  report.output.letters = standing.letters;
+  report.say(session.say(Phrase::patients_met), report.output.patients);
+  report.say(session.say(Phrase::unanswered_questions), report.output.questions);
+  report.say(session.say(Phrase::grants_in_force), report.output.grants);
+  report.say(session.say(Phrase::emergencies), report.output.cases);
+  report.say(session.say(Phrase::deliveries_waiting), report.output.deliveries);
+  report.say(session.say(Phrase::letters_waiting), report.output.letters);
 }
 
 // Adds whether SUP has his hospital's word that he works there no more. What is not known is null.
-void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorStanding& standing, Report& report) {
-  json is_revoked, height;
+void add_revocation(DoctorSession& session, const OfflineInput& input, DoctorStanding& standing, Reported<DoctorStatus>& report) {
   standing.is_revoked = session.step().get(roles::known_dismissal, Byte{0}).has_value();
   if (!input.is_offline) {
     const auto found = session.chains().sup().revocation(standing.licence.hospital, standing.licence.doctor);
     if (found) {
       standing.has_hospital_gone = session.chains().sup().client().committees().departure_of(standing.licence.hospital) != nullptr;
       standing.is_revoked = found->value || standing.has_hospital_gone;
-      is_revoked = standing.is_revoked;
-      height = found->height.value();
+      report.output.revoked = standing.is_revoked;
+      report.output.sup = found->height.value();
+      report.say(session.say(Phrase::height), found->height.value());
     } else {
       report.missing = session.say(found.error());
     }
   }
-  report.add({"revoked", "", is_revoked}).add({"sup", height.is_null() ? "" : session.say(Phrase::height), height});
 }
 
-Result<Report> status(DoctorSession& session, const OfflineInput& input) {
-  Report report;
+Result<Reported<DoctorStatus>> status(DoctorSession& session, const OfflineInput& input) {
+  Reported<DoctorStatus> report;
   if (!input.is_offline) static_cast<void>(take_renewals(session));  // `sync` reports what goes wrong with that
   input.deliver_first(session, report);
   const roles::WriteSet view = session.step();
@@ -79,15 +101,20 @@ Result<Report> status(DoctorSession& session, const OfflineInput& input) {
   standing.wants_pin = is_pin_wanted(view);
   standing.deliveries = roles::pending_deliveries(view).size();
   standing.letters = roles::doctor_letters(view).size();
-  report.add({"identity", session.say(Phrase::doctor), to_string(standing.licence.doctor)})
-      .add({"hospital", session.say(Phrase::hospital), to_string(standing.licence.hospital)})
-      .add({"expires", session.say(Phrase::licence_expires), standing.licence.expires});
+  report.output.identity = to_string(standing.licence.doctor);
+  report.output.hospital = to_string(standing.licence.hospital);
+  report.output.expires = standing.licence.expires;
+  report.say(session.say(Phrase::doctor), report.output.identity);
+  report.say(session.say(Phrase::hospital), report.output.hospital);
+  report.say(session.say(Phrase::licence_expires), report.output.expires);
   add_revocation(session, input, standing, report);
   add_counts(session, view, standing, report);
   const std::vector<std::string> warnings = warnings_of(session.language(), standing, session.now());
   std::vector<std::string> hospitals;
   for (const Identity& one : session.chains().hospitals()) hospitals.push_back(one.name.value);
-  report.add({"hospitals", "", hospitals}).add({"has_pin", "", roles::has_pin(view)}).add({"warnings", "", warnings});
+  report.output.hospitals = hospitals;
+  report.output.has_pin = roles::has_pin(view);
+  report.output.warnings = warnings;
   for (const std::string& warning : warnings) report.say(warning);
   return report;
 }
@@ -113,7 +140,7 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
   return troubles;
 }
 
-Result<Report> sync(DoctorSession& session, const NoInput& /*input*/) {
+Result<Reported<DoctorRound>> sync(DoctorSession& session, const NoInput& /*input*/) {
   session.rights_asked = {};
   return sync_round(session);
 }
@@ -140,7 +167,7 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
   return all;
 }
 
-Result<Report> sync_round(DoctorSession& session) {
+Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
@@ -148,12 +175,9 @@ Result<Report> sync_round(DoctorSession& session) {
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
   const roles::WriteSet view = session.step();
-  Report report{{"letters", session.say(Phrase::letters), letters},
-                {"grants", session.say(Phrase::grants_in_force), roles::grants_in_force(view, session.now())},
-                {"deliveries", "", roles::pending_deliveries(view).size()},
-                {"unsent", "", roles::doctor_letters(view).size()},
-                {"ended", "", count_ended(view)},
-                {"expires", "", session.self().licence.licence.expires}};
+  Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
+                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires});
+  report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {
     if (!one) report.missing += (report.missing.empty() ? "" : "; ") + session.say(one.error());
@@ -162,9 +186,10 @@ Result<Report> sync_round(DoctorSession& session) {
 }
 
 void add_doctor_status(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation(Effect::writes, "sync", "read the mail, and send what waits: letters, and records that were signed",
+                            "doctor sync --dir dr-lee", sync));
   table.push_back(
-      operation("sync", "read the mail, and send what waits: letters, and records that were signed", "doctor sync --dir dr-lee", sync));
-  table.push_back(operation("status", "the licence, what waits, and what to do now", "doctor status --dir dr-lee --json", status));
+      operation(Effect::reads, "status", "the licence, what waits, and what to do now", "doctor status --dir dr-lee --json", status));
 }
 
 }  // namespace caduceus

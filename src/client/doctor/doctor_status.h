@@ -20,10 +20,20 @@ struct DoctorStanding {
 // Returns a sentence for each, the most urgent first.
 [[nodiscard]] std::vector<std::string> warnings_of(Language language, const DoctorStanding& standing, Time now);
 
+struct DoctorRound {
+  std::uint64_t letters = 0;
+  std::uint64_t grants = 0;
+  std::uint64_t deliveries = 0;
+  std::uint64_t unsent = 0;
+  std::uint64_t ended = 0;
+  Time expires;
+  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires);
+};
+
 // One exchange of a doctor's agent with the hospitals: `caduceus doctor sync`, and what `doctor serve` repeats.
 // Reads the mail, and sends what waits: letters, and records that were signed. What cannot be sent keeps nothing else
-// from it, and is in the report's `missing`: the next round tries again. The report has `letters` and `grants`.
+// from it, and is in the report's `missing`: the next round tries again.
 // Failure: the doctor's hospital, which keeps his mail, does not answer; the disk fails.
-[[nodiscard]] Result<Report> sync_round(DoctorSession& session);
+[[nodiscard]] Result<Reported<DoctorRound>> sync_round(DoctorSession& session);
 
 }  // namespace caduceus

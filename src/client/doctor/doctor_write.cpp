@@ -1,8 +1,6 @@
 // caduceus doctor write, written, patients: records for a patient, delivered to the doctor's hospital
 // (docs/protocol.md §5).
 // caduceus doctor correct, withdraw: a record stays as it was signed, and another one says what takes its place.
-#include <nlohmann/json.hpp>
-
 #include "client/doctor/card_input.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
@@ -16,7 +14,20 @@
 namespace caduceus {
 namespace {
 
-using nlohmann::json;
+struct WrittenRows {
+  std::vector<WrittenRow> records;
+  CADUCEUS_KEYS(WrittenRows, records);
+};
+struct MetPatient {
+  std::string patient;
+  std::optional<std::string> name;
+  std::uint64_t records = 0;
+  CADUCEUS_KEYS(MetPatient, patient, name, records);
+};
+struct MetPatients {
+  std::vector<MetPatient> patients;
+  CADUCEUS_KEYS(MetPatients, patients);
+};
 
 struct WriteInput {
   ChartInput chart;
@@ -38,15 +49,15 @@ struct WrittenInput : OfflineInput {
   }
 };
 
-Result<Report> write_for_patient(DoctorSession& session, const WriteInput& input) {
+Result<Reported<WriteOutput>> write_for_patient(DoctorSession& session, const WriteInput& input) {
   TRY_VOID(input.sources.check(session));
-  Report report;
+  Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   const ImportedFiles files(session);
   TRY(Chart chart, find_chart(session, input.chart));
   TRY(const Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
   TRY_VOID(open_chart(session, chart, sources, input.chart.is_sure));
-  TRY(json records, write_records(session, chart, sources.records, input.again ? Repeats::written : Repeats::left_out));
+  TRY(auto records, write_records(session, chart, sources.records, input.again ? Repeats::written : Repeats::left_out));
   add_written(session, chart, std::move(records), report);
   // What is left out of a chart has to be known to who writes it. Who made an import was told by that.
   if (input.sources.emr.empty()) {
@@ -56,47 +67,45 @@ Result<Report> write_for_patient(DoctorSession& session, const WriteInput& input
 }
 
 // Says in words what a record has to do with another one; empty when nothing.
-std::string relation(const DoctorSession& session, const json& record) {
-  for (const auto& [key, phrase] : {std::pair("withdrawn_by", Phrase::line_withdrawn), std::pair("replaced_by", Phrase::line_replaced),
-                                    std::pair("withdraws", Phrase::line_withdraws), std::pair("replaces", Phrase::line_replaces)}) {
-    if (record.contains(key)) return session.say(phrase, {record[key].get<std::string>()});
+std::string relation(const DoctorSession& session, const WrittenRow& record) {
+  for (const auto& [other, phrase] :
+       {std::pair(record.withdrawn_by, Phrase::line_withdrawn), std::pair(record.replaced_by, Phrase::line_replaced),
+        std::pair(record.withdraws, Phrase::line_withdraws), std::pair(record.replaces, Phrase::line_replaces)}) {
+    if (other) return session.say(phrase, {*other});
   }
   return "";
 }
 
-Result<Report> written(DoctorSession& session, const WrittenInput& input) {
+Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput& input) {
   TRY(const roles::Card card, input.patient.read(session));
-  Report report;
+  Reported<WrittenRows> report;
   input.deliver_first(session, report);
   const auto all = roles::written_for(session.step(), card.patient.identity);
   const auto place_of = [&](const roles::Written& one) {
     return one.record.place ? to_text(*one.record.place) : session.say(Phrase::place_waits);
   };
-  json records = json::array();
   std::vector<std::vector<std::string>> rows;
   for (const roles::Written& one : all) {
-    json record{{"place", one.record.place ? json(to_text(*one.record.place)) : json()},
-                {"htxm", to_hex(one.htxm)},
-                {"title", one.record.title.value},
-                {"written", one.record.written.value()}};
+    WrittenRow record{one.record.place ? std::optional(to_text(*one.record.place)) : std::nullopt, to_hex(one.htxm), one.record.title.value,
+                      one.record.written};
     if (const auto* const later = roles::successor_of(all, one.htxm)) {
-      record[later->record.withdraws ? "withdrawn_by" : "replaced_by"] = place_of(*later);
+      (later->record.withdraws ? record.withdrawn_by : record.replaced_by) = place_of(*later);
     }
     const auto earlier = std::ranges::find_if(all, [&](const roles::Written& other) { return other.htxm == one.record.replaces; });
     if (one.record.replaces) {
-      record[one.record.withdraws ? "withdraws" : "replaces"] = earlier == all.end() ? to_hex(*one.record.replaces) : place_of(*earlier);
+      (one.record.withdraws ? record.withdraws : record.replaces) =
+          earlier == all.end() ? to_hex(*one.record.replaces) : place_of(*earlier);
     }
     rows.push_back({place_of(one), one_line(one.record.title.value), relation(session, record)});
-    records.push_back(std::move(record));
+    report.output.records.push_back(std::move(record));
   }
-  report.add({"records", "", std::move(records)});
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
 }
 
-Result<Report> patients(DoctorSession& session, const OfflineInput& input) {
-  Report report;
+Result<Reported<MetPatients>> patients(DoctorSession& session, const OfflineInput& input) {
+  Reported<MetPatients> report;
   input.deliver_first(session, report);
   const roles::WriteSet view = session.step();
   std::vector<Identity> met;
@@ -104,16 +113,14 @@ Result<Report> patients(DoctorSession& session, const OfflineInput& input) {
     met.push_back(patient);
     return true;
   });
-  json all = json::array();
   std::vector<std::vector<std::string>> rows;
   for (const Identity& patient : met) {
     const auto name = view.get(roles::patient_names, patient);
     const std::size_t count = roles::written_for(view, patient).size();
-    all.push_back({{"patient", to_string(patient)}, {"name", name ? json(name->value) : json()}, {"records", count}});
+    report.output.patients.push_back({to_string(patient), name ? std::optional(name->value) : std::nullopt, count});
     rows.push_back({name ? one_line(name->value) : session.say(Phrase::nameless_patient), to_string(patient),
                     session.say(Phrase::records_written) + ": " + std::to_string(count)});
   }
-  report.add({"patients", "", std::move(all)});
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
   return report;
@@ -185,20 +192,21 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
 }
 
 // REQUIRES: there is one record.
-Result<void> write_instead(DoctorSession& session, Chart& chart, const Replaced& replaced, Sources sources, bool is_sure, Report& report) {
+Result<void> write_instead(DoctorSession& session, Chart& chart, const Replaced& replaced, Sources sources, bool is_sure,
+                           Reported<WriteOutput>& report) {
   roles::RecordNote& note = sources.records.front().note;
   note.replaces = replaced.htxm;
   const bool withdraws = note.withdraws;
   TRY_VOID(open_chart(session, chart, sources, is_sure));
-  TRY(json records, write_records(session, chart, sources.records, Repeats::written));
-  records[0][withdraws ? "withdraws" : "replaces"] = replaced.place;
+  TRY(auto records, write_records(session, chart, sources.records, Repeats::written));
+  (withdraws ? records[0].withdraws : records[0].replaces) = replaced.place;
   add_written(session, chart, std::move(records), report);
   return {};
 }
 
-Result<Report> correct_record(DoctorSession& session, const CorrectInput& input) {
+Result<Reported<WriteOutput>> correct_record(DoctorSession& session, const CorrectInput& input) {
   TRY_VOID(input.sources.check(session));
-  Report report;
+  Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   TRY(const Replaced replaced, find_replaced(session, input));
   const ImportedFiles files(session);
@@ -209,11 +217,11 @@ Result<Report> correct_record(DoctorSession& session, const CorrectInput& input)
   return report;
 }
 
-Result<Report> withdraw(DoctorSession& session, const WithdrawInput& input) {
+Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInput& input) {
   const std::string reason = one_line(input.reason);
   if (reason.empty()) return session.fail(Phrase::text_empty, {"--reason"});
   if (reason.size() > 200) return session.fail(Phrase::text_too_long, {"--reason", "200"});
-  Report report;
+  Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   TRY(const Replaced replaced, find_replaced(session, input));
   const ImportedFiles files(session);
@@ -233,17 +241,19 @@ Result<Report> withdraw(DoctorSession& session, const WithdrawInput& input) {
 
 void add_writing(std::vector<Operation<DoctorSession>>& table) {
   add_checking(table);
-  table.push_back(operation("write", "write records for a patient who has been at your hospital",
+  table.push_back(operation(Effect::writes, "write", "write records for a patient who has been at your hospital",
                             "doctor write --dir dr-lee --patient card letter.pdf --title \"Discharge letter\" --keyword penicillin",
                             write_for_patient));
-  table.push_back(operation("written", "what you have written for a patient", "doctor written --dir dr-lee --patient card", written));
-  table.push_back(operation("patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee", patients));
+  table.push_back(
+      operation(Effect::reads, "written", "what you have written for a patient", "doctor written --dir dr-lee --patient card", written));
+  table.push_back(
+      operation(Effect::reads, "patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee", patients));
 }
 
 void add_corrections(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("correct", "write a record that takes the place of one of yours",
+  table.push_back(operation(Effect::writes, "correct", "write a record that takes the place of one of yours",
                             "doctor correct --dir dr-lee --patient card --record 1.2 letter.pdf", correct_record));
-  table.push_back(operation("withdraw", "say that one of your records does not hold, when nothing takes its place",
+  table.push_back(operation(Effect::writes, "withdraw", "say that one of your records does not hold, when nothing takes its place",
                             "doctor withdraw --dir dr-lee --patient card --record 1.2 --reason \"of another patient\"", withdraw));
 }
 

@@ -1,7 +1,6 @@
 #include "client/doctor/doctor_writing.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
@@ -33,8 +32,6 @@ Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& 
   }
   return std::nullopt;
 }
-
-using nlohmann::json;
 
 // Reads the file once, for the hash that is signed and for the one by which the agent knows the bytes again.
 Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& source, const Secret<Bytes32>& digest_salt) {
@@ -68,9 +65,9 @@ Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& so
   return planned;
 }
 
-json shown(const std::optional<RecordPlace>& place, const TransactionHash& htxm, const std::string& title, bool is_before) {
-  json record{{"place", place ? json(to_text(*place)) : json()}, {"htxm", to_hex(htxm)}, {"title", title}};
-  if (is_before) record["before"] = true;
+WrittenRow shown(const std::optional<RecordPlace>& place, const TransactionHash& htxm, const std::string& title, bool is_before) {
+  WrittenRow record{place ? std::optional(to_text(*place)) : std::nullopt, to_hex(htxm), title};
+  if (is_before) record.before = true;
   return record;
 }
 
@@ -219,9 +216,10 @@ Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Id
   return all;
 }
 
-Result<json> write_records(DoctorSession& session, const Chart& chart, std::span<const RecordSource> sources, Repeats repeats) {
+Result<std::vector<WrittenRow>> write_records(DoctorSession& session, const Chart& chart, std::span<const RecordSource> sources,
+                                              Repeats repeats) {
   TRY(std::vector<PlannedRecord> all, plan_records(session, chart.patient(), sources, repeats));
-  json records = json::array();
+  std::vector<WrittenRow> records;
   std::vector<PlannedRecord> fresh;
   std::vector<std::size_t> lines;  // where in the list the fresh ones stand
   for (PlannedRecord& one : all) {
@@ -230,7 +228,7 @@ Result<json> write_records(DoctorSession& session, const Chart& chart, std::span
       continue;
     }
     lines.push_back(records.size());
-    records.push_back(nullptr);
+    records.emplace_back();
     fresh.push_back(std::move(one));
   }
   if (fresh.empty()) return records;
@@ -243,24 +241,19 @@ Result<json> write_records(DoctorSession& session, const Chart& chart, std::span
   return records;
 }
 
-void add_written(const DoctorSession& session, const Chart& chart, json records, Report& report) {
-  json batch;
+void add_written(const DoctorSession& session, const Chart& chart, std::vector<WrittenRow> records, Reported<WriteOutput>& report) {
+  std::optional<std::uint64_t> batch;
   report.say(whom(session, chart));
   report.troubles.insert(report.troubles.end(), chart.judged.warnings.begin(), chart.judged.warnings.end());
-  for (const json& record : records) {
-    const std::string place = record["place"].is_null() ? "" : record["place"].get<std::string>();
-    const bool is_before = record.contains("before");
-    if (!place.empty() && (!is_before || batch.is_null())) batch = std::stoul(place.substr(0, place.find('.')));
+  for (const WrittenRow& record : records) {
+    const std::string place = record.place.value_or("");
+    const bool is_before = record.before.has_value();
+    if (!place.empty() && (!is_before || !batch)) batch = std::stoul(place.substr(0, place.find('.')));
     if (place.empty()) report.missing = session.say(Phrase::still_waits);
-    const std::string shown = place.empty() ? session.say(Phrase::place_waits) : place,
-                      title = one_line(record["title"].get<std::string>());
+    const std::string shown = place.empty() ? session.say(Phrase::place_waits) : place, title = one_line(record.title);
     report.say(is_before ? session.say(Phrase::written_before, {shown, title}) : (shown + "  ").append(title));
   }
-  report.add({"batch", "", std::move(batch)});
-  report.add({"patient", "", to_string(chart.patient())});
-  report.add({"name", "", chart.name});
-  report.add({"warnings", "", chart.judged.warnings});
-  report.add({"records", "", std::move(records)});
+  report.output = {batch, to_string(chart.patient()), chart.name, chart.judged.warnings, std::move(records)};
 }
 
 }  // namespace caduceus

@@ -2,8 +2,6 @@
 // is known to be of, signed and delivered once.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "client/doctor/card_input.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_session.h"
@@ -117,12 +115,32 @@ struct PlannedRecord {
 // Reads all files once. A file that is there twice is planned once.
 [[nodiscard]] Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient,
                                                               std::span<const RecordSource> sources, Repeats repeats);
-// Writes what is planned. The JSON list has place, htxm and title of each record, and `before` where it was written
-// before; its place is null while the hospital does not have it. Errors: as deliver(), or nothing could be signed.
-[[nodiscard]] Result<nlohmann::json> write_records(DoctorSession& session, const Chart& chart, std::span<const RecordSource> sources,
-                                                   Repeats repeats);
+
+struct WrittenRow {
+  std::optional<std::string> place;  // null: it is signed, and the hospital does not have it yet
+  std::string htxm;
+  std::string title;
+  Omittable<Time> written{};
+  Omittable<bool> before{};  // it was written earlier, and not again now
+  Omittable<std::string> replaces{};
+  Omittable<std::string> replaced_by{};
+  Omittable<std::string> withdraws{};
+  Omittable<std::string> withdrawn_by{};
+  CADUCEUS_KEYS(WrittenRow, place, htxm, title, written, before, replaces, replaced_by, withdraws, withdrawn_by);
+};
+struct WriteOutput {
+  std::optional<std::uint64_t> batch;
+  std::string patient;
+  std::string name;
+  std::vector<std::string> warnings;
+  std::vector<WrittenRow> records;
+  CADUCEUS_KEYS(WriteOutput, batch, patient, name, warnings, records);
+};
+// Writes what is planned. Errors: as deliver(), or nothing could be signed.
+[[nodiscard]] Result<std::vector<WrittenRow>> write_records(DoctorSession& session, const Chart& chart,
+                                                            std::span<const RecordSource> sources, Repeats repeats);
 // Adds what was written, and says if a record still waits for the hospital.
-void add_written(const DoctorSession& session, const Chart& chart, nlohmann::json records, Report& report);
+void add_written(const DoctorSession& session, const Chart& chart, std::vector<WrittenRow> records, Reported<WriteOutput>& report);
 
 // caduceus doctor check
 void add_checking(std::vector<Operation<DoctorSession>>& table);

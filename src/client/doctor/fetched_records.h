@@ -7,6 +7,7 @@
 
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/hospital_watch.h"
+#include "client/operation/chart_output.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_grants.h"
 
@@ -91,9 +92,38 @@ constexpr std::size_t most_alone = 16;
 [[nodiscard]] Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                                  const std::filesystem::path& out);
 
-// Returns the keys that docs/commands.md names.
-[[nodiscard]] nlohmann::json records_json(const DoctorSession& session, const std::vector<FetchedRecord>& records);
-[[nodiscard]] nlohmann::json to_json(const std::vector<MissingRecord>& missing);
+struct FetchedRow {
+  std::string place;
+  std::string hospital;
+  std::string htxm;
+  std::string title;
+  std::string file;
+  bool verified = false;
+  std::optional<std::uint64_t> height;
+  OneOf<"not on chain", "in a block", "anchored"> state;
+  std::optional<std::string> doctor;
+  RecordStatusName status;
+  std::string status_text;  // empty if it is current
+  std::optional<Time> status_as_of;
+  std::optional<std::string> corrected_by;
+  CADUCEUS_KEYS(FetchedRow, place, hospital, htxm, title, file, verified, height, state, doctor, status, status_text, status_as_of,
+                corrected_by);
+};
+struct MissingRow {
+  std::string hospital;
+  std::string place;
+  std::string title;
+  std::string why;
+  std::string reason;
+  CADUCEUS_KEYS(MissingRow, hospital, place, title, why, reason);
+};
+struct ReceivedRows {
+  std::vector<FetchedRow> records;
+  std::vector<MissingRow> missing;
+  CADUCEUS_KEYS(ReceivedRows, records, missing);
+};
+[[nodiscard]] ReceivedRows received_rows(const DoctorSession& session, const std::vector<FetchedRecord>& records,
+                                         const std::vector<MissingRecord>& missing);
 // Adds lines for people: of each record its title, its status, its file, and where it stands on MED.
 void add_records(const DoctorSession& session, const std::vector<FetchedRecord>& records, Report& report);
 // Returns for Report::missing what names each record and why it is missing; nothing is missing: "".

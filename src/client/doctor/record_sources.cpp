@@ -132,60 +132,81 @@ std::string kind_of(const Session& session, const std::string& media_type, std::
   return media_type;
 }
 
-json to_json(const LeftOut& one) {
-  json shown{{"source", one.source}, {"why", one.why}};
-  if (one.entry) {
-    shown["entry"] = *one.entry;
-    shown["resource"] = one.resource;
-  }
-  return shown;
-}
+struct PlannedRow {
+  std::string title;
+  std::string date;
+  std::string media_type;
+  std::uint64_t size = 0;
+  std::string patient;
+  std::uint64_t resources = 0;  // 0: it is not FHIR
+  bool before = false;
+  Omittable<std::optional<std::string>> place{};
+  CADUCEUS_KEYS(PlannedRow, title, date, media_type, size, patient, resources, before, place);
+};
+struct UnusedSource {
+  std::string source;
+  std::string why;
+  Omittable<std::uint64_t> entry{};
+  Omittable<std::string> resource{};
+  CADUCEUS_KEYS(UnusedSource, source, why, entry, resource);
+};
+struct CheckedFiles {
+  std::string patient;
+  std::string name;
+  std::vector<std::string> names;
+  std::string person;
+  bool fits = false;
+  std::string why;
+  std::vector<std::string> warnings;
+  std::vector<PlannedRow> records;
+  std::vector<UnusedSource> refused;  // resources that are left out
+  std::vector<UnusedSource> failed;  // files that give no record: nothing is written with one of them
+  CADUCEUS_KEYS(CheckedFiles, patient, name, names, person, fits, why, warnings, records, refused, failed);
+};
 
-void add_planned(const Session& session, const std::vector<PlannedRecord>& planned, Report& report) {
-  json records = json::array();
+void add_planned(const Session& session, const std::vector<PlannedRecord>& planned, Reported<CheckedFiles>& report) {
   std::vector<std::vector<std::string>> rows;
   for (const PlannedRecord& one : planned) {
     const RecordSource& source = *one.source;
     const std::size_t resources = resources_in(source);
-    json record{{"title", source.title},     {"date", source.date},    {"media_type", source.media_type}, {"size", one.draft.size},
-                {"patient", source.patient}, {"resources", resources}, {"before", one.before.has_value()}};
+    PlannedRow record{source.title, source.date, source.media_type, one.draft.size, source.patient, resources, one.before.has_value()};
     std::string kind = kind_of(session, source.media_type, resources);
     if (one.before) {
       const auto& place = one.before->record.place;
-      record["place"] = place ? json(to_text(*place)) : json();
+      record.place.emplace(place ? std::optional(to_text(*place)) : std::nullopt);
       kind = session.say(Phrase::written_before, {kind, place ? to_text(*place) : session.say(Phrase::place_waits)});
     }
-    records.push_back(std::move(record));
+    report.output.records.push_back(std::move(record));
     rows.push_back({one_line(source.title), kind});
   }
-  report.add({"records", "", std::move(records)});
   report.say_in_columns(rows);
 }
 
-void add_left_out(const Session& session, const std::vector<LeftOut>& all, Report& report) {
-  json refused = json::array(), failed = json::array();
+void add_left_out(const Session& session, const std::vector<LeftOut>& all, Reported<CheckedFiles>& report) {
   for (const LeftOut& one : all) {
-    (one.entry ? refused : failed).push_back(to_json(one));
+    if (one.entry) report.output.refused.push_back({one.source, one.why, *one.entry, one.resource});
+    if (!one.entry) report.output.failed.push_back({one.source, one.why});
     report.say(session.say(one.entry ? Phrase::left_out : Phrase::all_or_nothing, {one.in_words(session)}));
   }
-  report.add({"refused", "", std::move(refused)});
-  report.add({"failed", "", std::move(failed)});
 }
 
-Result<Report> check_files(DoctorSession& session, const CheckInput& input) {
+Result<Reported<CheckedFiles>> check_files(DoctorSession& session, const CheckInput& input) {
   TRY(Chart chart, find_chart(session, input.chart));
   const ImportedFiles files(session);
   TRY(const Sources sources, read_sources(session, input.sources, Purpose::check, recogniser(session, chart)));
   TRY(const auto planned, plan_records(session, chart.patient(), sources.records, Repeats::left_out));
   judge_sources(session, chart, sources);
   const Judgement& judged = chart.judged;
-  Report report{{"patient", "", to_string(chart.patient())},
-                {"name", "", chart.name},
-                {"names", "", judged.names},
-                {"person", "", judged.person},
-                {"fits", "", judged.refusal.empty()},
-                {"why", "", judged.refusal},
-                {"warnings", "", judged.warnings}};
+  Reported report(CheckedFiles{to_string(chart.patient()),
+                               chart.name,
+                               judged.names,
+                               judged.person,
+                               judged.refusal.empty(),
+                               judged.refusal,
+                               judged.warnings,
+                               {},
+                               {},
+                               {}});
   report.say(whom(session, chart));
   report.say(judged.person.empty() ? session.say(Phrase::no_names_found) : session.say(Phrase::names_found, {judged.person}));
   if (!judged.refusal.empty()) report.say(session.say(Phrase::records_override, {judged.refusal}));
@@ -231,7 +252,7 @@ Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, P
 }
 
 void add_checking(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("check", "say what write would make of files, and whose they seem to be; nothing is written",
+  table.push_back(operation(Effect::reads, "check", "say what write would make of files, and whose they seem to be; nothing is written",
                             "doctor check --dir dr-lee --patient card bundle.json letter.pdf", check_files));
 }
 

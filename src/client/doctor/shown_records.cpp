@@ -24,42 +24,31 @@ MissingRecord withdrawn_record(const DoctorSession& session, const Identity& hos
           std::string(MissingRecord::withdrawn)};
 }
 
-nlohmann::json records_json(const DoctorSession& session, const std::vector<FetchedRecord>& records) {
-  nlohmann::json all = nlohmann::json::array();
+ReceivedRows received_rows(const DoctorSession& session, const std::vector<FetchedRecord>& records,
+                           const std::vector<MissingRecord>& missing) {
+  ReceivedRows all;
   for (const FetchedRecord& record : records) {
-    nlohmann::json row{{"place", to_text(record.file.place)},
-                       {"hospital", record.hospital.name.value},
-                       {"htxm", to_hex(record.file.htxm)},
-                       {"title", record.title},
-                       {"file", record.path.string()},
-                       {"verified", record.is_verified()},
-                       {"height", nullptr},
-                       {"state", "not on chain"},
-                       {"doctor", nullptr}};
+    FetchedRow& row = all.records.emplace_back();
+    row.place = to_text(record.file.place);
+    row.hospital = record.hospital.name.value;
+    row.htxm = to_hex(record.file.htxm);
+    row.title = record.title;
+    row.file = record.path.string();
+    row.verified = record.is_verified();
     if (const auto& chain = record.file.on_chain) {
-      row["height"] = chain->height.value();
-      row["state"] = chain->is_final ? "anchored" : "in a block";
-      row["doctor"] = to_string(chain->doctor);
+      row.height = chain->height.value();
+      row.state = "in a block";
+      if (chain->is_final) row.state = "anchored";
+      row.doctor = to_string(chain->doctor);
     }
     const auto known = known_status(session, record);
-    row["status"] = name_of(status_in(known));
-    row["status_text"] = status_text(clinical::Formatter(session.language()), status_in(known));
-    row["status_as_of"] = known ? nlohmann::json(known->as_of.value()) : nlohmann::json();
-    row["corrected_by"] = known && known->status.corrected_by ? nlohmann::json(to_hex(*known->status.corrected_by)) : nlohmann::json();
-    all.push_back(std::move(row));
+    row.status = status_in(known);
+    row.status_text = status_text(clinical::Formatter(session.language()), status_in(known));
+    if (known) row.status_as_of = known->as_of;
+    if (known && known->status.corrected_by) row.corrected_by = to_hex(*known->status.corrected_by);
   }
-  return all;
-}
-
-nlohmann::json to_json(const std::vector<MissingRecord>& missing) {
-  nlohmann::json all = nlohmann::json::array();
-  for (const MissingRecord& one : missing) {
-    all.push_back({{"hospital", one.hospital.name.value},
-                   {"place", to_text(one.place)},
-                   {"title", one.title},
-                   {"why", one.why},
-                   {"reason", one.reason}});
-  }
+  for (const MissingRecord& one : missing)
+    all.missing.push_back({one.hospital.name.value, to_text(one.place), one.title, one.why, one.reason});
   return all;
 }
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
+#include <utility>
 
 #include "core/base/shown_text.h"
 
@@ -14,101 +14,93 @@ using clinical::Entry;
 using clinical::Fate;
 using clinical::Section;
 using clinical::ShownEntry;
-using nlohmann::json;
 
-// Returns the name that programs know an enumerator by.
-template <class Enum>
-std::string_view name_among(Enum value, std::initializer_list<std::string_view> names) {
-  return std::span(names.begin(), names.size())[static_cast<std::size_t>(value)];
-}
-
-json facts_json(const clinical::Facts& facts) {
-  json all = json::array();
-  for (const clinical::Fact& fact : facts) all.push_back(json::array({fact.label, fact.value}));
+FactPairs fact_pairs(const clinical::Facts& facts) {
+  FactPairs all;
+  for (const clinical::Fact& fact : facts) all.push_back({fact.label, fact.value});
   return all;
 }
 
-json source_json(const clinical::Source& source) {
-  return {{"record", source.name},
-          {"hospital", source.hospital},
-          {"place", source.name.substr(source.name.rfind(':') + 1)},
-          {"title", source.title}};
-}
-
-json entry_json(const ShownEntry& shown, const clinical::Source& source, const std::string& date) {
+ChartLine entry_line(ShownEntry shown, const clinical::Source& source, const std::string& date) {
   const Entry& entry = *shown.entry;
-  json doses = json::array(), codes = json::array();
-  for (const clinical::Facts& dose : entry.doses) doses.push_back(facts_json(dose));
-  for (const clinical::Code& code : entry.codes) codes.push_back({{"system", code.system}, {"code", code.code}});
-  json all = source_json(source);
-  all["text"] = shown.text;
-  all["headline"] = shown.headline;
-  all["name"] = shown.name;
-  all["type"] = entry.type;
-  all["codes"] = std::move(codes);
-  all["status"] = name_among(entry.status, {"current", "paused", "planned", "stopped", "past", "forbidden", "not-done", "refuted",
-                                            "cancelled", "entered-in-error"});
-  all["certainty"] =
-      name_among(entry.certainty, {"", "confirmed", "unconfirmed", "provisional", "differential", "preliminary", "corrected"});
-  all["criticality"] = name_among(shown.criticality, {"low", "", "high"});
-  all["flag"] = name_among(entry.flag, {"", "low", "high", "abnormal", "critical-low", "critical-high", "critical"});
-  all["tone"] = name_among(shown.tone, {"", "warning", "danger", "ended"});
-  all["value"] = entry.value;
-  all["unit"] = entry.unit;
-  all["range"] = entry.range;
-  all["labels"] = shown.labels;
-  all["warnings"] = shown.warnings;
-  all["doses"] = std::move(doses);
-  all["facts"] = facts_json(shown.facts);
-  all["notes"] = entry.notes;
-  all["date"] = date;
-  all["when"] = clinical::shown_time(date);
-  all["earlier"] = json::array();
-  return all;
+  ChartLine line;
+  line.record = source.name;
+  line.hospital = source.hospital;
+  line.place = source.name.substr(source.name.rfind(':') + 1);
+  line.title = source.title;
+  line.text = std::move(shown.text);
+  line.headline = std::move(shown.headline);
+  line.name = std::move(shown.name);
+  line.type = entry.type;
+  for (const clinical::Code& code : entry.codes) line.codes.push_back({code.system, code.code});
+  line.status = entry.status;
+  line.certainty = entry.certainty;
+  line.criticality = shown.criticality;
+  line.flag = entry.flag;
+  line.tone = shown.tone;
+  line.value = entry.value;
+  line.unit = entry.unit;
+  line.range = entry.range;
+  line.labels = std::move(shown.labels);
+  line.warnings = std::move(shown.warnings);
+  for (const clinical::Facts& dose : entry.doses) line.doses.push_back(fact_pairs(dose));
+  line.facts = fact_pairs(shown.facts);
+  line.notes = entry.notes;
+  line.date = date;
+  line.when = clinical::shown_time(date);
+  return line;
 }
 
-json line_json(const ChartPresenter& presenter, const clinical::Line& line) {
+ChartLine chart_line(const ChartPresenter& presenter, const clinical::Line& line, ChartExtent extent) {
   const clinical::Chart& chart = presenter.chart();
   const Entry& entry = chart.entries[line.entry];
-  json all = entry_json(presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
+  ChartLine made = entry_line(presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
   // Beside "stopped", the bare date of an order would read as that of its end.
   const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
   if (is_ended_order && entry.lineage.asserted && entry.lineage.asserted == clinical::seconds_of(entry.time))
-    all["when"] = presenter.format().say({"ordered {0}", "{0} 开具"}, {clinical::shown_time(entry.time)});
+    made.when = presenter.format().say({"ordered {0}", "{0} 开具"}, {clinical::shown_time(entry.time)});
+  if (extent == ChartExtent::brief) return made;
   for (const std::size_t i : line.merged) {
     const Entry& other = chart.entries[i];
-    all["earlier"].push_back({{"text", shown_entry(presenter.format(), other).text},
-                              {"when", clinical::shown_time(presenter.date_of(other))},
-                              {"record", chart.sources[other.source].name}});
+    made.earlier.push_back(
+        {shown_entry(presenter.format(), other).text, clinical::shown_time(presenter.date_of(other)), chart.sources[other.source].name});
+  }
+  return made;
+}
+
+std::vector<ChartLine> section_lines(const ChartPresenter& presenter, Section section, ChartExtent extent) {
+  const bool is_cut = extent == ChartExtent::brief && section > Section::vital_signs;
+  std::vector<ChartLine> all;
+  for (const clinical::Line& line : presenter.chart().lines(section)) {
+    if (!is_cut || presenter.shown(line).tone == clinical::Tone::danger) all.push_back(chart_line(presenter, line, extent));
   }
   return all;
 }
 
-json patient_json(const ChartPresenter& presenter) {
+ChartPatient chart_patient(const ChartPresenter& presenter) {
   const clinical::Person& patient = presenter.chart().patient;
-  return {{"name", patient.name()},
-          {"birth_date", patient.birth_date},
-          {"age", age_of(presenter.format(), patient.birth_date, presenter.chart().now)},
-          {"sex", presenter.format().code(patient.sex)},
-          {"line", presenter.patient_line()},
-          {"warnings", presenter.patient_warnings()}};
+  return {patient.name(),
+          patient.birth_date,
+          age_of(presenter.format(), patient.birth_date, presenter.chart().now),
+          presenter.format().code(patient.sex),
+          presenter.patient_line(),
+          presenter.patient_warnings()};
 }
 
 // Names the records in which entries were set aside, by reason and type. The entries' words stay out: they do not hold.
-json set_aside_json(const clinical::Chart& chart) {
+std::vector<SetAsideEntries> set_aside_in(const clinical::Chart& chart) {
   std::map<std::tuple<std::string, Fate, std::string>, std::size_t> counts;
   for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     const Fate fate = chart.fates[i];
     const bool is_set_aside = fate > Fate::merged && fate != Fate::not_clinical && chart.entries[i].kind <= clinical::Kind::other;
     if (is_set_aside) ++counts[{chart.sources[chart.entries[i].source].name, fate, chart.entries[i].type}];
   }
-  json all = json::array();
+  std::vector<SetAsideEntries> all;
   for (const auto& [key, count] : counts) {
     const auto& [record, fate, type] = key;
-    all.push_back({{"record", record},
-                   {"type", type},
-                   {"count", count},
-                   {"reason", name_among(fate, {"", "", "superseded", "entered-in-error", "outweighed"})}});
+    all.push_back({record, type, count, "superseded"});
+    if (fate == Fate::in_error) all.back().reason = "entered-in-error";
+    if (fate == Fate::outweighed) all.back().reason = "outweighed";
   }
   return all;
 }
@@ -147,16 +139,12 @@ ShownEntry remarked(const clinical::Formatter& format, const Entry& entry, const
   return shown;
 }
 
-json view_json(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
-  json all = entry_json(remarked(format, entry, remarks), source, entry.time);
-  all["parts"] = json::array();
-  all["attachments"] = json::array();
-  for (const Entry& part : entry.parts) all["parts"].push_back(view_json(format, part, source, remarks));
-  for (const clinical::Attachment& file : entry.attachments) {
-    all["attachments"].push_back(
-        {{"title", file.title}, {"type", file.media_type}, {"data", file.data == nullptr ? "" : file.data->raw()}});
-  }
-  return all;
+ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
+  ViewEntry made{entry_line(remarked(format, entry, remarks), source, entry.time), {}, {}};
+  for (const Entry& part : entry.parts) made.parts.push_back(view_entry(format, part, source, remarks));
+  for (const clinical::Attachment& file : entry.attachments)
+    made.attachments.push_back({file.title, file.media_type, file.data == nullptr ? "" : file.data->raw()});
+  return made;
 }
 
 void say_entry(const clinical::Formatter& format, const Entry& entry, const Remarks& remarks, const std::string& indent, Report& report) {
@@ -169,28 +157,33 @@ void say_entry(const clinical::Formatter& format, const Entry& entry, const Rema
 
 }  // namespace
 
-json to_json(const ChartPresenter& presenter) {
-  const clinical::Chart& chart = presenter.chart();
-  json all{{"patient", patient_json(presenter)}, {"completeness", presenter.completeness()},
-           {"gaps", presenter.gaps()},           {"is_complete", presenter.is_complete()},
-           {"set_aside", set_aside_json(chart)}, {"sections", json::array()},
-           {"left_out", json::array()},          {"unread_keywords", presenter.unread_keywords()}};
+ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) {
+  static_assert(SectionKey::choices.size() == clinical::section_count);
+  const auto lines = [&]<std::size_t... i>(std::index_sequence<i...>) {
+    return ChartLines{section_lines(presenter, static_cast<Section>(i), extent)...};
+  };
+  ChartSummary all{chart_patient(presenter),
+                   presenter.completeness(),
+                   presenter.gaps(),
+                   presenter.is_complete(),
+                   presenter.unread_keywords(),
+                   {},
+                   {},
+                   {},
+                   lines(std::make_index_sequence<clinical::section_count>())};
   for (std::size_t i = 0; i < clinical::section_count; ++i) {
     const auto section = static_cast<Section>(i);
-    const clinical::SectionHeading heading = heading_of(section);
-    const std::string_view rank = section < Section::allergies ? "urgent" : section <= Section::not_understood ? "main" : "more";
-    all["sections"].push_back(
-        {{"key", heading.key}, {"title", presenter.format().say(heading.title)}, {"rank", rank}, {"empty", presenter.empty_text(section)}});
-    json lines = json::array();
-    for (const clinical::Line& line : chart.lines(section)) lines.push_back(line_json(presenter, line));
-    all[std::string(heading.key)] = std::move(lines);
+    all.sections.push_back({section, presenter.format().say(heading_of(section).title), "main", presenter.empty_text(section)});
+    if (section < Section::allergies) all.sections.back().rank = "urgent";
+    if (section > Section::not_understood) all.sections.back().rank = "more";
   }
-  for (const clinical::Source& one : chart.sources) {
+  if (extent == ChartExtent::brief) return all;
+  all.set_aside = set_aside_in(presenter.chart());
+  for (const clinical::Source& one : presenter.chart().sources) {
     if (!one.is_left_out()) continue;
-    all["left_out"].push_back({{"text", one.title},
-                               {"date", one.date},
-                               {"record", one.name},
-                               {"reason", name_among(one.content, {"", "document", "", "not_fetched", "unreadable"})}});
+    all.left_out.push_back({one.title, one.date, one.name, "document"});
+    if (one.content == clinical::Content::not_fetched) all.left_out.back().reason = "not_fetched";
+    if (one.content == clinical::Content::unreadable) all.left_out.back().reason = "unreadable";
   }
   return all;
 }
@@ -216,27 +209,26 @@ void say_chart(const ChartPresenter& presenter, Report& report) {
   }
 }
 
-std::string_view name_of(clinical::RecordStatus status) { return name_among(status, {"current", "corrected", "withdrawn", "unknown"}); }
+std::string_view name_of(clinical::RecordStatus status) { return RecordStatusName(status).text(); }
 
-Report record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart) {
+Reported<ViewedRecord> record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart) {
   const clinical::Formatter format(chart.language);
   const Remarks remarks = ChartPresenter(chart).remarks_on(source.name);
   const clinical::RecordView view = view_of(record, format, chart.now);
   const std::string status = status_text(format, source.status);
-  Report report{{"record", "", source.name}, {"status", "", name_of(source.status)}, {"status_text", "", status}};
+  Reported report(ViewedRecord{source.name, source.status, status, {fact_pairs(view.facts), {}}});
   if (!status.empty()) report.say("! " + status);
   for (const clinical::Fact& fact : view.facts) report.say(one_line(format.labelled(fact.label, fact.value)));
-  json sections = json::array();
   for (const clinical::ViewSection& section : view.sections) {
-    json entries = json::array();
+    std::vector<ViewEntry> entries;
     report.say(section.title);
     for (const Entry& entry : section.entries) {
-      entries.push_back(view_json(format, entry, source, remarks));
+      entries.push_back(view_entry(format, entry, source, remarks));
       say_entry(format, entry, remarks, "  ", report);
     }
-    sections.push_back({{"key", section.key}, {"title", section.title}, {"is_folded", section.is_folded}, {"entries", std::move(entries)}});
+    report.output.view.sections.push_back({std::string(section.key), section.title, section.is_folded, std::move(entries)});
   }
-  return report.add({"view", "", json{{"facts", facts_json(view.facts)}, {"sections", std::move(sections)}}});
+  return report;
 }
 
 }  // namespace caduceus

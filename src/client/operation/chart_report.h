@@ -1,19 +1,24 @@
 // Reports a chart, or the view of one record, to programs and people. docs/chart.md has the keys.
 #pragma once
 
-#include "client/operation/report.h"
+#include "client/operation/chart_output.h"
+#include "client/operation/operation.h"
 #include "core/clinical/presentation.h"
 
 namespace caduceus {
 
-[[nodiscard]] nlohmann::json to_json(const clinical::ChartPresenter& presenter);
+// A brief chart does not grow with the number of records. It has no earlier entries, `set_aside` or `left_out`, and of
+// the sections of rank "more" only vital signs and lines that are dangerous.
+enum class ChartExtent : std::uint8_t { whole, brief };
+[[nodiscard]] ChartSummary chart_summary(const clinical::ChartPresenter& presenter, ChartExtent extent = ChartExtent::whole);
 // Adds the chart as lines for people: the patient first, then what the chart covers, then its sections.
 void say_chart(const clinical::ChartPresenter& presenter, Report& report);
 
 // Returns "current", "corrected", "withdrawn" or "unknown".
 [[nodiscard]] std::string_view name_of(clinical::RecordStatus status);
 // Reports a FHIR record as it was written, under its status, and marks the entries that no longer hold in the patient's chart.
-[[nodiscard]] Report record_report(const clinical::Resources& record, const clinical::Source& source, const clinical::Chart& chart);
+[[nodiscard]] Reported<ViewedRecord> record_report(const clinical::Resources& record, const clinical::Source& source,
+                                                   const clinical::Chart& chart);
 
 [[nodiscard]] constexpr clinical::Seconds seconds_at(Time time) { return static_cast<clinical::Seconds>(time.value() / 1000); }
 

@@ -34,6 +34,13 @@ struct ShowInput : ListInput {
   }
 };
 
+struct OwnChart {
+  Flattened<ChartSummary> chart;
+  std::optional<Time> as_of;
+  Omittable<std::string> ips{};
+  CADUCEUS_KEYS(OwnChart, chart, as_of, ips);
+};
+
 bool is_fhir(const pat::HeldRecord& record) { return record.notice.media_type.value.starts_with("application/fhir+json"); }
 bool is_long(const pat::HeldRecord& record) { return record.notice.size > roles::RecordNotice::most_inline; }
 
@@ -63,24 +70,24 @@ std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Languag
   return all;
 }
 
-Result<Report> summary(Wallet& wallet, const SummaryInput& input) {
+Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
   const auto hidden = input.is_for_emergency ? pat::excluded_records(step) : std::set<TransactionHash>();
   const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock(), hidden);
   const clinical::ChartPresenter presenter(found.chart);
-  Report report;
-  nlohmann::json members = caduceus::to_json(presenter);
-  for (auto& [key, value] : members.get_ref<nlohmann::json::object_t&>()) report.add({key, "", std::move(value)});
+  Reported report(OwnChart{chart_summary(presenter), freshness.as_of});
   say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
   if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, found, input.ips, report));
+  if (!input.ips.empty()) report.output.ips = input.ips.string();
   add_freshness(wallet, freshness, report);
+  std::erase_if(report.shown, [](const Shown& one) { return one.key == "as_of"; });
   return report;
 }
 
-Result<Report> show(Wallet& wallet, const ShowInput& input) {
+Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
   if (!is_fhir(record)) return wallet.fail(Phrase::chart_no_fhir, {to_string(record.name())});
@@ -88,8 +95,8 @@ Result<Report> show(Wallet& wallet, const ShowInput& input) {
   TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
   LongRecords own;
   if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
-  Report report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
-                                summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock()).chart);
+  auto report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
+                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock()).chart);
   report.troubles = freshness.troubles;
   return report;
 }
@@ -133,9 +140,10 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
 }
 
 void add_summary(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::reads, "summary", "sum up your records: alerts, allergies, medicines, problems, results",
+                            "patient summary --dir pat-a", summary));
   table.push_back(
-      operation("summary", "sum up your records: alerts, allergies, medicines, problems, results", "patient summary --dir pat-a", summary));
-  table.push_back(operation("show", "show one FHIR record in words, with its status", "patient show --dir pat-a --record h1:1.2", show));
+      operation(Effect::reads, "show", "show one FHIR record in words, with its status", "patient show --dir pat-a --record h1:1.2", show));
 }
 
 }  // namespace caduceus

@@ -27,7 +27,7 @@ Result<void> write_document(Wallet& wallet, const roles::WriteSet& step, const P
                             Report& report) {
   const fhir::Ips made = document_of(wallet, step, found);
   TRY_VOID(write_durably(out, as_bytes(made.text), IfExists::fail));
-  report.add({"ips", wallet.say(Phrase::file), out.string()});
+  report.say(wallet.say(Phrase::file), out.string());
   for (const clinical::Entry* const one : made.in_words) {
     report.troubles.push_back(wallet.say(Phrase::summary_in_words, {one_line(one->name), to_string(found.records[one->source].name())}));
   }

@@ -21,7 +21,7 @@ struct SummaryOfWallet : PatientTest {
   }
   nlohmann::json chart() {
     const PatientSummary summary = summary_of(view(), {}, Language::english, Time(1'800'000'000'000));
-    return caduceus::to_json(clinical::ChartPresenter(summary.chart));
+    return output_json(chart_summary(clinical::ChartPresenter(summary.chart)));
   }
   static std::string allergy(const std::string& name, const std::string& date) {
     return R"({"resourceType":"AllergyIntolerance","code":{"text":")" + name + R"("},"recordedDate":")" + date + R"("})";

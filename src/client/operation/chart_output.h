@@ -1,0 +1,170 @@
+// Declares what programs get of a chart, and of the view of one record. docs/chart.md explains the keys.
+#pragma once
+
+#include "client/operation/output.h"
+
+namespace caduceus {
+
+// The choices of each OneOf here are in the order of an enumeration of core/clinical.
+using RecordStatusName = OneOf<"current", "corrected", "withdrawn", "unknown">;
+using FlagName = OneOf<"", "low", "high", "abnormal", "critical-low", "critical-high", "critical">;
+using SectionKey = OneOf<"alerts", "directives", "implants", "pregnancy", "allergies", "medicines", "paused_medicines", "stopped_medicines",
+                         "problems", "results", "not_understood", "vital_signs", "planned_medicines", "past_medicines", "past_allergies",
+                         "past_problems", "immunizations", "procedures", "documents", "other_entries">;
+using FactPairs = std::vector<std::array<std::string, 2>>;  // label and value
+
+struct ChartCode {
+  std::string system;
+  std::string code;
+  CADUCEUS_KEYS(ChartCode, system, code);
+};
+
+struct EarlierEntry {
+  std::string text;
+  std::string when;
+  std::string record;
+  CADUCEUS_KEYS(EarlierEntry, text, when, record);
+};
+
+struct ChartLine {
+  std::string id;  // what `doctor stop` and `doctor resolve` take; empty if they cannot end it
+  std::string record;
+  std::string hospital;
+  std::string place;
+  std::string title;
+  std::string text;
+  std::string headline;
+  std::string name;
+  std::string type;
+  std::vector<ChartCode> codes;
+  OneOf<"current", "paused", "planned", "stopped", "past", "forbidden", "not-done", "refuted", "cancelled", "entered-in-error"> status;
+  OneOf<"", "confirmed", "unconfirmed", "provisional", "differential", "preliminary", "corrected"> certainty;
+  OneOf<"low", "", "high"> criticality;
+  FlagName flag;
+  OneOf<"", "warning", "danger", "ended"> tone;
+  std::string value;
+  std::string unit;
+  std::string range;
+  std::vector<std::string> labels;
+  std::vector<std::string> warnings;
+  std::vector<FactPairs> doses;
+  FactPairs facts;
+  std::vector<std::string> notes;
+  std::string date;
+  std::string when;
+  std::vector<EarlierEntry> earlier;
+  CADUCEUS_KEYS(ChartLine, id, record, hospital, place, title, text, headline, name, type, codes, status, certainty, criticality, flag,
+                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier);
+};
+
+struct ChartPatient {
+  std::string name;
+  std::string birth_date;
+  std::string age;
+  std::string sex;
+  std::string line;
+  std::vector<std::string> warnings;
+  CADUCEUS_KEYS(ChartPatient, name, birth_date, age, sex, line, warnings);
+};
+
+struct ChartSection {
+  SectionKey key;
+  std::string title;
+  OneOf<"urgent", "main", "more"> rank;
+  std::string empty;
+  CADUCEUS_KEYS(ChartSection, key, title, rank, empty);
+};
+
+struct SetAsideEntries {
+  std::string record;
+  std::string type;
+  std::uint64_t count = 0;
+  OneOf<"superseded", "entered-in-error", "outweighed"> reason;
+  CADUCEUS_KEYS(SetAsideEntries, record, type, count, reason);
+};
+
+struct LeftOutRecord {
+  std::string text;
+  std::string date;
+  std::string record;
+  OneOf<"document", "not_fetched", "unreadable"> reason;
+  CADUCEUS_KEYS(LeftOutRecord, text, date, record, reason);
+};
+
+// In the order of clinical::Section.
+struct ChartLines {
+  std::vector<ChartLine> alerts;
+  std::vector<ChartLine> directives;
+  std::vector<ChartLine> implants;
+  std::vector<ChartLine> pregnancy;
+  std::vector<ChartLine> allergies;
+  std::vector<ChartLine> medicines;
+  std::vector<ChartLine> paused_medicines;
+  std::vector<ChartLine> stopped_medicines;
+  std::vector<ChartLine> problems;
+  std::vector<ChartLine> results;
+  std::vector<ChartLine> not_understood;
+  std::vector<ChartLine> vital_signs;
+  std::vector<ChartLine> planned_medicines;
+  std::vector<ChartLine> past_medicines;
+  std::vector<ChartLine> past_allergies;
+  std::vector<ChartLine> past_problems;
+  std::vector<ChartLine> immunizations;
+  std::vector<ChartLine> procedures;
+  std::vector<ChartLine> documents;
+  std::vector<ChartLine> other_entries;
+  CADUCEUS_KEYS(ChartLines, alerts, directives, implants, pregnancy, allergies, medicines, paused_medicines, stopped_medicines, problems,
+                results, not_understood, vital_signs, planned_medicines, past_medicines, past_allergies, past_problems, immunizations,
+                procedures, documents, other_entries);
+};
+
+struct ChartSummary {
+  ChartPatient patient;
+  std::vector<std::string> completeness;
+  std::vector<std::string> gaps;
+  bool is_complete = false;
+  std::vector<std::string> unread_keywords;
+  std::vector<SetAsideEntries> set_aside;
+  std::vector<LeftOutRecord> left_out;
+  std::vector<ChartSection> sections;
+  Flattened<ChartLines> lines;
+  CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, unread_keywords, set_aside, left_out, sections, lines);
+};
+
+struct ViewAttachment {
+  std::string title;
+  std::string type;
+  std::string data;  // base64; empty if the file is elsewhere
+  CADUCEUS_KEYS(ViewAttachment, title, type, data);
+};
+
+struct ViewEntry {
+  Flattened<ChartLine> line;
+  std::vector<ViewEntry> parts;
+  std::vector<ViewAttachment> attachments;
+  CADUCEUS_KEYS(ViewEntry, line, parts, attachments);
+};
+
+struct ViewedSection {
+  std::string key;
+  std::string title;
+  bool is_folded = false;
+  std::vector<ViewEntry> entries;
+  CADUCEUS_KEYS(ViewedSection, key, title, is_folded, entries);
+};
+
+struct ViewedContent {
+  FactPairs facts;
+  std::vector<ViewedSection> sections;
+  CADUCEUS_KEYS(ViewedContent, facts, sections);
+};
+
+struct ViewedRecord {
+  std::string record;
+  RecordStatusName status;
+  std::string status_text;
+  ViewedContent view;
+  CADUCEUS_KEYS(ViewedRecord, record, status, status_text, view);
+};
+
+}  // namespace caduceus
