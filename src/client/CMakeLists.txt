@@ -45,7 +45,7 @@ caduceus_library(patient_client
 
 find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
-  HEADERS doctor/employment.h
+  HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
@@ -54,7 +54,8 @@ caduceus_library(doctor_client
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
-          doctor/employment.cpp
+          doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
+          doctor/doctor_results.cpp doctor/doctor_timeline.cpp
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
@@ -76,7 +77,8 @@ caduceus_library(hospital_client
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
-          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/emr_import_test.cpp doctor/received_content_test.cpp
+          doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
+          doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp

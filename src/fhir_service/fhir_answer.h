@@ -13,6 +13,7 @@
 #include "core/base/identity.h"
 #include "core/base/number.h"
 #include "core/base/result.h"
+#include "core/clinical/base64.h"
 #include "http/http_message.h"
 
 namespace caduceus {
@@ -31,11 +32,6 @@ using FhirJson = nlohmann::ordered_json;  // resourceType stands first
 
 inline constexpr std::string_view uri_system = "urn:ietf:rfc:3986";  // of identifiers that are URIs
 inline constexpr std::string_view act_reasons = "http://terminology.hl7.org/CodeSystem/v3-ActReason";
-
-// Returns bytes as FHIR's base64Binary has them.
-[[nodiscard]] std::string to_base64(ByteView bytes);
-// White space is left out. Returns nothing if any other character is none of base64, or the text ends too early.
-[[nodiscard]] std::optional<Bytes> from_base64(std::string_view text);
 
 // Says why a request, or a part of it, is not answered as it was asked.
 struct FhirRefusal {

@@ -16,14 +16,14 @@ set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};$
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")
 
 caduceus_library(fhir
-  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
+  HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
           fhir/validate.h fhir/visits.h
-  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
+  SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp
   USES base clinical nlohmann_json::nlohmann_json)
 
 caduceus_test(fhir
-  SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
+  SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/forms_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
           fhir/validate_test.cpp fhir/visits_test.cpp
   USES fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")

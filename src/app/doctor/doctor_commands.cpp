@@ -226,6 +226,7 @@ void add_doctor(const Command& app) {
   add_doctor_serve(doctor);
   static_cast<void>(
       doctor.add_group("emergency", "for a patient who cannot consent: your hospital backs it, SUP keeps it, the patient sees it"));
+  static_cast<void>(doctor.add_group("draft", "what you have typed in the web app and not yet signed"));
   static_cast<void>(doctor.add_group("finger", "take a patient's fingerprint"));
   static_cast<void>(doctor.add_group("token", "lets other programs, such as a hospital's own, ask your agent by FHIR"));
   add_operations(doctor, doctor_operations());

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <iterator>
 
+#include "client/doctor/doctor_patients.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/person.h"
@@ -25,8 +26,8 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   });
   std::vector<roles::Card> found;
   std::ranges::copy_if(all, std::back_inserter(found), [&](const roles::Card& card) {
-    const auto name = view.get(roles::patient_names, card.patient.identity);
-    return name && clinical::is_same_name(name->value, text);
+    const auto name = shown_name(view, card.patient.identity);
+    return name && clinical::is_same_name(*name, text);
   });
   if (!found.empty()) return found;
   std::string id = trimmed_id(text);

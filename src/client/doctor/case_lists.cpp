@@ -99,11 +99,12 @@ bool is_for_summary(const roles::EmergencyCase& opened, const IndexEntry& entry)
   return std::ranges::find(hospital->documents.items, entry.place) == hospital->documents.items.end();
 }
 
-std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, Language language) {
+std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, Language language, const Session* names) {
   std::vector<HospitalStanding> all;
   std::set<Identity> seen;
   const auto add = [&](const Identity& hospital, ListStateName state, Time as_of, Phrase phrase, std::size_t newer = 0) {
-    const std::string text = say(language, phrase, {hospital.name.value, to_text(as_of), std::to_string(newer)});
+    const std::string text = say(
+        language, phrase, {names != nullptr ? names->display_name(hospital) : hospital.name.value, to_text(as_of), std::to_string(newer)});
     if (seen.insert(hospital).second) all.push_back({hospital.name.value, state, as_of, {text, phrase != Phrase::list_answered}});
   };
   const std::span<const roles::CaseHospital> hospitals =

@@ -27,7 +27,8 @@ struct HospitalStanding {
   Time as_of;
   clinical::Coverage coverage;
 };
-// Says of each hospital that the index names whether it has answered, and when.
-[[nodiscard]] std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, Language language);
+// Says of each hospital that the index names whether it has answered, and when. Without `names` the texts have short names.
+[[nodiscard]] std::vector<HospitalStanding> standings_of(const roles::EmergencyCase& opened, Language language,
+                                                         const Session* names = nullptr);
 
 }  // namespace caduceus

@@ -1,13 +1,13 @@
 // caduceus doctor chart, show: what the doctor holds of a patient, and one record as it was written.
 #include "client/doctor/doctor_chart.h"
 
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/doctor_patients.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/ended_rights.h"
@@ -32,6 +32,7 @@ clinical::Source source_of(const ReadableRecord& record) {
   source.status = record.status;
   source.id = record.htxm ? to_hex(*record.htxm) : "";
   source.keywords = record.keywords;
+  source.hospital_name = record.hospital_name;
   if (record.is_withdrawal) {
     source.content = clinical::Content::notice;
   } else if (record.file.empty()) {
@@ -42,14 +43,67 @@ clinical::Source source_of(const ReadableRecord& record) {
   return source;
 }
 
-struct ChartOfInput : OfflineInput {
-  CardInput patient;
-  std::string of_case;
+void add_case_entries(std::vector<ReadableRecord>& records, const roles::WriteSet& view, const roles::EmergencyCase& opened) {
+  std::map<std::pair<Identity, RecordPlace>, std::size_t> places;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    if (const auto& place = records[i].place) places.emplace(std::pair(records[i].hospital, *place), i);
+  }
+  for (const IndexEntry* const entry : roles::most_urgent_first(opened)) {
+    if (view.get(roles::known_erasures, {entry->hospital, entry->htxm})) continue;
+    const auto [found, is_new] = places.emplace(std::pair(entry->hospital, entry->place), records.size());
+    ReadableRecord& record = is_new ? records.emplace_back() : records[found->second];
+    std::tie(record.patient, record.hospital, record.place, record.htxm) =
+        std::tie(opened.patient, entry->hospital, entry->place, entry->htxm);
+    record.title = roles::title_of(*entry);
+    for (std::size_t i = 1; i < entry->keywords.items.size(); ++i) record.keywords.push_back(entry->keywords.items[i].value);
+    if (const auto known = view.get(roles::known_statuses, {entry->hospital, entry->htxm}); known && has_ended(known->status.state)) {
+      record.status = chart_status(known->status.state);
+      record.corrected_by = known->status.corrected_by;
+    }
+  }
+}
+
+std::vector<clinical::Coverage> coverage_in(const std::vector<HospitalStanding>& standings) {
+  std::vector<clinical::Coverage> all;
+  all.reserve(standings.size());
+  for (const HospitalStanding& one : standings) all.push_back(one.coverage);
+  return all;
+}
+
+// Describes all that a chart takes from a record, without reading its file.
+std::string cache_key(const ReadableRecord& one) {
+  std::error_code gone;
+  const auto changed = std::filesystem::last_write_time(one.file, gone).time_since_epoch().count();
+  const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
+  return one.name() + one.title + one.hospital_name + one.file.string() + std::to_string(changed) + std::string(name_of(one.status)) +
+         std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
+}
+
+std::shared_ptr<const DoctorChart> cached_chart(DoctorSession& session, const Identity& patient, const std::string& scope,
+                                                std::vector<ReadableRecord> records, std::vector<clinical::Coverage> coverage) {
+  const Language language = session.language();
+  std::string key = std::to_string(static_cast<int>(language));
+  std::map<Identity, std::string> names;
+  for (ReadableRecord& one : records) {
+    std::string& name = names[one.hospital];
+    if (name.empty()) name = session.display_name(one.hospital);
+    one.hospital_name = name;
+    key += cache_key(one);
+  }
+  for (const clinical::Coverage& one : coverage) key += one.text;
+  return session.charts.get(scope, std::move(key), session.now(), [&] {
+    DoctorChart made = chart_of(std::move(records), language, session.now(), std::move(coverage));
+    label_by_chart(session, patient, made.chart);
+    return made;
+  });
+}
+
+struct ChartOfInput : ChartScopeInput {
+  bool is_brief = false;
 
   void declare(const Command& command) {
-    patient.declare(command);
-    command.add_option("--case", of_case, "instead of a patient: an emergency, as emergency open gave it");
-    OfflineInput::declare(command);
+    ChartScopeInput::declare(command);
+    command.add_flag("--brief", is_brief, "only what holds now, without the history and the list of records");
   }
 };
 struct ShowRecordInput : OfflineInput {
@@ -70,24 +124,14 @@ struct HeldChart {
 };
 
 Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInput& input) {
-  if (input.of_case.empty() && input.patient.card.empty() && input.patient.known.empty()) return session.fail(Phrase::chart_whose);
-  std::optional<roles::EmergencyCase> opened;
-  if (!input.of_case.empty()) {
-    TRY(opened, case_named(session, input.of_case));
-  }
-  TRY(const Identity patient, opened ? Result<Identity>(opened->patient) : input.patient.read_identity(session));
   Reported<HeldChart> report;
-  if (!input.is_offline) report.troubles = refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX));
-  if (!input.is_offline) check_rights(session, patient, report.troubles);
-  TRY_VOID(check_may_read(session));
-  const DoctorChart chart = opened ? chart_of(session, *opened)
-                                   : chart_of(readable_records(session, patient), session.language(), session.now(),
-                                              {{session.say(Phrase::chart_by_consent), false}});
+  TRY(const auto chart, input.read(session, report));
   std::vector<FetchedRecord> fetched;
-  for (const ReadableRecord& one : chart.records) {
-    if (one.fetched) fetched.push_back({one.hospital, one.title, one.file, *one.fetched});
+  for (const ReadableRecord& one : chart->records) {
+    if (one.fetched && !input.is_brief) fetched.push_back({one.hospital, one.title, one.file, *one.fetched});
   }
-  report.output = {add_chart(chart, report), received_rows(session, fetched, {}).records};
+  report.output = {add_chart(*chart, report, input.is_brief ? ChartExtent::brief : ChartExtent::whole),
+                   received_rows(session, fetched, {}).records};
   return report;
 }
 
@@ -107,8 +151,7 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
   if (!bytes) return session.refused(found.front().file.string(), bytes.error());
   const clinical::Resources record(as_text(bytes->expose()));
   if (!record.is_fhir()) return session.fail(Phrase::chart_no_fhir, {found.front().name()});
-  const DoctorChart whole = chart_of(readable_records(session, patient), session.language(), session.now());
-  auto report = record_report(record, source_of(found.front()), whole.chart);
+  auto report = record_report(record, source_of(found.front()), chart_of(session, patient)->chart);
   report.troubles = troubles;
   return report;
 }
@@ -138,7 +181,12 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
   return made;
 }
 
-DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
+std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient) {
+  return cached_chart(session, patient, to_string(patient), readable_records(session, patient),
+                      {{session.say(Phrase::chart_by_consent), false}});
+}
+
+std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles::EmergencyCase& opened) {
   std::vector<ReadableRecord> held = readable_records(session, opened.patient);
   std::set<std::pair<Identity, RecordPlace>> listed;
   for (const IndexEntry& entry : opened.entries.items) listed.emplace(entry.hospital, entry.place);
@@ -147,41 +195,44 @@ DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& o
     const bool is_listed = one.place && listed.contains({one.hospital, *one.place});
     return one.file.empty() || !(is_listed || one.is_own || one.is_granted);
   });
-  return chart_of(std::move(held), session.step(), opened, session.language(), session.now());
+  add_case_entries(held, session.step(), opened);
+  return cached_chart(session, opened.patient, to_hex(opened.htxu()), std::move(held),
+                      coverage_in(standings_of(opened, session.language(), &session)));
 }
 
 DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
                      Language language, Time now) {
-  std::map<std::pair<Identity, RecordPlace>, std::size_t> places;
-  for (std::size_t i = 0; i < records.size(); ++i) {
-    if (const auto& place = records[i].place) places.emplace(std::pair(records[i].hospital, *place), i);
-  }
-  for (const IndexEntry* const entry : roles::most_urgent_first(opened)) {
-    if (view.get(roles::known_erasures, {entry->hospital, entry->htxm})) continue;
-    const auto [found, is_new] = places.emplace(std::pair(entry->hospital, entry->place), records.size());
-    ReadableRecord& record = is_new ? records.emplace_back() : records[found->second];
-    std::tie(record.patient, record.hospital, record.place, record.htxm) =
-        std::tie(opened.patient, entry->hospital, entry->place, entry->htxm);
-    record.title = roles::title_of(*entry);
-    for (std::size_t i = 1; i < entry->keywords.items.size(); ++i) record.keywords.push_back(entry->keywords.items[i].value);
-    if (const auto known = view.get(roles::known_statuses, {entry->hospital, entry->htxm}); known && has_ended(known->status.state)) {
-      record.status = chart_status(known->status.state);
-      record.corrected_by = known->status.corrected_by;
-    }
-  }
-  std::vector<clinical::Coverage> coverage;
-  for (HospitalStanding& one : standings_of(opened, language)) coverage.push_back(std::move(one.coverage));
-  return chart_of(std::move(records), language, now, std::move(coverage));
+  add_case_entries(records, view, opened);
+  return chart_of(std::move(records), language, now, coverage_in(standings_of(opened, language)));
 }
 
-DoctorSummary add_chart(const DoctorChart& chart, Report& report) {
+void ChartScopeInput::declare(const Command& command) {
+  patient.declare(command);
+  command.add_option("--case", of_case, "instead of a patient: an emergency, as emergency open gave it");
+  OfflineInput::declare(command);
+}
+
+Result<std::shared_ptr<const DoctorChart>> ChartScopeInput::read(DoctorSession& session, Report& report) const {
+  if (of_case.empty() && patient.card.empty() && patient.known.empty()) return session.fail(Phrase::chart_whose);
+  std::optional<roles::EmergencyCase> opened;
+  if (!of_case.empty()) {
+    TRY(opened, case_named(session, of_case));
+  }
+  TRY(const Identity whose, opened ? Result<Identity>(opened->patient) : patient.read_identity(session));
+  if (!is_offline) report.troubles = refresh_statuses(session, readable_records(session, whose), Time(UINT64_MAX));
+  if (!is_offline) check_rights(session, whose, report.troubles);
+  TRY_VOID(check_may_read(session));
+  return opened ? chart_of(session, *opened) : chart_of(session, whose);
+}
+
+DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent extent) {
   const clinical::ChartPresenter presenter(chart.chart);
-  DoctorSummary summary{chart_summary(presenter)};
+  DoctorSummary summary{chart_summary(presenter, extent)};
   for (const clinical::Source& one : chart.chart.sources) {
     if (one.feeds_chart() && one.content == clinical::Content::fhir) ++summary.read;
     if (one.is_left_out() && one.content != clinical::Content::not_fetched) ++summary.other;
   }
-  say_chart(presenter, report);
+  say_chart(presenter, report, extent);
   return summary;
 }
 

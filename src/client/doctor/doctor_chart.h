@@ -1,6 +1,8 @@
 // Makes the chart of what a doctor may read of a patient (core/clinical/chart.h): by consent, or in an emergency.
 #pragma once
 
+#include "client/doctor/card_input.h"
+#include "client/doctor/doctor_delivery.h"
 #include "client/doctor/readable_records.h"
 #include "client/operation/chart_report.h"
 #include "core/clinical/chart.h"
@@ -19,11 +21,23 @@ struct DoctorChart {
 // REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
                                    std::vector<clinical::Coverage> coverage = {});
+// Covers all that the doctor may read of a patient now.
+[[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient);
 // Covers every record that the emergency names, and counts those that have not been fetched.
-[[nodiscard]] DoctorChart chart_of(const DoctorSession& session, const roles::EmergencyCase& opened);
+[[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const roles::EmergencyCase& opened);
 // The same of these records, beside the case's entries that are not among them.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet& view, const roles::EmergencyCase& opened,
                                    Language language, Time now);
+
+// The input of the operations that show a chart, or a part of one.
+struct ChartScopeInput : OfflineInput {
+  CardInput patient;
+  std::string of_case;
+
+  void declare(const Command& command);
+  // Unless it is offline, asks the hospitals first whether records or rights have ended. Errors: as check_may_read().
+  [[nodiscard]] Result<std::shared_ptr<const DoctorChart>> read(DoctorSession& session, Report& report) const;
+};
 
 struct DoctorSummary {
   Flattened<ChartSummary> chart;
@@ -32,6 +46,6 @@ struct DoctorSummary {
   CADUCEUS_KEYS(DoctorSummary, chart, read, other);
 };
 // Returns the chart for programs, and adds it to the report for people.
-[[nodiscard]] DoctorSummary add_chart(const DoctorChart& chart, Report& report);
+[[nodiscard]] DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent extent = ChartExtent::whole);
 
 }  // namespace caduceus

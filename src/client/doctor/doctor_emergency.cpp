@@ -6,6 +6,7 @@
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/doctor_patients.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"
@@ -136,7 +137,7 @@ bool is_newer(const roles::EmergencyCase& opened, const IndexEntry& entry) {
 
 std::vector<CaseHospitalRow> hospitals_of(const DoctorSession& session, const roles::EmergencyCase& opened) {
   std::vector<CaseHospitalRow> all;
-  for (const HospitalStanding& one : standings_of(opened, session.language())) {
+  for (const HospitalStanding& one : standings_of(opened, session.language(), &session)) {
     all.push_back({one.hospital, one.state, one.as_of == Time(0) ? std::nullopt : std::optional(one.as_of), one.coverage.text});
   }
   return all;
@@ -268,12 +269,11 @@ Result<Reported<CaseRows>> cases(DoctorSession& session, const OfflineInput& /*i
   const auto may_read = check_may_read(session);
   if (!may_read) report.troubles.push_back(session.say(may_read.error()));
   for (const roles::EmergencyCase& one : may_read ? open_cases(session) : std::vector<roles::EmergencyCase>()) {
-    const auto name = view.get(roles::patient_names, one.patient);
+    const auto name = shown_name(view, one.patient);
     const Time opened = one.terms.ts3, until = opened + roles::case_life;
     const std::string id = to_hex(one.htxu());
-    report.output.cases.push_back({lists_of(session, one), to_string(one.patient), name ? std::optional(name->value) : std::nullopt,
-                                   one.terms.reason, opened, until});
-    const std::string whose = name ? one_line(name->value) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
+    report.output.cases.push_back({lists_of(session, one), to_string(one.patient), name, one.terms.reason, opened, until});
+    const std::string whose = name ? one_line(*name) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
     report.say(session.say(Phrase::open_case_line, {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
     say_entries(session, one, report);
   }
@@ -332,7 +332,7 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
   TRY(const Reading reading, read_case(session, opened, wanted, input.out, pin));
   Reported report(CaseReading{received_rows(session, reading.records, reading.missing), hospitals_of(session, opened), {}, {}});
   for (const TransactionHash& htxu : reading.htxus) report.output.htxu.push_back(to_hex(htxu));
-  report.output.summary = add_chart(chart_of(session, opened), report);
+  report.output.summary = add_chart(*chart_of(session, opened), report);
   report.say("");
   add_records(session, reading.records, report);
   report.missing = what_is_missing(session, reading.missing);

@@ -13,6 +13,11 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_emergencies(table);
   add_lookup(table);
   add_charts(table);
+  add_patient_list(table);
+  add_forms(table);
+  add_drafts(table);
+  add_results(table);
+  add_timeline(table);
   add_pin(table);
   add_tokens(table);
   add_doctor_backup(table);

@@ -18,6 +18,11 @@ void add_corrections(std::vector<Operation<DoctorSession>>& table);
 void add_lookup(std::vector<Operation<DoctorSession>>& table);
 void add_emergencies(std::vector<Operation<DoctorSession>>& table);
 void add_charts(std::vector<Operation<DoctorSession>>& table);  // chart, show
+void add_patient_list(std::vector<Operation<DoctorSession>>& table);
+void add_forms(std::vector<Operation<DoctorSession>>& table);
+void add_drafts(std::vector<Operation<DoctorSession>>& table);
+void add_results(std::vector<Operation<DoctorSession>>& table);
+void add_timeline(std::vector<Operation<DoctorSession>>& table);
 void add_pin(std::vector<Operation<DoctorSession>>& table);
 void add_tokens(std::vector<Operation<DoctorSession>>& table);
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table);

@@ -53,6 +53,7 @@ Result<std::unique_ptr<DoctorSession>> DoctorSession::open(const std::filesystem
 Result<void> DoctorSession::enter() {
   if (tables_) return {};
   TRY(tables_, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
+  charts.expire(now());
   roles::WriteSet old = step();
   roles::expire_fetches(old, now());
   roles::expire_cases(old, now());

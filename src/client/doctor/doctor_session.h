@@ -9,6 +9,7 @@
 #include <atomic>
 #include <deque>
 
+#include "client/doctor/chart_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/operation/operation.h"
@@ -69,6 +70,7 @@ class DoctorSession final : public Session {
   // and not counted.
   [[nodiscard]] Result<std::size_t> collect();
 
+  ChartCache charts;
   Time statuses_asked;  // when a round of sync last looked for statuses that are out of date
   Time rights_asked;  // the same for rights that have ended, and for renewals
   std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights

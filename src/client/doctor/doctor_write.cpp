@@ -1,4 +1,4 @@
-// caduceus doctor write, written, patients: records for a patient, delivered to the doctor's hospital
+// caduceus doctor write, written: records for a patient, delivered to the doctor's hospital
 // (docs/protocol.md §5).
 // caduceus doctor correct, withdraw: a record stays as it was signed, and another one says what takes its place.
 #include "client/doctor/card_input.h"
@@ -17,16 +17,6 @@ namespace {
 struct WrittenRows {
   std::vector<WrittenRow> records;
   CADUCEUS_KEYS(WrittenRows, records);
-};
-struct MetPatient {
-  std::string patient;
-  std::optional<std::string> name;
-  std::uint64_t records = 0;
-  CADUCEUS_KEYS(MetPatient, patient, name, records);
-};
-struct MetPatients {
-  std::vector<MetPatient> patients;
-  CADUCEUS_KEYS(MetPatients, patients);
 };
 
 struct WriteInput {
@@ -98,28 +88,6 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
     }
     rows.push_back({place_of(one), one_line(one.record.title.value), relation(session, record)});
     report.output.records.push_back(std::move(record));
-  }
-  report.say_in_columns(rows);
-  if (rows.empty()) report.say(session.say(Phrase::nothing_here));
-  return report;
-}
-
-Result<Reported<MetPatients>> patients(DoctorSession& session, const OfflineInput& input) {
-  Reported<MetPatients> report;
-  input.deliver_first(session, report);
-  const roles::WriteSet view = session.step();
-  std::vector<Identity> met;
-  view.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
-    met.push_back(patient);
-    return true;
-  });
-  std::vector<std::vector<std::string>> rows;
-  for (const Identity& patient : met) {
-    const auto name = view.get(roles::patient_names, patient);
-    const std::size_t count = roles::written_for(view, patient).size();
-    report.output.patients.push_back({to_string(patient), name ? std::optional(name->value) : std::nullopt, count});
-    rows.push_back({name ? one_line(name->value) : session.say(Phrase::nameless_patient), to_string(patient),
-                    session.say(Phrase::records_written) + ": " + std::to_string(count)});
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say(Phrase::nothing_here));
@@ -246,8 +214,6 @@ void add_writing(std::vector<Operation<DoctorSession>>& table) {
                             write_for_patient));
   table.push_back(
       operation(Effect::reads, "written", "what you have written for a patient", "doctor written --dir dr-lee --patient card", written));
-  table.push_back(
-      operation(Effect::reads, "patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee", patients));
 }
 
 void add_corrections(std::vector<Operation<DoctorSession>>& table) {

@@ -104,8 +104,8 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     // Records that were written against a warning teach nothing about the patient.
     const auto facts = chart.judged.refusal.empty() ? facts_in(source.subjects) : std::nullopt;
     if (facts) roles::learn_facts(change, chart.patient(), hashes[i], *facts);
-    // Without it the author's chart would lose what a correction replaces.
-    if (source.media_type == "application/fhir+json") TRY_VOID(keep_copy(session, to_hex(hashes[i]), source.file));
+    // Authors read their own records without a grant.
+    if (pending.drafts.items[i].size <= longest_copy_shown) TRY_VOID(keep_copy(session, to_hex(hashes[i]), source.file));
   }
   TRY_VOID(session.write(change));
   return pending;

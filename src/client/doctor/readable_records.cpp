@@ -277,7 +277,7 @@ Result<void> check_may_read(const DoctorSession& session) {
   return may ? Result<void>() : session.refused(session.say(Phrase::nothing_is_shown), may.error());
 }
 
-std::string ReadableRecord::name() const { return hospital.name.value + (place ? ":" + to_text(*place) : ""); }
+std::string ReadableRecord::name() const { return hospital.name.value + ":" + (place ? to_text(*place) : id.substr(0, 8)); }
 
 std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
 

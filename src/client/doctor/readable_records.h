@@ -13,7 +13,7 @@
 
 namespace caduceus {
 
-// Returns the folder that holds copies of the doctor's FHIR records, and of what other programs have written through the agent.
+// Returns the folder that holds copies of the doctor's records, and of what other programs have written through the agent.
 [[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
 // Copies of what other programs had written: whoever POSTs a resource may read it again. Each is named by its htxM.
 // Returns the files by their htxM, in hexadecimal.
@@ -28,6 +28,7 @@ struct ReadableRecord {
   std::string id;  // of its DocumentReference, Binary, Bundle and Provenance
   Identity patient;
   Identity hospital;
+  std::string hospital_name;  // for people; set only in the charts that they read
   std::optional<RecordPlace> place;  // none: he signed it, and his hospital does not have it yet
   std::string title;
   Time since;  // when the agent got to know of it
@@ -48,7 +49,7 @@ struct ReadableRecord {
   Time written;  // 0 if that is not known
   std::string replaces;  // another one's id
 
-  // Returns "h1:1.2", or the hospital alone for a record that has no place yet.
+  // Returns "h1:1.2", or the beginning of its id in place of a number that it does not have yet.
   [[nodiscard]] std::string name() const;
   [[nodiscard]] CopyReader reader() const { return {file, key}; }
 };

@@ -55,6 +55,7 @@ ChartLine chart_line(const ChartPresenter& presenter, const clinical::Line& line
   const clinical::Chart& chart = presenter.chart();
   const Entry& entry = chart.entries[line.entry];
   ChartLine made = entry_line(presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
+  if (is_endable(entry)) made.id = handle_of(chart, entry);
   // Beside "stopped", the bare date of an order would read as that of its end.
   const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
   if (is_ended_order && entry.lineage.asserted && entry.lineage.asserted == clinical::seconds_of(entry.time))
@@ -188,7 +189,7 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
   return all;
 }
 
-void say_chart(const ChartPresenter& presenter, Report& report) {
+void say_chart(const ChartPresenter& presenter, Report& report, ChartExtent extent) {
   report.say(one_line(presenter.patient_line()));
   for (const std::string& warning : presenter.patient_warnings()) report.say("! " + one_line(warning));
   for (const std::string& sentence : presenter.completeness()) report.say("  " + one_line(sentence));
@@ -198,7 +199,7 @@ void say_chart(const ChartPresenter& presenter, Report& report) {
     const std::string none = presenter.empty_text(section), title = presenter.format().say(heading_of(section).title);
     if (lines.empty() && none.empty()) continue;
     // Hundreds of orders and notes would push the allergies off the screen.
-    if (section >= Section::documents) {
+    if (section >= (extent == ChartExtent::brief ? Section::planned_medicines : Section::documents)) {
       report.say(presenter.format().labelled(title, std::to_string(lines.size())));
       continue;
     }

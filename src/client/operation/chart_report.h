@@ -12,7 +12,7 @@ namespace caduceus {
 enum class ChartExtent : std::uint8_t { whole, brief };
 [[nodiscard]] ChartSummary chart_summary(const clinical::ChartPresenter& presenter, ChartExtent extent = ChartExtent::whole);
 // Adds the chart as lines for people: the patient first, then what the chart covers, then its sections.
-void say_chart(const clinical::ChartPresenter& presenter, Report& report);
+void say_chart(const clinical::ChartPresenter& presenter, Report& report, ChartExtent extent = ChartExtent::whole);
 
 // Returns "current", "corrected", "withdrawn" or "unknown".
 [[nodiscard]] std::string_view name_of(clinical::RecordStatus status);

@@ -107,6 +107,28 @@ Chart chart_of(ChartInput input) {
   return chart;
 }
 
+std::string handle_of(const Chart& chart, const Entry& entry) {
+  const std::string& id = chart.sources[entry.source].id;
+  return id.empty() || !entry.is_whole_resource ? std::string() : id + "/" + std::to_string(entry.position);
+}
+
+bool is_endable(const Entry& entry) {
+  const bool is_listed = entry.kind == Kind::medicine || entry.kind == Kind::problem;
+  return is_listed && entry.status <= Status::planned && entry.is_whole_resource && !entry.is_denial && !entry.is_nameless;
+}
+
+Texts handles_to_end(const Chart& chart, const Line& line) {
+  std::vector<bool> is_in_line(chart.entries.size());
+  is_in_line[chart.newest[line.entry]] = true;
+  for (const std::size_t i : line.merged) is_in_line[chart.newest[i]] = true;
+  Texts all;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    if (is_in_line[chart.newest[i]] && is_endable(chart.entries[i])) all.push_back(handle_of(chart, chart.entries[i]));
+  }
+  std::erase(all, "");
+  return all;
+}
+
 Criticality criticality_of(const Chart& chart, const Line& line) {
   Criticality worst = chart.entries[line.entry].criticality;
   for (const std::size_t i : line.merged) {

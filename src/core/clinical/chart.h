@@ -35,6 +35,7 @@ struct Source {
   bool lacks_correction = false;  // it was corrected by a record that is not among the sources
   std::string id{};               // the same for every reader; empty if it is not known
   Texts keywords{};               // what the emergency index says of it
+  std::string hospital_name{};  // for people; without it, texts cite `name`
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the record holds, and has to be read by itself.
@@ -115,6 +116,13 @@ struct ChartInput {
   Seconds now = 0;
 };
 [[nodiscard]] Chart chart_of(ChartInput input);
+
+// Returns the code by which update_tag and ending_tag name an entry. Empty if they cannot.
+[[nodiscard]] std::string handle_of(const Chart& chart, const Entry& entry);
+// Says whether a doctor can end an entry: it is a medicine or a problem of its own that has not ended.
+[[nodiscard]] bool is_endable(const Entry& entry);
+// Returns the handles that end a line, those of its entries' older versions included: another reader may have only these.
+[[nodiscard]] Texts handles_to_end(const Chart& chart, const Line& line);
 
 // Returns the highest criticality that any entry of a line has.
 [[nodiscard]] Criticality criticality_of(const Chart& chart, const Line& line);

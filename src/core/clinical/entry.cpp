@@ -149,6 +149,7 @@ void EntryReader::read_lineage() {
   lineage.address = has_source ? source + "/" + entry_.type + "/" + lineage.id : url;
   for (const Value& tag : meta["tag"].list()) {
     if (tag["system"].raw() == update_tag) lineage.updates = tag["code"].text();
+    if (tag["system"].raw() == ending_tag) lineage.ends.push_back(tag["code"].text());
   }
   lineage.version = number_of(meta["versionId"]);
   lineage.updated = seconds_of(meta["lastUpdated"].text());

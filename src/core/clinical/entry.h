@@ -61,6 +61,7 @@ struct Lineage {
   std::string id;
   Texts identifiers;  // "system|value"
   std::string updates;  // the resource of which it is a new version, as update_tag has it
+  Texts ends;  // the entries that it ends, as ending_tag has them
   Texts replaces;     // the ids and identifiers of documents that it supersedes
   std::optional<double> version;
   std::optional<Seconds> updated;   // meta.lastUpdated
@@ -69,6 +70,17 @@ struct Lineage {
 
 // The system of a meta.tag whose code names an earlier version: Source::id, "/", and its position in that record.
 inline constexpr std::string_view update_tag = "caduceus:updates";
+
+// The same for a medicine or problem that a doctor saw in the chart and ended, whichever hospital had recorded it.
+inline constexpr std::string_view ending_tag = "caduceus:ends";
+
+// A result, or a component of one, as numbers for a graph. A bound such as "<5" is none.
+struct Measure {
+  std::string part;  // the component's name; empty for the result itself
+  double amount = 0;
+  std::string unit;
+  std::optional<double> low, high;  // the normal range, if it is in the same unit
+};
 
 struct Entry {
   Kind kind = Kind::other;
@@ -91,6 +103,7 @@ struct Entry {
   std::string value;  // with its unit
   std::string unit;
   std::string range;
+  std::vector<Measure> measures;
   std::string specimen;  // or the part of the body, or whom it is about if that is not the patient
   std::string reason;    // why it was stopped, not done or forbidden
   std::string time;      // as FHIR writes it; may be empty
@@ -108,6 +121,7 @@ struct Entry {
   std::size_t source = 0;    // the index of its record in a chart
   std::size_t position = 0;  // of its resource in the record's bundle
   bool ends_earlier_version = false;  // a chart has an older version that was in force
+  bool is_ended_by_tag = false;  // a chart has an ending that names it
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one
 };
 

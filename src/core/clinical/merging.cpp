@@ -87,20 +87,37 @@ std::string drug_word(const std::string& name) {
   return end < shortest ? std::string() : rest.substr(0, end);
 }
 
+// Returns, by each handle that an ending names, that ending.
+std::map<std::string, std::size_t> named_endings(const Chart& chart) {
+  std::map<std::string, std::size_t> all;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const Entry& entry = chart.entries[i];
+    if (chart.fates[i] != Fate::shown || entry.lineage.ends.empty() || !is_ending(entry) || entry.status == Status::paused) continue;
+    for (const std::string& handle : entry.lineage.ends) all[handle] = i;
+  }
+  return all;
+}
+
 class Merger {
  public:
   explicit Merger(Chart& chart) : chart_(chart), newest_(chart.newest) {}
 
   void merge() {
     Group uncoded;
+    const auto endings = named_endings(chart_);
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       if (chart_.fates[i] != Fate::shown) continue;
       if (!at(i).not_understood.empty() || at(i).is_nameless) lines(Section::not_understood).push_back({i, {}, {}});
+      const auto ending = is_endable(at(i)) ? endings.find(handle_of(chart_, at(i))) : endings.end();
       if (at(i).kind > Kind::other) {
         chart_.fates[i] = Fate::not_clinical;
       } else if (at(i).status == Status::in_error) {
         chart_.fates[i] = Fate::in_error;
         retractions_[newest_[i]].push_back(i);
+      } else if (ending != endings.end() && at(ending->second).kind == at(i).kind) {
+        ended_by_[ending->second].push_back(i);
+        chart_.entries[i].is_ended_by_tag = true;
+        chart_.entries[i].labels.push_back(Formatter(chart_.language).say({"since ended", "此后已结束"}));
       } else if (is_coded(at(i))) {
         add_to_group(i);
       } else {
@@ -316,10 +333,11 @@ class Merger {
 
   void add_line(Section section, Line line, const Group& group) {
     for (const std::size_t i : group) {
-      if (i == line.entry) continue;
-      line.merged.push_back(i);
-      chart_.fates[i] = Fate::merged;
+      if (i != line.entry) line.merged.push_back(i);
+      if (const auto ended = ended_by_.find(i); ended != ended_by_.end())
+        line.merged.insert(line.merged.end(), ended->second.rbegin(), ended->second.rend());
     }
+    for (const std::size_t i : line.merged) chart_.fates[i] = Fate::merged;
     lines(section).push_back(std::move(line));
   }
 
@@ -374,6 +392,7 @@ class Merger {
   }();
   std::vector<Group> groups_;
   std::unordered_map<std::string, Group> by_key_;  // indexes of groups_
+  std::map<std::size_t, Group> ended_by_;  // entries that are in no group, by the ending that names them
   std::map<std::size_t, Group> retractions_;       // entries in error, by their resources' newest versions
 };
 

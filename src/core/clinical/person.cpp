@@ -274,6 +274,19 @@ std::string age_of(const Formatter& format, const std::string& birth_date, Secon
   return birth_date.size() == 10 ? age : format.say({"about {0}", "约 {0}"}, {age});
 }
 
+std::u32string folded_text(std::string_view text) {
+  std::u32string all;
+  while (!text.empty()) {
+    const std::size_t size = character_size(text);
+    char32_t c = size == 0 ? U' ' : code_point(text.substr(0, size));
+    text.remove_prefix(std::max<std::size_t>(size, 1));
+    if (c >= U'！' && c <= U'～') c -= U'！' - U'!';
+    if (c < U' ' || c == 0x3000) c = U' ';
+    if (c < 0x300 || c >= 0x370) all += plain_letter(c);
+  }
+  return all;
+}
+
 std::string described(const Formatter& format, const Person& person) {
   const std::string born = person.birth_date.empty() ? "" : format.say({"born {0}", "{0} 出生"}, {person.birth_date});
   return format.list({person.name(), born, format.code(person.sex)});

@@ -48,6 +48,9 @@ struct Person {
 // empty if the name has no letter. Lookup handles are made of it, so it must never change.
 [[nodiscard]] std::u32string name_key(std::string_view name);
 
+// Returns any text without case, accents and full-width forms, for searching.
+[[nodiscard]] std::u32string folded_text(std::string_view text);
+
 // Says whether an identifier tells patients apart. If the hospital has named its systems, only these do. Otherwise any
 // does but those that people share or systems make up: social security and insurance numbers, and placeholders.
 [[nodiscard]] bool identifies(const Identifier& identifier, std::span<const std::string> named_systems);

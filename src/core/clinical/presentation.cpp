@@ -33,15 +33,6 @@ constexpr auto headings = std::to_array<SectionHeading>({
 });
 static_assert(headings.size() == section_count);
 
-// Removes what SNOMED CT adds for programs: "Sinusitis (disorder)" is sinusitis.
-std::string without_tag(std::string name) {
-  for (const std::string_view tag :
-       {" (disorder)", " (procedure)", " (finding)", " (situation)", " (event)", " (substance)", " (product)", " (regime/therapy)"}) {
-    if (name.ends_with(tag)) name.resize(name.size() - tag.size());
-  }
-  return name;
-}
-
 Tone tone_of(const ShownEntry& shown) {
   const Entry& entry = *shown.entry;
   if (entry.status == Status::forbidden) return Tone::danger;
@@ -60,16 +51,6 @@ std::string dosages_text(const Formatter& format, const Entry& entry) {
     all.push_back(format.clauses(parts));
   }
   return joined(all, " | ");
-}
-
-// Returns all that an entry says, for searching it.
-std::string words_in(const Entry& entry) {
-  std::string words = entry.type + " " + entry.name + " " + entry.value + " " + entry.reason;
-  for (const Code& code : entry.codes) words.append(" ").append(code.code);
-  for (const std::string& synonym : entry.synonyms) words.append(" ").append(synonym);
-  for (const std::string& note : entry.notes) words.append(" ").append(note);
-  for (const Fact& fact : entry.facts) words.append(" ").append(fact.value);
-  return words;
 }
 
 // Returns the notes that only the merged entries of a line have.
@@ -127,6 +108,23 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
 }
 
 }  // namespace
+
+std::string without_tag(std::string name) {
+  for (const std::string_view tag : {" (disorder)", " (procedure)", " (finding)", " (situation)", " (event)", " (substance)", " (product)",
+                                     " (regime/therapy)", " (environment)"}) {
+    if (name.ends_with(tag)) name.resize(name.size() - tag.size());
+  }
+  return name;
+}
+
+std::string words_in(const Entry& entry) {
+  std::string words = entry.type + " " + entry.name + " " + entry.value + " " + entry.reason;
+  for (const Code& code : entry.codes) words.append(" ").append(code.code);
+  for (const std::string& synonym : entry.synonyms) words.append(" ").append(synonym);
+  for (const std::string& note : entry.notes) words.append(" ").append(note);
+  for (const Fact& fact : entry.facts) words.append(" ").append(fact.value);
+  return words;
+}
 
 ShownEntry shown_entry(const Formatter& format, const Entry& entry) {
   ShownEntry shown;
@@ -235,7 +233,7 @@ std::string ChartPresenter::date_of(const Entry& entry) const {
 std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other) const {
   const Source& source = chart_.sources[other.source];
   const bool is_further = source.hospital == chart_.sources[head.source].hospital && other.status == head.status;
-  const std::string where = format_.list({source.name, shown_time(date_of(other))});
+  const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
   return format_.say(is_further ? Wording{"Also recorded ({0}): {1}.", "另有记录（{0}）：{1}。"}
                                 : Wording{"Conflict ({0}): {1}.", "记录冲突（{0}）：{1}。"},
                      {where, shown_entry(format_, other).text});
@@ -258,7 +256,7 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   for (const std::size_t i : line.merged) {
     const Entry& other = chart_.entries[i];
     // What has ended under another name must not read as if it were in force.
-    const bool stands_alike = other.status == entry.status || entry.status != Status::current;
+    const bool stands_alike = (other.status == entry.status && !other.is_ended_by_tag) || entry.status != Status::current;
     if ((entry.value.empty() && stands_alike) || names.empty()) add_name(other);
     reactions.insert(reactions.end(), other.reactions.begin(), other.reactions.end());
   }
@@ -286,7 +284,9 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     const Entry& entry = chart_.entries[later];
     const std::string now = shown_entry(format_, entry).text;
     if (now == shown_entry(format_, chart_.entries[i]).text) return;
-    add(i, format_.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {chart_.sources[entry.source].name, now}));
+    const Source& source = chart_.sources[entry.source];
+    const std::string where = source.hospital_name.empty() ? source.name : format_.list({source.hospital_name, source.date});
+    add(i, format_.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {where, now}));
   };
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     if (!is_here(i) || chart_.entries[i].kind > Kind::other) continue;
@@ -299,7 +299,8 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     for (const Line& line : section) {
       const bool has_ended = chart_.entries[line.entry].status != Status::current;
       for (const std::size_t i : line.merged) {
-        if (has_ended && is_here(i) && chart_.entries[i].status == Status::current) add_later(i, line.entry);
+        const Entry& entry = chart_.entries[i];
+        if (is_here(i) && (entry.is_ended_by_tag || (has_ended && entry.status == Status::current))) add_later(i, line.entry);
       }
     }
   }

@@ -22,6 +22,11 @@ struct ShownEntry {
   Tone tone = Tone::plain;
 };
 
+// Removes what SNOMED CT adds for programs: "Sinusitis (disorder)" is sinusitis.
+[[nodiscard]] std::string without_tag(std::string name);
+// Returns the names, codes and free text of an entry, for searching it.
+[[nodiscard]] std::string words_in(const Entry& entry);
+
 // Shows an entry by itself, as in the view of its record.
 [[nodiscard]] ShownEntry shown_entry(const Formatter& format, const Entry& entry);
 

@@ -1,5 +1,6 @@
 // Reads observations, and the reports that group them.
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "core/clinical/entry_reader.h"
@@ -29,17 +30,18 @@ Flag stated_flag(const Value& interpretation) {
   return has_code(interpretation, {"A"}) ? Flag::abnormal : Flag::none;
 }
 
-// Compares a value with its range, if both have the same unit.
+// Returns one end of a range, if that is normal for everybody and has the quantity's unit.
+std::optional<double> limit_of(const Value& quantity, const Value& range, std::string_view end) {
+  const bool is_general = range["appliesTo"].is_null() && range["age"].is_null() && is_among(status_code(range["type"]), {"", "normal"});
+  return is_general && is_among(unit_of(range[end]), {"", unit_of(quantity)}) ? number_of(range[end]["value"]) : std::nullopt;
+}
+
 Flag computed_flag(const Value& quantity, const Value& range) {
   const auto amount = number_of(quantity["value"]);
-  if (!amount || !range["appliesTo"].is_null() || !range["age"].is_null() || !is_among(status_code(range["type"]), {"", "normal"}))
-    return Flag::none;
-  const auto limit = [&](const Value& end) {
-    return is_among(unit_of(end), {"", unit_of(quantity)}) ? number_of(end["value"]) : std::nullopt;
-  };
+  if (!amount) return Flag::none;
   const std::string& comparator = quantity["comparator"].raw();
-  if (*amount > limit(range["high"]).value_or(*amount) && !comparator.starts_with('<')) return Flag::high;
-  return *amount < limit(range["low"]).value_or(*amount) && !comparator.starts_with('>') ? Flag::low : Flag::none;
+  if (*amount > limit_of(quantity, range, "high").value_or(*amount) && !comparator.starts_with('<')) return Flag::high;
+  return *amount < limit_of(quantity, range, "low").value_or(*amount) && !comparator.starts_with('>') ? Flag::low : Flag::none;
 }
 
 Wording wording_of(Flag flag) {
@@ -90,7 +92,11 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
   entry.value = format_.choice(measurement, "value");
   entry.unit = unit_of(measurement["valueQuantity"]);
   entry.range = first_of({shown_range(range), range["text"].text()});
-  entry.flag = interpretation.list().empty() ? computed_flag(measurement["valueQuantity"], range) : stated_flag(interpretation);
+  const Value& quantity = measurement["valueQuantity"];
+  const auto amount = number_of(quantity.is_null() ? measurement["valueInteger"] : quantity["value"]);
+  if (amount && std::isfinite(*amount) && quantity["comparator"].is_null())
+    entry.measures.push_back({"", *amount, entry.unit, limit_of(quantity, range, "low"), limit_of(quantity, range, "high")});
+  entry.flag = interpretation.list().empty() ? computed_flag(quantity, range) : stated_flag(interpretation);
   entry.labels.push_back(format_.say(wording_of(entry.flag)));
   for (const Value& one : interpretation.list()) {
     if (stated_flag(one) == Flag::none && !has_code(one, {"N"})) entry.labels.push_back(format_.name(one));
@@ -111,6 +117,7 @@ void EntryReader::read_components() {
     part.kind = Kind::result;
     part.name = first_of({format_.name(component["code"]), "?"});
     read_measurement(component, part);
+    for (const Measure& one : part.measures) entry_.measures.emplace_back(one).part = part.name;
     const std::string labels = format_.list(part.labels);
     values.push_back(joined({part.name, part.value}, " ") + (labels.empty() ? "" : format_.say({" ({0})", "（{0}）"}, {labels})));
     entry_.flag = std::max(entry_.flag, part.flag);

@@ -100,7 +100,7 @@ Updates updates_in(const Chart& chart) {
   for (std::size_t i = 0; i < chart.entries.size() && !naming.empty(); ++i) {
     const Entry& earlier = chart.entries[i];
     if (!earlier.is_whole_resource || earlier.kind == Kind::context) continue;
-    const auto [first, last] = naming.equal_range(chart.sources[earlier.source].id + "/" + std::to_string(earlier.position));
+    const auto [first, last] = naming.equal_range(handle_of(chart, earlier));
     for (auto one = first; one != last; ++one) {
       if (chart.entries[one->second].type == earlier.type) all.emplace_back(one->second, i);
     }

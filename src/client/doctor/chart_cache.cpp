@@ -1,0 +1,24 @@
+#include "client/doctor/chart_cache.h"
+
+#include "client/doctor/doctor_chart.h"
+
+namespace caduceus {
+
+std::shared_ptr<const DoctorChart> ChartCache::get(const std::string& scope, std::string key, Time now,
+                                                   const std::function<DoctorChart()>& make) {
+  expire(now);
+  const std::scoped_lock lock(mutex_);
+  const auto found = std::ranges::find(kept_, scope, &Kept::scope);
+  if (found != kept_.end() && found->key == key) return found->chart;
+  if (found != kept_.end()) kept_.erase(found);
+  kept_.push_front({scope, std::move(key), now, std::make_shared<const DoctorChart>(make())});
+  if (kept_.size() > most_charts) kept_.pop_back();
+  return kept_.front().chart;
+}
+
+void ChartCache::expire(Time now) {
+  const std::scoped_lock lock(mutex_);
+  kept_.remove_if([&](const Kept& one) { return distance(one.made, now) >= life; });
+}
+
+}  // namespace caduceus

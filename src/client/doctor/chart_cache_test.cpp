@@ -1,0 +1,44 @@
+#include "client/doctor/chart_cache.h"
+
+#include <gtest/gtest.h>
+
+#include "client/doctor/doctor_chart.h"
+
+namespace caduceus {
+namespace {
+
+TEST(chart_cache, makes_a_chart_again_only_when_it_has_changed_aged_or_given_way) {
+  ChartCache cache;
+  const auto is_made = [&](const std::string& scope, const std::string& key, std::uint64_t now) {
+    bool was_asked = false;
+    EXPECT_TRUE(cache.get(scope, key, Time(now), [&] {
+      was_asked = true;
+      return DoctorChart{};
+    }));
+    return was_asked;
+  };
+  EXPECT_TRUE(is_made("ann", "two records", 0));
+  EXPECT_TRUE(is_made("bo", "two records", 0));
+  EXPECT_FALSE(is_made("ann", "two records", 1));
+  EXPECT_TRUE(is_made("ann", "one record", 1));
+  EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
+  for (std::size_t i = 0; i < ChartCache::most_charts; ++i) EXPECT_TRUE(is_made(std::to_string(i), "", ChartCache::life));
+  EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
+}
+
+TEST(chart_cache, a_brief_chart_is_as_long_for_ten_times_the_visits) {
+  const auto size_for = [](std::size_t visits) {
+    clinical::ChartInput input;
+    input.sources.resize(visits);
+    input.json_of = [](std::size_t i) {
+      return R"({"resourceType":"Bundle","entry":[{"resource":{"resourceType":"CarePlan"}},)" R"({"resource":{"resourceType":"Observation","code":{"text":"Sodium"},"valueInteger":140,"effectiveDateTime":")" +
+             clinical::day_at(static_cast<clinical::Seconds>(i) * clinical::one_day) + R"("}}]})";
+    };
+    const clinical::Chart chart = clinical::chart_of(input);
+    return output_json(chart_summary(clinical::ChartPresenter(chart), ChartExtent::brief)).dump().size();
+  };
+  EXPECT_EQ(size_for(1000), size_for(100) + 1);  // one more digit in the count
+}
+
+}  // namespace
+}  // namespace caduceus

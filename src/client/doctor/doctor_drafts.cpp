@@ -1,0 +1,72 @@
+// caduceus doctor draft save, draft list: keeps what a doctor has typed and not yet signed. It is encrypted with the rest
+// of the agent's tables, so nothing stays in the browser of a shared computer.
+#include "client/doctor/card_input.h"
+#include "client/doctor/doctor_delivery.h"
+#include "client/doctor/doctor_operations.h"
+#include "client/doctor/readable_records.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::size_t longest_draft = 512U << 10U;
+using DraftKey = std::pair<Identity, Text<1, 16>>;  // patient and form
+constexpr roles::Table<DraftKey, Blob<1, longest_draft>> doctor_drafts{231};
+
+struct DraftRow {
+  std::string patient;
+  std::string form;
+  std::string text;
+  CADUCEUS_KEYS(DraftRow, patient, form, text);
+};
+struct DraftRows {
+  std::vector<DraftRow> drafts;
+  CADUCEUS_KEYS(DraftRows, drafts);
+};
+
+struct DraftInput : OfflineInput {
+  CardInput patient;
+  std::string form;
+  std::string text;
+
+  void declare(const Command& command) {
+    patient.declare(command);
+    command.add_option("--form", form, "the form that the draft is of")
+        .required()
+        .one_of({"note", "allergy", "prescribe", "stop", "resolve"});
+    command.add_option("--text", text, "the draft; without it the draft is deleted");
+    OfflineInput::declare(command);
+  }
+};
+
+Result<Reported<NoOutput>> save_draft(DoctorSession& session, const DraftInput& input) {
+  if (input.text.size() > longest_draft) return session.fail(Phrase::text_too_long, {"--text", std::to_string(longest_draft)});
+  TRY(const Identity patient, input.patient.read_identity(session));
+  const DraftKey key{patient, {input.form}};
+  roles::WriteSet step = session.step();
+  input.text.empty() ? step.erase(doctor_drafts, key) : step.put(doctor_drafts, key, {Bytes(input.text.begin(), input.text.end())});
+  TRY_VOID(session.write(step));
+  return {};
+}
+
+Result<Reported<DraftRows>> list_drafts(DoctorSession& session, const OfflineInput& /*input*/) {
+  TRY_VOID(check_may_read(session));
+  Reported<DraftRows> report;
+  session.step().for_each_under(doctor_drafts, {}, [&](const DraftKey& key, const auto& text) {
+    report.output.drafts.push_back({to_string(key.first), key.second.value, std::string(as_text(text.value))});
+    report.say(to_string(key.first) + " " + key.second.value, one_line(as_text(text.value)));
+    return true;
+  });
+  if (report.output.drafts.empty()) report.say(session.say(Phrase::nothing_here));
+  return report;
+}
+
+}  // namespace
+
+void add_drafts(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation(Effect::writes, "draft save", "keep or delete a draft of the web app",
+                            "doctor draft save --dir dr-lee --patient card --form note", save_draft));
+  table.push_back(operation(Effect::reads, "draft list", "list your unsigned drafts", "doctor draft list --dir dr-lee", list_drafts));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,194 @@
+// caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
+#include "client/doctor/doctor_chart.h"
+#include "client/doctor/doctor_patients.h"
+#include "client/doctor/doctor_writing.h"
+#include "core/base/shown_text.h"
+#include "core/crypto/hash.h"
+#include "host/fhir/forms.h"
+#include "host/fhir/validate.h"
+#include "host/store/durable_file.h"
+
+namespace caduceus {
+namespace {
+
+constexpr std::size_t longest_field = 1024, longest_note = 200'000;  // bytes
+
+struct FormInput {
+  CardInput patient;
+  std::string time;
+
+  void declare(const Command& command) {
+    patient.declare(command);
+    command.add_option("--time", time, "when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC");
+  }
+};
+struct NoteFormInput : FormInput {
+  std::string title, text;
+
+  void declare(const Command& command) {
+    FormInput::declare(command);
+    command.add_option("--text", text, "the note").required();
+    command.add_option("--title", title, "the note's title, which the hospital's front desk sees, too");
+  }
+};
+struct AllergyFormInput : FormInput, fhir::AllergyForm {
+  void declare(const Command& command) {
+    FormInput::declare(command);
+    command.add_option("--substance", substance, "what the patient is allergic to").required();
+    command.add_option("--reaction", reaction, "what happens");
+    command.add_option("--criticality", criticality, "high if it can threaten life; leave it out if that is not known")
+        .one_of({"high", "low"});
+    command.add_flag("--suspected", is_suspected, "the allergy is not confirmed");
+  }
+};
+struct OrderFormInput : FormInput {
+  std::string medicine, dosage, reason;
+  std::uint32_t days = 0;
+
+  void declare(const Command& command) {
+    FormInput::declare(command);
+    command.add_option("--medicine", medicine, "its name and strength").required();
+    command.add_option("--dosage", dosage, "how much, how often, and by which route").required();
+    command.add_option("--days", days, "for so many days; without it until it is stopped").range(1, 3650);
+    command.add_option("--reason", reason, "why, for the patient and their other doctors");
+  }
+};
+struct EndingFormInput : FormInput {
+  std::string entry, reason;
+
+  void declare(const Command& command) {
+    FormInput::declare(command);
+    command.add_option("--entry", entry, "the line of the chart: its id, or a part of its name that no other line has").required();
+    command.add_option("--reason", reason, "why, for the patient and their other doctors");
+  }
+};
+
+enum class Need : std::uint8_t { optional, required };
+Result<std::string> field(const Session& session, const std::string& option, const std::string& text, Need need = Need::optional) {
+  std::string line = one_line(text);
+  if (line.empty() && need == Need::required) return session.fail(Phrase::text_empty, {option});
+  if (line.size() > longest_field) return session.fail(Phrase::text_too_long, {option, std::to_string(longest_field)});
+  return line;
+}
+
+Result<std::string> form_time(const DoctorSession& session, const std::string& given) {
+  constexpr clinical::Seconds most_ahead = 600;
+  const std::string now = to_text(session.now());
+  if (given.empty()) return now.substr(0, 10) + "T" + now.substr(11, 8) + "Z";
+  const auto when = clinical::seconds_of(given);
+  const bool has_zone = given.find_first_of("Z+-", std::string_view("2026-11-30T14:05:00").size()) != std::string::npos;
+  if (!when || !has_zone || *when > seconds_at(session.now()) + most_ahead)
+    return session.fail(Phrase::form_bad_time, {shown_text(given, 40)});
+  return given;
+}
+
+// Signs and delivers the resource that `make` returns. The title names no illness: the hospital's clerks see it.
+Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput& input, const std::string& title,
+                                        const std::function<std::string(const fhir::FormContext&)>& make) {
+  TRY(const std::string time, form_time(session, input.time));
+  TRY(const roles::Card card, input.patient.read(session));
+  const Identity& patient = card.patient.identity;
+  Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
+  const std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
+  if (const fhir::Examined found = fhir::examine_resource(resource); !found.issues.empty())
+    return session.fail(Phrase::form_invalid, {found.issues.front().diagnostics});
+  const std::string record = fhir::form_record(resource, hash({as_bytes(resource)})), day = time.substr(0, 10);
+
+  Reported<WriteOutput> report;
+  deliver_first(session, report, any_size);
+  const ImportedFiles files(session);
+  TRY(const auto folder, make_scratch(session));
+  RecordSource source{folder / "form.json", shown_text(day + " " + title, 256), day, "application/fhir+json", "", {}};
+  for (const std::string& word : keywords_of(entries_of(clinical::Resources(record), clinical::Formatter(session.language()), 0)))
+    source.note.keywords.items.push_back({word});
+  TRY_VOID(write_durably(source.file, as_bytes(record), IfExists::replace));
+  const Sources sources{{source}, {}};
+  TRY_VOID(open_chart(session, chart, sources, false));
+  auto written = write_records(session, chart, sources.records, Repeats::left_out);
+  if (!written) {
+    // What is signed and waits for the hospital must not be typed again.
+    TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
+    if (planned.front().before) written = write_records(session, chart, sources.records, Repeats::left_out);
+  }
+  TRY(auto rows, std::move(written));
+  add_written(session, chart, std::move(rows), report);
+  return report;
+}
+
+Result<Reported<WriteOutput>> sign_note(DoctorSession& session, const NoteFormInput& input) {
+  if (one_line(input.text).empty()) return session.fail(Phrase::text_empty, {"--text"});
+  if (input.text.size() > longest_note) return session.fail(Phrase::text_too_long, {"--text", std::to_string(longest_note)});
+  TRY(const std::string given, field(session, "--title", input.title));
+  const std::string title = clinical::first_of({given, session.say(Phrase::form_note)});
+  const std::string beginning = shown_text(input.text, 100);
+  const std::string description = clinical::first_of({given, beginning + (beginning == one_line(input.text) ? "" : "…")});
+  return sign_form(session, input, title,
+                   [&](const fhir::FormContext& context) { return note_resource(context, description, input.text); });
+}
+
+Result<Reported<WriteOutput>> sign_allergy(DoctorSession& session, const AllergyFormInput& input) {
+  TRY(const std::string substance, field(session, "--substance", input.substance, Need::required));
+  TRY(const std::string reaction, field(session, "--reaction", input.reaction));
+  return sign_form(session, input, session.say(Phrase::form_allergy), [&](const fhir::FormContext& context) {
+    return allergy_resource(context, {substance, reaction, input.criticality, input.is_suspected});
+  });
+}
+
+Result<Reported<WriteOutput>> sign_order(DoctorSession& session, const OrderFormInput& input) {
+  TRY(const std::string medicine, field(session, "--medicine", input.medicine, Need::required));
+  TRY(const std::string dosage, field(session, "--dosage", input.dosage, Need::required));
+  TRY(const std::string reason, field(session, "--reason", input.reason));
+  return sign_form(session, input, session.say(Phrase::form_order),
+                   [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); });
+}
+
+Result<const clinical::Line*> line_to_end(const Session& session, const clinical::Chart& chart, clinical::Kind kind,
+                                          const std::string& text) {
+  using enum clinical::Section;
+  const std::u32string part = clinical::folded_text(text);
+  std::vector<const clinical::Line*> found;
+  std::string names;
+  for (const clinical::Section section : {medicines, paused_medicines, planned_medicines, problems}) {
+    for (const clinical::Line& line : chart.lines(section)) {
+      const clinical::Entry& entry = chart.entries[line.entry];
+      if (entry.kind != kind || !is_endable(entry)) continue;
+      if (handle_of(chart, entry) == text) return &line;
+      if (clinical::folded_text(entry.name).find(part) == std::u32string::npos) continue;
+      found.push_back(&line);
+      names += "\n  " + handle_of(chart, entry) + "  " + one_line(entry.name);
+    }
+  }
+  if (found.size() == 1) return found.front();
+  return found.empty() ? session.fail(Phrase::form_no_line) : session.fail(Phrase::form_several_lines, {names});
+}
+
+template <clinical::Kind kind>
+Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input) {
+  TRY(const std::string entry, field(session, "--entry", input.entry, Need::required));
+  TRY(const std::string reason, field(session, "--reason", input.reason));
+  TRY(const Identity patient, input.patient.read_identity(session));
+  TRY_VOID(check_may_read(session));
+  const auto chart = chart_of(session, patient);
+  TRY(const clinical::Line* const line, line_to_end(session, chart->chart, kind, entry));
+  return sign_form(session, input, session.say(kind == clinical::Kind::medicine ? Phrase::form_stop : Phrase::form_resolve),
+                   [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
+}
+
+}  // namespace
+
+void add_forms(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation(Effect::writes, "note", "sign a note",
+                            "doctor note --dir dr-lee --patient card --text 'The wound is healing well.'", sign_note));
+  table.push_back(operation(Effect::writes, "allergy", "record an allergy",
+                            "doctor allergy --dir dr-lee --patient card --substance Penicillin --reaction hives", sign_allergy));
+  table.push_back(operation(Effect::writes, "prescribe", "record that a medicine is started; nothing goes to a pharmacy",
+                            "doctor prescribe --dir dr-lee --patient card --medicine 'Ramipril 5 mg' --dosage '1 tablet every morning'",
+                            sign_order));
+  table.push_back(operation(Effect::writes, "stop", "stop a medicine of the chart, whichever hospital started it",
+                            "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough",
+                            sign_ending<clinical::Kind::medicine>));
+  table.push_back(operation(Effect::writes, "resolve", "end a problem of the chart",
+                            "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_ending<clinical::Kind::problem>));
+}
+
+}  // namespace caduceus

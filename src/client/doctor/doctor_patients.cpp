@@ -1,0 +1,106 @@
+// caduceus doctor patients, meet
+#include "client/doctor/doctor_patients.h"
+
+#include "client/doctor/card_input.h"
+#include "client/doctor/doctor_delivery.h"
+#include "client/doctor/doctor_operations.h"
+#include "client/doctor/known_patient.h"
+#include "core/base/shown_text.h"
+#include "core/roles/doctor/patient_names.h"
+
+namespace caduceus {
+namespace {
+
+struct MetPatient {
+  std::string patient;
+  std::optional<std::string> name;
+  std::string birth_date;  // empty if it is not known
+  std::uint64_t records = 0;  // that the doctor wrote
+  CADUCEUS_KEYS(MetPatient, patient, name, birth_date, records);
+};
+struct MetPatients {
+  std::vector<MetPatient> patients;
+  CADUCEUS_KEYS(MetPatients, patients);
+};
+
+MetPatient met_patient(const roles::WriteSet& view, const Identity& patient) {
+  const std::string born = clinical::first_of({view.get(patient_labels, patient).value_or(PatientLabel{}).birth_date.value,
+                                               view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value});
+  return {to_string(patient), shown_name(view, patient), born, roles::written_for(view, patient).size()};
+}
+
+std::vector<std::string> patient_columns(const Session& session, const MetPatient& one) {
+  return {one_line(one.name.value_or(session.say(Phrase::nameless_patient))), one.patient,
+          session.say(Phrase::records_written) + ": " + std::to_string(one.records)};
+}
+
+Result<Reported<MetPatients>> list_patients(DoctorSession& session, const OfflineInput& input) {
+  Reported<MetPatients> report;
+  input.deliver_first(session, report);
+  const roles::WriteSet view = session.step();
+  std::vector<std::vector<std::string>> rows;
+  view.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
+    rows.push_back(patient_columns(session, report.output.patients.emplace_back(met_patient(view, patient))));
+    return true;
+  });
+  report.say_in_columns(rows);
+  if (rows.empty()) report.say(session.say(Phrase::nothing_here));
+  return report;
+}
+
+struct MeetInput : OfflineInput {
+  CardInput patient;
+  std::string name;
+
+  void declare(const Command& command) {
+    patient.declare(command);
+    command.add_option("--name", name, "what your list calls the patient until records give a name");
+    OfflineInput::declare(command);
+  }
+};
+
+Result<Reported<MetPatient>> meet_patient(DoctorSession& session, const MeetInput& input) {
+  TRY(const roles::Card card, input.patient.read(session));
+  const Identity& patient = card.patient.identity;
+  const std::string name = one_line(input.name);
+  if (name.size() > 256) return session.fail(Phrase::text_too_long, {"--name", "256"});
+  roles::WriteSet step = session.step();
+  if (const auto good = roles::meet(step, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
+  if (!name.empty() && !step.get(patient_labels, patient).value_or(PatientLabel{}).is_from_records)
+    step.put(patient_labels, patient, {{name}, {}, false});
+  TRY_VOID(session.write(step));
+  if (!input.is_offline) ask_register(session, patient);
+  Reported report(met_patient(session.step(), patient));
+  report.say_in_columns({patient_columns(session, report.output)});
+  return report;
+}
+
+}  // namespace
+
+std::optional<std::string> shown_name(const roles::WriteSet& view, const Identity& patient) {
+  if (const auto name = view.get(roles::patient_names, patient)) return name->value;
+  const auto label = view.get(patient_labels, patient);
+  return label ? std::optional(label->name.value) : std::nullopt;
+}
+
+void label_by_chart(DoctorSession& session, const Identity& patient, const clinical::Chart& chart) {
+  roles::WriteSet step = session.step();
+  const PatientLabel before = step.get(patient_labels, patient).value_or(PatientLabel{});
+  const PatientLabel now{{shown_text(chart.patient.name(), 256)}, {shown_text(chart.patient.birth_date, 10)}, true};
+  if (!now.name.value.empty()) {
+    if (now != before) step.put(patient_labels, patient, now);
+  } else if (before.is_from_records && !std::ranges::all_of(chart.sources, &clinical::Source::feeds_chart)) {
+    step.erase(patient_labels, patient);
+  }
+  // A disk that fails is noticed by whatever is written next.
+  if (!step.writes().empty()) static_cast<void>(session.write(step));
+}
+
+void add_patient_list(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation(Effect::reads, "patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee",
+                            list_patients));
+  table.push_back(operation(Effect::writes, "meet", "add a patient to your list by their card",
+                            "doctor meet --dir dr-lee --patient card --name 'Ann Lee'", meet_patient));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,134 @@
+// caduceus doctor timeline: the records of a chart from all hospitals, the newest first, and the search in their contents.
+#include "client/doctor/doctor_chart.h"
+#include "client/doctor/doctor_operations.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/record_heading.h"
+#include "core/clinical/search.h"
+
+namespace caduceus {
+namespace {
+
+struct TimelineRecord {
+  std::string record;  // "h1:1.2"
+  std::string hospital;
+  std::string date;  // the day that it is about, or else on which it was written; may be empty
+  std::string title;
+  std::string contents;
+  std::vector<std::string> excerpts;  // where the search found its words
+  OneOf<"fhir", "document", "notice", "not_fetched", "unreadable"> content;
+  std::string file;  // empty if it is not here
+  std::optional<std::string> doctor;
+  std::optional<Time> written;
+  bool is_own = false;
+  bool is_delivered = false;  // its hospital has it
+  bool verified = false;
+  RecordStatusName status;
+  std::string status_text;
+  std::optional<std::string> corrected_by;  // a record of this timeline
+  CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, written, is_own, is_delivered,
+                verified, status, status_text, corrected_by);
+};
+struct Timeline {
+  std::vector<TimelineRecord> records;
+  std::uint64_t not_searched = 0;  // records that do not match, but could not be searched whole
+  CADUCEUS_KEYS(Timeline, records, not_searched);
+};
+
+struct TimelineInput : ChartScopeInput {
+  std::string search;
+
+  void declare(const Command& command) {
+    ChartScopeInput::declare(command);
+    command.add_option("--search", search, "only the records that contain all of these words");
+  }
+};
+
+TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecord& record, const clinical::Source& source,
+                               std::span<const clinical::Entry> entries) {
+  const clinical::Formatter format(session.language());
+  clinical::RecordHeading heading = record_heading(format, source, entries);
+  TimelineRecord made;
+  made.record = source.name;
+  made.hospital = source.hospital;
+  made.date = clinical::first_of({source.date, source.written == 0 ? "" : clinical::day_at(source.written)});
+  made.title = std::move(heading.title);
+  made.contents = entries.empty() ? format.clauses(source.keywords) : std::move(heading.contents);
+  made.content = source.content;
+  made.file = record.file.string();
+  if (const auto writer = record.is_own ? session.self().identity() : record.writer) made.doctor = to_string(*writer);
+  if (record.written != Time(0)) made.written = record.written;
+  made.is_own = record.is_own;
+  made.is_delivered = record.place.has_value();
+  made.verified = record.fetched && record.fetched->on_chain && record.fetched->on_chain->is_final;
+  made.status = source.status;
+  made.status_text = status_text(format, source.status);
+  return made;
+}
+
+// A chart keeps no attachments, so a record with one is read again.
+void search_contents(const DoctorChart& chart, std::size_t i, std::span<const clinical::Entry> entries, clinical::RecordSearch& search) {
+  const clinical::Formatter format(chart.chart.language);
+  const ReadableRecord& record = chart.records[i];
+  if (!entries.empty() && std::ranges::none_of(entries, &clinical::Entry::has_unread_text)) {
+    for (const clinical::Entry& entry : entries) search.add_entry(format, entry);
+    return;
+  }
+  const std::string type = record.file.empty() ? "" : media_type_of_record(record.file, record.key);
+  const bool is_fhir = type == "application/fhir+json";
+  const auto bytes = is_fhir || type.starts_with("text/") ? read_unchanged(record) : reject(Reject::record_unknown);
+  if (!bytes) return search.skip();
+  if (!is_fhir) return search.add_file(type, as_text(bytes->expose()));
+  const clinical::Resources resources(as_text(bytes->expose()));
+  if (!resources.is_fhir()) search.skip();
+  for (const clinical::Entry& entry : entries_of(resources, format, chart.chart.now)) search.add_entry(format, entry);
+}
+
+void say_timeline(const Session& session, Reported<Timeline>& report) {
+  std::vector<std::vector<std::string>> rows;
+  for (const TimelineRecord& one : report.output.records) {
+    rows.push_back({one.date, one.record, one_line(one.title)});
+    if (!one.status_text.empty() && !one.file.empty()) rows.push_back({"", "", "! " + one.status_text});
+    for (const std::string& excerpt : one.excerpts) rows.push_back({"", "", "  " + excerpt});
+  }
+  report.say_in_columns(rows);
+  if (rows.empty()) report.say(session.say(Phrase::nothing_here));
+  if (report.output.not_searched > 0) report.say(session.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
+}
+
+Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineInput& input) {
+  if (input.search.size() > 256) return session.fail(Phrase::text_too_long, {"--search", "256"});
+  Reported<Timeline> report;
+  TRY(const auto chart, input.read(session, report));
+  const auto entries = entries_by_source(chart->chart);
+  std::map<std::string, std::string> names;
+  for (const clinical::Source& source : chart->chart.sources) names.emplace(source.id, source.name);
+  for (std::size_t i = 0; i < chart->records.size(); ++i) {
+    const ReadableRecord& record = chart->records[i];
+    const clinical::Source& source = chart->chart.sources[i];
+    // The title of a withdrawn record may be another patient's.
+    if (record.file.empty() && !record.is_own && !source.feeds_chart()) continue;
+    TimelineRecord row = timeline_record(session, record, source, entries[i]);
+    if (record.corrected_by && names.contains(to_hex(*record.corrected_by))) row.corrected_by = names[to_hex(*record.corrected_by)];
+    if (clinical::RecordSearch search(input.search); !search.is_match()) {
+      search.add_heading(clinical::joined({row.date, row.title, row.contents, source.hospital_name}, " "));
+      search_contents(*chart, i, entries[i], search);
+      if (!search.is_match() && search.has_skipped()) ++report.output.not_searched;
+      if (!search.is_match()) continue;
+      row.excerpts = search.excerpts();
+    }
+    report.output.records.push_back(std::move(row));
+  }
+  std::ranges::sort(report.output.records, std::greater(),
+                    [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
+  say_timeline(session, report);
+  return report;
+}
+
+}  // namespace
+
+void add_timeline(std::vector<Operation<DoctorSession>>& table) {
+  table.push_back(operation(Effect::reads, "timeline", "list a patient's records from all hospitals, or search their contents",
+                            "doctor timeline --dir dr-lee --patient card --search warfarin", show_timeline));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,17 @@
+// Encodes and decodes FHIR's attachments.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/bytes.h"
+
+namespace caduceus {
+
+// Returns bytes as FHIR's base64Binary has them.
+[[nodiscard]] std::string to_base64(ByteView bytes);
+// White space is left out. Returns nothing if any other character is none of base64, or the text ends too early.
+[[nodiscard]] std::optional<Bytes> from_base64(std::string_view text);
+
+}  // namespace caduceus

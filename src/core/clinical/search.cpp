@@ -1,0 +1,73 @@
+#include "core/clinical/search.h"
+
+#include <algorithm>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/base64.h"
+#include "core/clinical/presentation.h"
+
+namespace caduceus::clinical {
+namespace {
+
+bool is_utf8_text(std::string_view bytes) {
+  while (!bytes.empty() && bytes.front() != '\0' && character_size(bytes) > 0) bytes.remove_prefix(character_size(bytes));
+  return bytes.empty();
+}
+
+}  // namespace
+
+RecordSearch::RecordSearch(std::string_view query) : words_(1) {
+  for (const char32_t c : folded_text(query)) {
+    if (c == U' ') words_.emplace_back();
+    if (c != U' ') words_.back().first += c;
+  }
+  std::erase_if(words_, [](const auto& word) { return word.first.empty(); });
+}
+
+bool RecordSearch::is_match() const {
+  return std::ranges::all_of(words_, [](const auto& word) { return word.second; });
+}
+
+bool RecordSearch::take(std::string_view text) {
+  const std::u32string folded = folded_text(text);
+  bool has_any = false;
+  for (auto& [word, is_found] : words_) {
+    if (folded.find(word) != std::u32string::npos) has_any = is_found = true;
+  }
+  return has_any;
+}
+
+void RecordSearch::add_excerpt(std::string_view text) {
+  constexpr std::size_t most = 3, longest = 400;
+  std::string excerpt = shown_text(text, longest) + (text.size() > longest ? "…" : "");
+  if (excerpts_.size() < most && std::ranges::find(excerpts_, excerpt) == excerpts_.end()) excerpts_.push_back(std::move(excerpt));
+}
+
+// An excerpt is a whole sentence, so that it keeps its "no".
+void RecordSearch::add_sentences(std::string_view text) {
+  for (std::size_t begin = 0, end = 1; end <= text.size(); ++end) {
+    const std::string_view sentence = text.substr(begin, end - begin);
+    if (end < text.size() && !sentence.ends_with('\n') && !sentence.ends_with(". ") && !sentence.ends_with("。")) continue;
+    if (take(sentence)) add_excerpt(sentence);
+    begin = end;
+  }
+}
+
+void RecordSearch::add_file(std::string_view media_type, std::string_view bytes) {
+  if (!media_type.starts_with("text/") || !is_utf8_text(bytes)) return skip();
+  add_sentences(bytes);
+}
+
+void RecordSearch::add_entry(const Formatter& format, const Entry& entry) {
+  if (entry.kind >= Kind::billing) return;
+  const std::string text = shown_entry(format, entry).text;
+  if (take(text + " " + words_in(entry).substr(entry.type.size()))) add_excerpt(text);
+  for (const std::string& note : entry.notes) add_sentences(note);
+  for (const Entry& part : entry.parts) add_entry(format, part);
+  for (const Attachment& file : entry.attachments) {
+    const auto bytes = file.data != nullptr && file.media_type.starts_with("text/") ? from_base64(file.data->raw()) : std::nullopt;
+    bytes ? add_file(file.media_type, as_text(*bytes)) : skip();
+  }
+}
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,36 @@
+// Makes FHIR R4 records of what a doctor types (docs/chart.md, "Notes and forms"). The same input gives the same bytes,
+// so a repeated call writes nothing twice. No code is guessed from a name.
+#pragma once
+
+#include "core/base/bytes.h"
+#include "core/clinical/chart.h"
+
+namespace caduceus::fhir {
+
+struct FormContext {
+  std::string patient_id;
+  std::string author;
+  std::string time;  // an instant, with its zone
+};
+
+struct AllergyForm {
+  std::string substance;
+  std::string reaction;     // may be empty
+  std::string criticality;  // "high", "low", or empty if it is not known
+  bool is_suspected = false;
+};
+
+// Each returns the JSON of one resource. A reason may be empty, and an order for 0 days has no end.
+[[nodiscard]] std::string note_resource(const FormContext& context, const std::string& title, const std::string& text);
+[[nodiscard]] std::string allergy_resource(const FormContext& context, const AllergyForm& form);
+[[nodiscard]] std::string order_resource(const FormContext& context, const std::string& medicine, const std::string& dosage,
+                                         const std::string& reason, unsigned days);
+// Stops a medicine or resolves a problem. REQUIRES: the line's entry is_endable().
+[[nodiscard]] std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
+                                          const std::string& reason);
+
+// Returns the record that holds one of these, under a UUID made of its digest.
+// It has no Patient, which would vouch for a name that the doctor only read.
+[[nodiscard]] std::string form_record(const std::string& resource, const Bytes32& digest);
+
+}  // namespace caduceus::fhir
