@@ -38,6 +38,10 @@ target_link_options(caduceus PRIVATE LINKER:-z,relro,-z,now)  # no table of func
 set_target_properties(caduceus PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 install(TARGETS caduceus)
 
+add_custom_target(api_types ALL
+  COMMAND ${CMAKE_COMMAND} -D PROGRAM=$<TARGET_FILE:caduceus> -D WEB=${CMAKE_SOURCE_DIR}/web -P ${CMAKE_SOURCE_DIR}/cmake/api_types.cmake
+  DEPENDS caduceus COMMENT "Checking the web apps against the operations' types" VERBATIM)
+
 caduceus_unit(app_tests app_test app_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp terminal_test.cpp
   consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
   doctor/emr_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)

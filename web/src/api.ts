@@ -87,11 +87,12 @@ async function json<T>(response: Response): Promise<T> {
 
 // Returns the calls of a party: client<PatientOperations>("patient")("records", { newest: 20 }).
 export function client<All extends Operations>(party: Party) {
-  return async <Name extends keyof All & string>(name: Name, input: All[Name]["input"]): Promise<Answer<All[Name]["report"]>> => {
+  return async <Name extends keyof All & string>(name: Name, input: All[Name]["input"], { outlivesPage = false } = {}): Promise<Answer<All[Name]["report"]>> => {
     const body = JSON.stringify(input);
     if (inBrowser) return inBrowser.call(name, body);
     const headers = { "Content-Type": "application/json" };
-    return json(await request(`/api/v1/${party}/${name}`, { method: "POST", headers, body }));
+    const keepalive = outlivesPage && body.length < 16_000; // browsers allow 64 KiB of such requests
+    return json(await request(`/api/v1/${party}/${name}`, { method: "POST", headers, body, keepalive }));
   };
 }
 

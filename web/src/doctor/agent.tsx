@@ -1,11 +1,12 @@
 // The doctor himself: whether his licence holds, his PIN for emergencies, and what waits to be sent.
 import { useState } from "preact/hooks";
+import type { TokenRow } from "../api_types.ts";
 import { formatDate, formatList, formatTime } from "../format.ts";
+import { doctorName, hospitalName } from "../names.ts";
 import { Button, Card, Details, Facts, Form, List, Loading, Notice, Page, Select, TextField, Tick, Troubles } from "../parts/index.ts";
 import { say, tell } from "../words/doctor.ts";
-import { plainName } from "./identity.ts";
 import { patientName } from "./names.tsx";
-import { call, type Right, type Token, useReport } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
 
 export function Agent() {
   const { report, again, ...rest } = useReport("status", {});
@@ -19,10 +20,10 @@ export function Agent() {
         </Notice>
       ))}
       {report && (
-        <Card title={plainName(report.identity)}>
+        <Card title={doctorName(report.identity)}>
           <Facts
             of={[
-              [say("hospital"), plainName(report.hospital)],
+              [say("hospital"), hospitalName(report.hospital)],
               [say("licence_until"), formatDate(report.expires)],
               [say("to_be_sent"), report.deliveries + report.letters > 0 && say("things_wait", { n: report.deliveries + report.letters })],
             ]}
@@ -95,17 +96,19 @@ function Programs() {
   );
 }
 
-function Program({ of: token, onGone }: { of: Token; onGone: () => Promise<void> }) {
+function Program({ of: token, onGone }: { of: TokenRow; onGone: () => Promise<void> }) {
   const revoke = async () => {
     await call("token-revoke", { token: token.id, offline: true });
     await onGone();
   };
+  const patients = useReport("patients", { offline: true }).report?.patients;
+  const nameOf = (id: string) => patientName(patients?.find((one) => one.patient === id)?.name);
   const what = formatList(token.may.map((right) => say(`right_${right}`)));
   return (
     <div>
       <strong dir="auto">{token.name}</strong>
       <p>
-        {say("may_do", { what })} · <span dir="auto">{token.for}</span>
+        {say("may_do", { what })} · <span dir="auto">{token.patients.length > 0 ? formatList(token.patients.map(nameOf)) : token.for}</span>
       </p>
       <p class="quiet">{token.used ? say("used_last", { time: formatTime(token.used) }) : say("never_used")}</p>
       <div class="actions">
@@ -118,7 +121,7 @@ function Program({ of: token, onGone }: { of: Token; onGone: () => Promise<void>
 function NewToken({ onMade }: { onMade: () => Promise<void> }) {
   const { report } = useReport("patients", { offline: true });
   const [name, setName] = useState("");
-  const [may, setMay] = useState<readonly Right[]>(["read"]);
+  const [may, setMay] = useState<TokenRow["may"]>(["read"]);
   const [patient, setPatient] = useState("");
   const [made, setMade] = useState<{ name: string; token: string }>();
   const make = async () => {
@@ -127,7 +130,7 @@ function NewToken({ onMade }: { onMade: () => Promise<void> }) {
     setName("");
     await onMade();
   };
-  const patients = (report?.patients ?? []).map((one) => ({ value: one.patient, label: patientName(one.name, one.patient) }));
+  const patients = (report?.patients ?? []).map((one) => ({ value: one.patient, label: patientName(one.name) }));
   return (
     <>
       {made && (

@@ -7,7 +7,7 @@ import { ScanButton } from "../parts/scan_button.tsx";
 import { go } from "../route.ts";
 import { say } from "../words/doctor.ts";
 import { cardInFile, cardInText, type ShownCard } from "./identity.ts";
-import type { Who } from "./operations.ts";
+import { call, type Who } from "./operations.ts";
 
 const cards = new Map<string, File>();
 
@@ -30,23 +30,29 @@ export function takeCode(text: string): string {
   return keep(shown);
 }
 
-export function hasCard(patient: string): boolean {
-  return cards.has(patient);
-}
-
 // Returns how an operation is told whom it is about.
 export async function whoIs(patient: string): Promise<Who> {
   const card = cards.get(patient);
   return card ? { patient: await upload(card) } : { known: patient };
 }
 
+async function openChart(patient: string): Promise<void> {
+  if (cards.has(patient)) await call("meet", { ...(await whoIs(patient)), offline: true });
+  go("patients", patient);
+  call("meet", { known: patient }).catch(() => {}); // the hospital's register only adds to what the page shows
+}
+
 // Takes a patient's card, as a file or by the camera, and goes to her page.
 export function CardButtons() {
   const work = useWork();
+  const scanned = (text: string) => {
+    const patient = takeCode(text);
+    void work.run(() => openChart(patient));
+  };
   return (
     <>
-      <ScanButton onCode={(text) => go("patients", takeCode(text))}>{say("scan_card")}</ScanButton>
-      <FileButton icon="people" onFile={(file) => void work.run(async () => go("patients", await takeCard(file)))}>
+      <ScanButton onCode={scanned}>{say("scan_card")}</ScanButton>
+      <FileButton icon="people" onFile={(file) => void work.run(async () => openChart(await takeCard(file)))}>
         {say("open_card")}
       </FileButton>
       <WorkNews of={work} />

@@ -1,29 +1,31 @@
 // An open emergency of a patient who cannot speak: what can kill her first, then her records.
 import { useState } from "preact/hooks";
+import type { CaseEntryRow, CaseHospitalRow, CaseRow, ReceivedRows } from "../api_types.ts";
 import { formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
-import { ChartView } from "../records/chart_view.tsx";
-import { addressOf } from "../route.ts";
+import type { Path } from "../route.ts";
 import { say } from "../words/doctor.ts";
-import { SourcePage, useChart } from "./chart.tsx";
-import { patientName, RecordTitle } from "./names.tsx";
-import { call, type Case, type HospitalAnswer, type IndexEntry, type Received, useReport } from "./operations.ts";
-import { Missing, nameOf, read, SideBySide, useReading } from "./reading.tsx";
+import { ChartPage } from "./chart/page.tsx";
+import { scopeOf } from "./chart/scope.ts";
+import { RecordTitle } from "./names.tsx";
+import { call, useReport } from "./operations.ts";
+import { Missing, nameOf, read, useReading } from "./reading.tsx";
 
 // Returns what an entry of her emergency index says beside its title. An old one has no title of its own, but keywords
 // alone, and no date.
-export function keywordsOf(entry: IndexEntry): string[] {
+export function keywordsOf(entry: CaseEntryRow): string[] {
   return entry.date ? entry.keywords.slice(1) : entry.keywords;
 }
 
 // Returns the records that the summary needs and that are not among those in `have`.
-export function unreadForSummary(entries: readonly IndexEntry[], have: readonly string[] = []): string[] {
+export function unreadForSummary(entries: readonly CaseEntryRow[], have: readonly string[] = []): string[] {
   const held = new Set(have);
   return entries.filter((entry) => entry.for_summary && !held.has(nameOf(entry))).map(nameOf);
 }
 
 // Returns the entries with a word, the newest first.
-export function found(entries: readonly IndexEntry[], text: string): IndexEntry[] {
+export function found(entries: readonly CaseEntryRow[], text: string): CaseEntryRow[] {
   const wanted = text.trim().toLowerCase();
   return entries
     .filter((entry) => !wanted || [entry.title, ...entry.keywords].some((one) => one.toLowerCase().includes(wanted)))
@@ -34,7 +36,7 @@ const pins = new Map<string, string>(); // what he typed for a case: he is asked
 const askedAgain = new Map<string, number>(); // when a case's hospitals were last asked from this page
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
-async function fetchRecords(id: string, records: readonly string[]): Promise<Received> {
+async function fetchRecords(id: string, records: readonly string[]): Promise<ReceivedRows> {
   if (records.length === 0) return { records: [], missing: [] };
   const input = { case: id, out: `emergency-${id.slice(0, 16)}`, pin: pins.get(id) };
   return (await call("emergency-read", { ...input, records: [...records] })).report;
@@ -63,72 +65,66 @@ function askHospitalsAgain(id: string, have: readonly string[]): Promise<void> {
   });
 }
 
-// With a `record`, shows only that one.
-export function EmergencyCase({ id, record }: { id: string; record?: string }) {
-  const { report } = useReport("emergency-cases", { offline: true });
+export function EmergencyCase({ id, path }: { id: string; path: Path }) {
+  const { report, troubles } = useReport("emergency-cases", { offline: true });
   const opened = report?.cases.find((one) => one.case === id);
-  if (opened && record) return <SourcePage scope={{ case: id }} patient={opened.patient} record={record} up={["emergency", id]} />;
-  if (opened) return <Opened of={opened} />;
+  if (opened) return <Opened of={opened} path={path} />;
   return (
     <Page title={say("emergency")} up={["emergency"]}>
+      <Troubles of={{ troubles }} />
       {report ? <Empty title={say("case_over")}>{say("case_over_why")}</Empty> : <Loading />}
     </Page>
   );
 }
 
-function Opened({ of }: { of: Case }) {
+function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const { reading, isBusy, error, progress } = useReading(of.case);
-  const { chart, isLoading, error: chartError } = useChart({ case: of.case });
-  const records = chart?.records ?? reading?.records ?? [];
-  const have = [...records, ...(reading?.records ?? [])].map(nameOf); // the chart follows a reading a moment later
-  const unread = unreadForSummary(of.entries, have);
-  const isIdle = !isBusy && !isLoading;
-  // What the index says of a record that a hospital does not give may save her, too.
+  const scope = scopeOf(of.patient, of.case);
+  const timeline = useReport("timeline", scope.input).report?.records;
+  // The timeline follows a reading a moment later.
+  const have = [...(timeline ?? []).filter((one) => one.file).map((one) => one.record), ...(reading?.records ?? []).map(nameOf)];
+  const unread = timeline && !isBusy ? unreadForSummary(of.entries, have) : [];
+  // What the index says of a record that a hospital does not give may save a life, too.
   const keywords = new Map(of.entries.map((entry) => [nameOf(entry), keywordsOf(entry).join("; ")]));
   const [needsPin] = useState(!pins.has(of.case)); // the page was reloaded
   const askedAt = askedAgain.get(of.case);
-  // Nothing precedes a chart, so that the first screen is clinical.
-  const controls = (
+  const isAccess = path[0] === "access";
+  const opened = path[0] === "record" && timeline && !isBusy && of.entries.map(nameOf).find((one) => one === path[1] && !have.includes(one));
+  const mayAsk = !isBusy && (isAccess || of.hospitals.some((one) => one.state === "no_answer"));
+  const news = (
     <>
-      <p class="quiet">
-        {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
-      </p>
-      {needsPin && <PinField id={of.case} />}
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
-      {error && <Notice tone="bad">{error}</Notice>}
-      <Troubles of={{ error: chartError, troubles: openingTroubles.get(of.case) }} />
-      {isIdle && (
-        <div class="actions">
-          {unread.length > 0 && (
-            <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
-              {chart ? say("complete_summary", { n: unread.length }) : say("show_summary")}
-            </Button>
-          )}
-          <Button onPress={() => askHospitalsAgain(of.case, have)}>{say("ask_hospitals_again")}</Button>
-        </div>
-      )}
-    </>
-  );
-  return (
-    <Page title={patientName(chart?.summary.patient.name || of.patient_name, of.patient)} up={["emergency"]}>
-      {chart ? (
-        <ChartView of={chart.summary} sourceAddress={(record) => addressOf("emergency", of.case, record)}>
-          {controls}
-        </ChartView>
-      ) : (
-        <>
-          {controls}
-          <HospitalAnswers of={of.hospitals} />
-        </>
-      )}
-      {!chart && !of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
+      <Troubles of={{ error, troubles: openingTroubles.get(of.case) }} />
+      {!of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
       {reading && (
         <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
       )}
-      <SideBySide of={records} patient={of.patient} />
-      <Records of={of} have={have} isBusy={isBusy} />
-    </Page>
+      {needsPin && (unread.length > 0 || mayAsk || opened) && <PinField id={of.case} />}
+      <div class="actions">
+        {unread.length > 0 && (
+          <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
+            {say("complete_summary", { n: unread.length })}
+          </Button>
+        )}
+        {opened && (
+          <Button kind="danger" onPress={() => readRecords(of.case, [opened])}>
+            {say("read_this")}
+          </Button>
+        )}
+        {mayAsk && <Button onPress={() => askHospitalsAgain(of.case, have)}>{say("ask_hospitals_again")}</Button>}
+      </div>
+    </>
   );
+  const access = (
+    <>
+      <p>
+        {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
+      </p>
+      <HospitalAnswers of={of.hospitals} />
+      {timeline && <Records of={of} have={have} isBusy={isBusy} />}
+    </>
+  );
+  return <ChartPage scope={scope} path={path} news={news} access={access} />;
 }
 
 // After the page was loaded anew the PIN is gone, and each reading needs it.
@@ -143,7 +139,7 @@ function PinField({ id }: { id: string }) {
   return <TextField label={say("pin")} hint={say("pin_again")} type="password" value={pin} onValue={take} />;
 }
 
-function HospitalAnswers({ of: answers }: { of: readonly HospitalAnswer[] }) {
+function HospitalAnswers({ of: answers }: { of: readonly CaseHospitalRow[] }) {
   if (answers.length === 0) return null;
   return (
     <Notice tone={answers.every((one) => one.state === "answered") ? "info" : "warning"}>
@@ -157,13 +153,13 @@ function HospitalAnswers({ of: answers }: { of: readonly HospitalAnswer[] }) {
 }
 
 // The records that were not read yet: some of them, or all.
-function Records({ of, have, isBusy }: { of: Case; have: readonly string[]; isBusy: boolean }) {
+function Records({ of, have, isBusy }: { of: CaseRow; have: readonly string[]; isBusy: boolean }) {
   const [text, setText] = useState("");
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const unread = of.entries.filter((entry) => !have.includes(nameOf(entry)));
   const shown = found(unread, text);
   const chosen = ticked.filter((name) => unread.some((entry) => nameOf(entry) === name));
-  const tick = (entry: IndexEntry, isTicked: boolean) =>
+  const tick = (entry: CaseEntryRow, isTicked: boolean) =>
     setTicked(isTicked ? [...ticked, nameOf(entry)] : ticked.filter((name) => name !== nameOf(entry)));
   if (unread.length === 0) return null;
   const wanted = chosen.length > 0 ? chosen : shown.map(nameOf);
@@ -183,7 +179,7 @@ function Records({ of, have, isBusy }: { of: Case; have: readonly string[]; isBu
           <li key={nameOf(entry)}>
             <Tick
               label={<RecordTitle text={entry.title} />}
-              hint={[entry.hospital, ...(entry.is_newer ? [say("newer_than_index")] : []), ...(entry.date ? keywordsOf(entry) : [])].join(
+              hint={[hospitalName(entry.hospital), ...(entry.is_newer ? [say("newer_than_index")] : []), ...(entry.date ? keywordsOf(entry) : [])].join(
                 " · ",
               )}
               isTicked={chosen.includes(nameOf(entry))}

@@ -1,6 +1,7 @@
 // Opens the emergency index of a patient who cannot say yes. All on one page, since every second counts.
 import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
+import type { DoctorInputs } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { Choice, Form, Notice, Page, TextField } from "../parts/index.ts";
 import { type Lookup, LookupFields } from "../parts/lookup_fields.tsx";
@@ -12,7 +13,9 @@ import { say as sayTouches } from "../words/touches.ts";
 import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
 import { emergencyCardIn, type Identified, identifiedBy, IdentifiedPatient, WhoIsIt } from "./emergency_patient.tsx";
 import { OpenCases } from "./open_cases.tsx";
-import { call, type Justified, useReport } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
+
+type Justified = Pick<DoctorInputs["emergency-open"], "reason" | "pin">;
 
 const reasons = ["unconscious", "injury", "heart", "stroke", "breathing", "allergy", "poisoning", "confused", "other"] as const;
 type Reason = (typeof reasons)[number];

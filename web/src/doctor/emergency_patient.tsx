@@ -5,7 +5,7 @@ import { textIn } from "../text_in_file.ts";
 import { say } from "../words/doctor.ts";
 import { takeCard, takeCode } from "./card.tsx";
 import { cardInText } from "./identity.ts";
-import { usePatient } from "./patient.tsx";
+import { usePatient } from "./names.tsx";
 
 export interface Identified {
   patient: string;

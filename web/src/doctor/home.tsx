@@ -1,26 +1,31 @@
 // The first screen: what patients answered since the doctor last looked, what he should do, and his patients by name.
 import { useState } from "preact/hooks";
-import { formatTime } from "../format.ts";
+import type { DoctorGrantRow, DoctorRequestRow, MetPatient } from "../api_types.ts";
+import { formatDay, formatList, formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Card, Empty, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
-import { addressOf, useKept } from "../route.ts";
+import { addressOf, go, useKept } from "../route.ts";
+import { say as sayChart } from "../words/chart.ts";
 import { say, tell } from "../words/doctor.ts";
 import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
-import { readGrant } from "./grant.tsx";
-import { shortId } from "./identity.ts";
-import { patientName } from "./names.tsx";
-import { type Grant, type Patient, type Question, useReport } from "./operations.ts";
+import { isUnread, readGrants } from "./grant.tsx";
+import { useDrafts } from "./chart/drafts.ts";
+import { patientName, usePatient } from "./names.tsx";
+import { useReport } from "./operations.ts";
 
 export type Answer =
-  | { kind: "yes"; id: string; grant: Grant; asked: number | undefined } // undefined: she gave it unasked
-  | { kind: "no"; id: string; question: Question; asked: number };
+  | { kind: "yes"; id: string; grant: DoctorGrantRow; grants: DoctorGrantRow[]; asked: number | undefined } // undefined: she gave it unasked
+  | { kind: "no"; id: string; question: DoctorRequestRow; asked: number };
 
 // Returns what she granted and he has not read, and what she denied and he has not put away; the newest first.
-export function newAnswers(grants: readonly Grant[], questions: readonly Question[], seen: readonly string[], now: number): Answer[] {
+export function newAnswers(grants: readonly DoctorGrantRow[], questions: readonly DoctorRequestRow[], seen: readonly string[], now: number): Answer[] {
   const askedAt = new Map(questions.map((one) => [one.question, one.asked]));
-  const yes = grants
-    .filter((one) => one.state === "in_force" && one.uses_left === one.uses)
-    .map((grant): Answer => ({ kind: "yes", id: grant.grant, grant, asked: askedAt.get(grant.question) }));
+  const unread = grants.filter(isUnread);
+  const yes = [...new Map(unread.map((one) => [one.patient, one])).values()].map((grant): Answer => {
+    const grants = unread.filter((one) => one.patient === grant.patient);
+    return { kind: "yes", id: grant.grant, grant, grants, asked: askedAt.get(grant.question) };
+  });
   const no = questions
     .filter((one) => one.state === "denied" && one.until > now && !seen.includes(one.question))
     .map((question): Answer => ({ kind: "no", id: question.question, question, asked: question.asked }));
@@ -79,26 +84,31 @@ export function Home({ answers, putAway }: HomeInput) {
   );
 }
 
-function Yes({ of: { grant, asked } }: { of: Answer & { kind: "yes" } }) {
-  const name = patientName(grant.patient_name, grant.patient);
-  const records = grant.titles.length;
+function Yes({ of: { grant, grants, asked } }: { of: Answer & { kind: "yes" } }) {
+  const { name } = usePatient(grant.patient);
+  const records = grants.flatMap((one) => one.records).length;
+  const hospital = formatList([...new Set(grants.map((one) => hospitalName(one.hospital)))]);
+  const open = () => {
+    readGrants(grant.patient, grants);
+    go("patients", grant.patient);
+  };
   return (
     <Card
       tone="good"
       title={asked ? tell("said_yes", { name }) : tell("gave_you", { name })}
       actions={
-        <Button kind="main" onPress={() => readGrant(grant)}>
+        <Button kind="main" onPress={open}>
           {say("read_now")}
         </Button>
       }
     >
-      <p>{tell("may_read", { records, hospital: grant.hospital, time: formatTime(grant.expires) })}</p>
+      <p>{tell("may_read", { records, hospital, time: formatTime(grant.expires) })}</p>
     </Card>
   );
 }
 
 function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAway: (question: string) => void }) {
-  const name = patientName(question.patient_name, question.patient);
+  const { name } = usePatient(question.patient);
   return (
     <Card
       tone="warning"
@@ -112,7 +122,7 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
         </>
       }
     >
-      <p>{tell("asked_for", { purpose: question.purpose, hospital: question.hospital, time: formatTime(question.asked) })}</p>
+      <p>{tell("asked_for", { purpose: question.purpose, time: formatTime(question.asked) })}</p>
       {question.words && <blockquote dir="auto">{question.words}</blockquote>}
     </Card>
   );
@@ -120,17 +130,17 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
 
 const manyPatients = 8;
 
-function isFound(one: Patient, text: string): boolean {
+function isFound(one: MetPatient, text: string): boolean {
   const wanted = text.trim().toLowerCase();
-  return `${one.name ?? ""} ${one.patient}`.toLowerCase().includes(wanted);
+  return `${one.name ?? ""} ${one.birth_date} ${one.patient}`.toLowerCase().includes(wanted);
 }
 
-function Patients({ all }: { all: readonly Patient[] }) {
+function Patients({ all }: { all: readonly MetPatient[] }) {
   const [text, setText] = useKept("search", "");
   if (all.length === 0) return <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>;
   const found = all
     .filter((one) => isFound(one, text))
-    .sort((a, b) => patientName(a.name, a.patient).localeCompare(patientName(b.name, b.patient)));
+    .sort((a, b) => patientName(a.name).localeCompare(patientName(b.name)));
   return (
     <>
       {all.length > manyPatients && <TextField label={say("find_patient")} type="search" value={text} onValue={setText} />}
@@ -140,12 +150,14 @@ function Patients({ all }: { all: readonly Patient[] }) {
   );
 }
 
-function PatientRow({ of }: { of: Patient }) {
+function PatientRow({ of }: { of: MetPatient }) {
+  const hasDraft = useDrafts()?.some((one) => one.patient === of.patient);
   return (
     <a class="row" href={addressOf("patients", of.patient)}>
-      <strong dir="auto">{patientName(of.name, of.patient)}</strong>
+      <strong dir="auto">{patientName(of.name)}</strong>
+      {hasDraft && <span class="label warning">{sayChart("has_draft")}</span>}
       <span class="quiet">
-        {[of.name && shortId(of.patient), of.records > 0 && say("you_wrote", { n: of.records })].filter(Boolean).join(" · ")}
+        {[of.birth_date && sayChart("born", { day: formatDay(of.birth_date) }), of.records > 0 && say("you_wrote", { n: of.records })].filter(Boolean).join(" · ")}
       </span>
     </a>
   );

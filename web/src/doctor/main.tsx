@@ -1,33 +1,23 @@
 // What a doctor sees: his patients, what they let him read, and emergencies, which are one press away on every page.
 import "./style.css";
+import { doctorName, hospitalName } from "../names.ts";
 import { Shell, start } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { Agent } from "./agent.tsx";
-import { ChartPage, SourcePage } from "./chart.tsx";
+import { guardDrafts } from "./chart/drafts.ts";
 import { Home, newAnswers, useSeen } from "./home.tsx";
-import { Ask, PatientPage } from "./patient.tsx";
+import { PatientPage } from "./patient.tsx";
 import { EmergencyCase } from "./emergency_case.tsx";
 import { EmergencyOpen } from "./emergency_open.tsx";
-import { GrantPage } from "./grant.tsx";
-import { plainName } from "./identity.ts";
 import { useReport } from "./operations.ts";
-import { Write } from "./write.tsx";
 
-function ofPatient([patient, what, id]: readonly string[]) {
-  if (!patient) return undefined;
-  if (what === "ask") return <Ask patient={patient} />;
-  if (what === "write") return <Write patient={patient} />;
-  if (what === "correct" && id) return <Write patient={patient} corrects={id} />;
-  if (what === "read" && id) return <GrantPage patient={patient} id={id} />;
-  if (what === "chart" && id)
-    return <SourcePage scope={{ known: patient }} patient={patient} record={id} up={["patients", patient, "chart"]} />;
-  if (what === "chart") return <ChartPage patient={patient} />;
-  return <PatientPage patient={patient} />;
+function ofPatient([patient, ...path]: readonly string[]) {
+  return patient ? <PatientPage patient={patient} path={path} /> : undefined;
 }
 
-// "open" may be followed by a patient, and a case by one of its records.
-function ofEmergency([id, which]: readonly string[]) {
-  return !id || id === "open" ? <EmergencyOpen patient={which} /> : <EmergencyCase id={id} record={which} />;
+// "open" may be followed by a patient, and a case by a part of its chart.
+function ofEmergency([id, ...path]: readonly string[]) {
+  return !id || id === "open" ? <EmergencyOpen patient={path[0]} /> : <EmergencyCase id={id} path={path} />;
 }
 
 function Doctor() {
@@ -35,7 +25,7 @@ function Doctor() {
   const { report } = useReport("grants", { offline: true });
   const [seen, putAway] = useSeen();
   const answers = newAnswers(report?.grants ?? [], report?.questions ?? [], seen, Date.now());
-  const who = status && `${plainName(status.identity)} · ${plainName(status.hospital)}`;
+  const who = status && `${doctorName(status.identity)} · ${hospitalName(status.hospital)}`;
   return (
     <Shell
       who={who}
@@ -54,4 +44,5 @@ function Doctor() {
   );
 }
 
+guardDrafts();
 start(() => <Doctor />);

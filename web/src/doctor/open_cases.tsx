@@ -1,11 +1,11 @@
 // The emergencies that are open, the newest of each patient. One press leads back to each.
+import type { CaseRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { Card } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
-import { useChart } from "./chart.tsx";
 import { patientName } from "./names.tsx";
-import { type Case, useReport } from "./operations.ts";
+import { useReport } from "./operations.ts";
 
 export function OpenCases() {
   const cases = useReport("emergency-cases", { offline: true }).report?.cases ?? [];
@@ -20,19 +20,14 @@ export function OpenCases() {
   );
 }
 
-function OpenCase({ of }: { of: Case }) {
-  const { chart } = useChart(of.patient_name ? undefined : { case: of.case });
+function OpenCase({ of }: { of: CaseRow }) {
   const goOn = (
     <a class="button" href={addressOf("emergency", of.case)}>
       {say("go_on")}
     </a>
   );
   return (
-    <Card
-      tone="bad"
-      title={tell("case_of", { name: patientName(of.patient_name ?? chart?.summary.patient.name, of.patient) })}
-      actions={goOn}
-    >
+    <Card tone="bad" title={tell("case_of", { name: patientName(of.patient_name) })} actions={goOn}>
       <p>{say("case_until", { time: formatTime(of.until) })}</p>
     </Card>
   );

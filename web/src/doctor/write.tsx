@@ -1,16 +1,16 @@
 // Writes files into a patient's chart, or in place of a record that was wrong. Whose they are is said first.
 import { useState } from "preact/hooks";
+import type { CheckedFiles, PlannedRow, WrittenRow } from "../api_types.ts";
 import { upload } from "../api.ts";
 import { formatSize } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
-import { Details, FileField, Form, Icon, Notice, Page, Progress, TextField, Tick } from "../parts/index.ts";
+import { Card, Details, FileField, Form, Icon, Notice, Progress, TextField, Tick } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
 import { whoIs } from "./card.tsx";
-import { RecordTitle } from "./names.tsx";
-import { call, type Check, type PlannedRecord, type WrittenRecord } from "./operations.ts";
-import { usePatient } from "./patient.tsx";
+import { RecordTitle, usePatient } from "./names.tsx";
+import { call } from "./operations.ts";
 
 export interface ChosenFile {
   file: File;
@@ -18,14 +18,14 @@ export interface ChosenFile {
 }
 
 // Returns the files that can be written: all but those of which no record can be made.
-export function usable(files: readonly ChosenFile[], check: Check): ChosenFile[] {
+export function usable(files: readonly ChosenFile[], check: CheckedFiles): ChosenFile[] {
   const failed = check.failed.map((one) => one.source.split(/[\\/]/).at(-1));
   return files.filter(({ file }) => !failed.includes(file.name));
 }
 
 export interface Chosen {
   files: readonly ChosenFile[];
-  check: Check | undefined;
+  check: CheckedFiles | undefined;
   isBusy: boolean;
   progress: string;
   part: number | undefined; // how much is handed over
@@ -38,7 +38,7 @@ export interface Chosen {
 // anything is written.
 function useChosenFiles(patient: string): Chosen {
   const [files, setFiles] = useState<readonly ChosenFile[]>([]);
-  const [check, setCheck] = useState<Check>();
+  const [check, setCheck] = useState<CheckedFiles>();
   const [isBusy, setBusy] = useState(false);
   const [part, setPart] = useState<number>();
   const [error, setError] = useState("");
@@ -87,21 +87,22 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
   const { name } = usePatient(patient);
   const chosen = useChosenFiles(patient);
   const [attempt, setAttempt] = useState(0); // the same file may be chosen again
-  const [written, setWritten] = useState<WrittenRecord[]>();
+  const [written, setWritten] = useState<WrittenRow[]>();
   const add = (files: File[]) => {
     setAttempt(attempt + 1);
     chosen.add(files);
   };
-  const title = corrects ? say("correct_of", { place: corrects, name }) : say("write_of", { name });
+  const title = corrects ? say("correct_of", { name }) : say("write_of", { name });
   if (written) return <Done title={title} patient={patient} records={written} />;
   return (
-    <Page title={title} up={["patients", patient]} lead={say(corrects ? "correct_why" : "write_why")}>
+    <Card title={title}>
+      <p class="quiet">{say(corrects ? "correct_why" : "write_why")}</p>
       <FileField key={attempt} label={say("files")} hint={say("files_hint")} multiple={!corrects} onFiles={add} />
       {chosen.isBusy && <Progress text={chosen.progress} part={chosen.part} />}
       {chosen.error && <Notice tone="bad">{chosen.error}</Notice>}
       <Files of={chosen} />
       {chosen.check && <Checked chosen={chosen} check={chosen.check} patient={patient} corrects={corrects} onWritten={setWritten} />}
-    </Page>
+    </Card>
   );
 }
 
@@ -123,7 +124,7 @@ function Files({ of }: { of: Chosen }) {
 }
 
 // Says whose the files are.
-function Whose({ of }: { of: Check }) {
+function Whose({ of }: { of: CheckedFiles }) {
   if (!of.fits && of.names.length > 1)
     return (
       <Notice tone="bad" title={say("several_people")}>
@@ -151,14 +152,14 @@ function Whose({ of }: { of: Check }) {
   return <Notice tone="good">{of.name ? tell("hers", { name: found }) : tell("named_now", { name: found })}</Notice>;
 }
 
-function kindOf(record: PlannedRecord): string {
+function kindOf(record: PlannedRow): string {
   if (record.resources > 0) return say("entries", { n: record.resources });
   const [kind = ""] = record.media_type.split("/");
   if (record.media_type === "application/pdf") return "PDF";
   return kind === "image" ? say("picture") : kind === "text" ? say("text") : say("file");
 }
 
-function Planned({ of }: { of: readonly PlannedRecord[] }) {
+function Planned({ of }: { of: readonly PlannedRow[] }) {
   return (
     <ul class="items">
       {of.map((record, i) => (
@@ -174,7 +175,7 @@ function Planned({ of }: { of: readonly PlannedRecord[] }) {
   );
 }
 
-function LeftOut({ of }: { of: Check }) {
+function LeftOut({ of }: { of: CheckedFiles }) {
   const all = [...of.failed, ...of.refused];
   if (all.length === 0) return null;
   return (
@@ -192,10 +193,10 @@ function LeftOut({ of }: { of: Check }) {
 
 interface CheckedInput {
   chosen: Chosen;
-  check: Check;
+  check: CheckedFiles;
   patient: string;
   corrects?: string;
-  onWritten: (records: WrittenRecord[]) => void;
+  onWritten: (records: WrittenRow[]) => void;
 }
 
 function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) {
@@ -266,10 +267,10 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
   );
 }
 
-function Done({ title, patient, records }: { title: string; patient: string; records: readonly WrittenRecord[] }) {
+function Done({ title, patient, records }: { title: string; patient: string; records: readonly WrittenRow[] }) {
   const waiting = records.filter((one) => one.place === null);
   return (
-    <Page title={title} up={["patients", patient]}>
+    <Card title={title}>
       <Notice
         tone={waiting.length > 0 ? "warning" : "good"}
         title={say(waiting.length > 0 ? "signed_and_kept" : "written_now", { n: records.length })}
@@ -284,10 +285,10 @@ function Done({ title, patient, records }: { title: string; patient: string; rec
         ))}
       </ul>
       <div class="actions">
-        <a class="button main" href={addressOf("patients", patient)}>
+        <a class="button main" href={addressOf("patients", patient, "timeline")}>
           {say("to_patient")}
         </a>
       </div>
-    </Page>
+    </Card>
   );
 }

@@ -2,11 +2,12 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Details, Guard, Icon, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
 import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Glance } from "./glance.tsx";
-import { FoldedTitle, Labels, LineDetails, Warnings } from "./line.tsx";
+import { FoldedTitle, Labels, LineDetails, Warnings, whenOf } from "./line.tsx";
 
 // Returns the address of the page of a record, such as "h1:1.2".
 type SourceAddress = (record: string) => string;
@@ -14,10 +15,10 @@ type SourceAddress = (record: string) => string;
 interface Input {
   of: Chart;
   sourceAddress: SourceAddress;
-  children?: ComponentChildren; // drawn below what is missing: the means to get it
+  hasHead?: boolean; // false: the page shows who it is, and what is missing
 }
 
-export function ChartView({ of: chart, sourceAddress, children }: Input) {
+export function ChartView({ of: chart, sourceAddress, hasHead = true }: Input) {
   const id = useId();
   const [target, setTarget] = useState({ section: "", index: 0, presses: 0 });
   useEffect(() => {
@@ -47,10 +48,13 @@ export function ChartView({ of: chart, sourceAddress, children }: Input) {
   };
   return (
     <div class="chart">
-      <PatientBanner of={chart.patient} />
-      <Glance of={chart} sourceAddress={sourceAddress} reveal={reveal} />
-      <Completeness of={chart} />
-      {children}
+      {hasHead && (
+        <>
+          <PatientBanner of={chart.patient} />
+          <Glance of={chart} sourceAddress={sourceAddress} reveal={reveal} />
+          <Completeness of={chart} />
+        </>
+      )}
       {ranked("urgent").map(section)}
       {ranked("main").map(section)}
       <div>
@@ -65,7 +69,7 @@ export function ChartView({ of: chart, sourceAddress, children }: Input) {
   );
 }
 
-export function PatientBanner({ of: patient }: { of: Chart["patient"] }) {
+function PatientBanner({ of: patient }: { of: Chart["patient"] }) {
   return (
     <div class="patient-banner">
       <strong dir="auto">{patient.line}</strong>
@@ -140,7 +144,7 @@ function Lines({ id, of: lines, sourceAddress }: { id: string; of: readonly Line
 
 const visibleEarlierValues = 3;
 
-function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: SourceAddress }) {
+export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: SourceAddress }) {
   const visible = line.earlier.slice(0, line.value ? visibleEarlierValues : 0);
   const folded = line.earlier.slice(visible.length);
   return (
@@ -151,7 +155,7 @@ function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: Sourc
           <Labels of={line} />
           <span class="hint">
             {line.range && <>{tell("range_is", { range: line.range })} · </>}
-            {[line.when || line.date, line.hospital].filter(Boolean).join(" · ")}
+            {[whenOf(line), hospitalName(line.hospital)].filter(Boolean).join(" · ")}
           </span>
         </span>
         <Icon name="forward" />

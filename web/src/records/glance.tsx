@@ -30,7 +30,7 @@ function groupsOf(chart: Chart): Group[] {
 interface Input {
   of: Chart;
   sourceAddress: (record: string) => string;
-  reveal: (section: string, index: number) => void; // scrolls to a line of the chart
+  reveal?: (section: string, index: number) => void; // scrolls to a line of the chart; without it a line opens its source
 }
 
 export function Glance({ of: chart, sourceAddress, reveal }: Input) {
@@ -53,6 +53,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
                 class={line.tone}
                 href={sourceAddress(line.record)}
                 onClick={(event) => {
+                  if (!reveal) return;
                   event.preventDefault(); // the address's fragment belongs to the router, so it cannot name a line
                   reveal(section.key, index);
                 }}
@@ -79,6 +80,12 @@ function Allergy({ of: line }: { of: Line }) {
   return (
     <>
       <bdi>{line.name}</bdi>
+      {line.tone === "danger" && (
+        <>
+          {" "}
+          <span class="label danger">{say("dangerous")}</span>
+        </>
+      )}
       <WarningMark of={line} />
     </>
   );

@@ -1,12 +1,22 @@
 // The parts of a line that a chart and a record's view have in common.
+import { formatDay } from "../format.ts";
 import { Facts, Icon } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
 import type { Line } from "./chart.ts";
 
 const marks = { "": "", low: "↓", high: "↑", abnormal: "!", critical: "!!", "critical-low": "↓↓", "critical-high": "↑↑" };
 
+const week = 7 * 86_400_000;
+
+// Returns a line's day, or its time while the hour can matter.
+export function whenOf({ when, date }: Pick<Line, "when" | "date">): string {
+  const day = date.slice(0, 10);
+  if (!day || !when.startsWith(day)) return when || date;
+  return formatDay(day) + (Date.now() - Date.parse(day) < week ? when.slice(day.length) : "");
+}
+
 // Draws a line's flag and labels. The flag is only a sign, because a label says the same in words.
-export function Labels({ of: line }: { of: Line }) {
+export function Labels({ of: line }: { of: Pick<Line, "flag" | "labels" | "tone"> }) {
   return (
     <>
       {line.flag && <span class="flagged" aria-hidden="true">{`\u00a0${marks[line.flag]}`}</span>}

@@ -1,0 +1,183 @@
+// The note and the short forms. One is open at a time, beside the chart, and stays open while the doctor looks things up.
+import { useEffect, useRef } from "preact/hooks";
+import type { DoctorSummary } from "../../api_types.ts";
+import { Button, Choice, Form, Icon, Notice, TextField, Tick } from "../../parts/index.ts";
+import { say, tell } from "../../words/chart.ts";
+import { say as sayCommon } from "../../words/common.ts";
+import { say as sayDoctor } from "../../words/doctor.ts";
+import { CardButtons } from "../card.tsx";
+import { usePatient } from "../names.tsx";
+import { call } from "../operations.ts";
+import { closeForm, type Draft, editDraft, type Fields, type FormName, openForm, saveDrafts, usePanel } from "./drafts.ts";
+import type { Scope } from "./scope.ts";
+
+// Returns "2026-11-30T14:05:00+08:00", so that a record has the doctor's day and not that of UTC.
+export function localInstant(now: Date): string {
+  const east = -now.getTimezoneOffset() * 60_000;
+  const zone = new Date(Math.abs(east)).toISOString().slice(11, 16);
+  return `${new Date(now.getTime() + east).toISOString().slice(0, 19)}${east < 0 ? "-" : "+"}${zone}`;
+}
+
+function send({ patient: known, form, fields }: Draft) {
+  const { time, title, reaction, reason, days, text = "", substance = "", medicine = "", dosage = "", entry = "" } = fields;
+  const criticality = (["high", "low"] as const).find((one) => one === fields.criticality);
+  if (form === "note") return call(form, { known, time, text, title });
+  if (form === "allergy") return call(form, { known, time, substance, reaction, criticality, suspected: !!fields.suspected });
+  if (form === "prescribe") return call(form, { known, time, medicine, dosage, reason, days: days ? Number(days) : undefined });
+  return call(form, { known, time, entry, reason });
+}
+
+// The draft keeps the time of the first attempt, so a second one makes the same record and is not written again.
+async function sign(draft: Draft): Promise<void> {
+  const dated = { ...draft, fields: { ...draft.fields, time: draft.fields.time ?? localInstant(new Date()) } };
+  editDraft(dated);
+  await saveDrafts();
+  const { report } = await send(dated);
+  await discard(draft, report.records[0]?.place ? "delivered" : "waits");
+}
+
+function discard({ patient, form }: Draft, signed?: "delivered" | "waits"): Promise<void> {
+  editDraft({ patient, form, fields: {} });
+  closeForm(patient, form, signed);
+  return saveDrafts();
+}
+
+// Says what was just signed, and which drafts wait.
+export function Drafts({ scope: { patient } }: { scope: Scope }) {
+  const { drafts = [], panel } = usePanel(patient);
+  useEffect(() => () => void delete panel.signed, [panel]);
+  const closed = drafts.filter((one) => one.form !== panel.form);
+  return (
+    <>
+      {panel.signed === "delivered" && <Notice tone="good">{say("signed")}</Notice>}
+      {panel.signed === "waits" && (
+        <Notice tone="warning" title={sayDoctor("signed_and_kept")}>
+          {sayDoctor("signed_and_kept_why")}
+        </Notice>
+      )}
+      <div class="actions">
+        {closed.map(({ form }) => (
+          <Button key={form} icon="write" onPress={() => openForm(patient, form)}>
+            {say("continue_draft", { form: say(form) })}
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?: DoctorSummary }) {
+  const { drafts, panel } = usePanel(patient);
+  const { name, isKnown } = usePatient(patient);
+  const box = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (!panel.takesFocus || !box.current) return;
+    panel.takesFocus = false;
+    box.current.querySelector<HTMLElement>("textarea, input")?.focus();
+  });
+  const { form, about } = panel;
+  if (!form || !drafts) return null;
+  // The reason for stopping one medicine is not that for another.
+  const kept = drafts.find((one) => one.form === form && (!about || one.fields.entry === about.entry));
+  const draft = { patient, form, fields: kept?.fields ?? about ?? {} };
+  const change = (changed: Fields) => editDraft({ ...draft, fields: { ...draft.fields, ...changed, time: undefined } });
+  const beside = <Button onPress={() => discard(draft)}>{say("discard")}</Button>;
+  return (
+    <section class="card form-panel no-print" ref={box} aria-label={say(form)}>
+      <div class="heading">
+        <h2>{say(form)}</h2>
+        <button type="button" class="plain" aria-label={sayCommon("close")} onClick={() => closeForm(patient, form)}>
+          <Icon name="close" />
+        </button>
+      </div>
+      {!isKnown && (
+        <Notice tone="warning">
+          <p>{say("needs_card")}</p>
+          <div class="actions">
+            <CardButtons />
+          </div>
+        </Notice>
+      )}
+      <Form
+        key={`${form} ${draft.fields.entry}`}
+        send={say("sign")}
+        beside={beside}
+        onSend={() => (isKnown ? sign(draft) : Promise.reject(new Error(say("needs_card"))))}
+      >
+        <FormFields form={form} fields={draft.fields} change={change} chart={chart} />
+        <p class="hint">{tell("signing_means", { name: chart?.patient.name || name })}</p>
+      </Form>
+      {kept?.state === "failed" ? (
+        <Notice tone="warning">{say("draft_not_saved")}</Notice>
+      ) : (
+        <p class="hint">{kept && say(kept.state === "saved" ? "draft_saved" : "draft_saving")}</p>
+      )}
+    </section>
+  );
+}
+
+function FormFields({
+  form,
+  fields,
+  change,
+  chart,
+}: {
+  form: FormName;
+  fields: Fields;
+  change: (changed: Fields) => void;
+  chart?: DoctorSummary;
+}) {
+  const bound = (name: string) => ({ value: fields[name] ?? "", onValue: (value: string) => change({ [name]: value || undefined }) });
+  const text = (name: "text" | "title" | "substance" | "reaction" | "medicine" | "dosage" | "reason", required = false) => ({
+    ...bound(name),
+    label: say(name),
+    required,
+    mostBytes: 1024,
+    autocomplete: "off",
+  });
+  if (form === "note")
+    return (
+      <>
+        <TextField {...text("text", true)} rows={8} mostBytes={200_000} />
+        <TextField {...text("title")} hint={say("title_hint")} mostBytes={200} />
+      </>
+    );
+  if (form === "allergy")
+    return (
+      <>
+        <TextField {...text("substance", true)} />
+        <TextField {...text("reaction")} />
+        <Choice
+          {...bound("criticality")}
+          label={say("criticality")}
+          options={[
+            { value: "high", label: say("yes") },
+            { value: "low", label: say("no") },
+            { value: "", label: say("not_known") },
+          ]}
+        />
+        <Tick label={say("suspected")} isTicked={!!fields.suspected} onTick={(is) => change({ suspected: is ? "yes" : undefined })} />
+      </>
+    );
+  if (form === "prescribe")
+    return (
+      <>
+        <TextField {...text("medicine", true)} />
+        <TextField {...text("dosage", true)} />
+        <TextField {...bound("days")} label={say("days")} type="number" min={1} max={3650} required={false} />
+        <TextField {...text("reason")} />
+        <Notice tone="warning">
+          {!!chart?.allergies.length && <p>{tell("allergies_are", { names: chart.allergies.map((one) => one.headline).join(" · ") })}</p>}
+          <p>{say("nothing_checked")}</p>
+        </Notice>
+      </>
+    );
+  return (
+    <>
+      <p class="headline" dir="auto">
+        {fields.name}
+      </p>
+      <TextField {...text("reason", form === "stop")} />
+    </>
+  );
+}

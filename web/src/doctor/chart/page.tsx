@@ -1,0 +1,172 @@
+// A patient's chart: the banner that stays, one line on completeness, tabs, and beside them the form that is being filled in.
+import type { ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import type { DoctorSummary } from "../../api_types.ts";
+import { formatDay } from "../../format.ts";
+import { Button, Details, Icon, Loading, Troubles } from "../../parts/index.ts";
+import { ChartView } from "../../records/chart_view.tsx";
+import { Glance } from "../../records/glance.tsx";
+import { Warnings } from "../../records/line.tsx";
+import { addressOf, type Path, scrollBack } from "../../route.ts";
+import { say } from "../../words/chart.ts";
+import { say as sayCommon } from "../../words/common.ts";
+import { Ask } from "../ask.tsx";
+import { usePatient } from "../names.tsx";
+import { useReport } from "../operations.ts";
+import { Write } from "../write.tsx";
+import { openForm } from "./drafts.ts";
+import { Drafts, FormPanel } from "./forms.tsx";
+import { Results } from "./results.tsx";
+import type { Scope } from "./scope.ts";
+import { Sources } from "./source.tsx";
+import { Summary } from "./summary.tsx";
+import { Timeline } from "./timeline.tsx";
+
+interface Input {
+  scope: Scope;
+  path: Path; // below the chart's address
+  news: ComponentChildren; // what is being fetched, or did not come
+  access: ComponentChildren; // the tab on the doctor's right to read
+}
+
+const tabs = ["summary", "results", "timeline", "all", "access"] as const;
+
+export function ChartPage({ scope, path: [tab = "summary", ...rest], news, access }: Input) {
+  const { report, error } = useReport("chart", { ...scope.input, brief: true });
+  const chart = error ? undefined : report?.summary;
+  const { patient } = scope;
+  const { isKnown } = usePatient(patient);
+  const content = () => {
+    if (tab === "access") return access;
+    if (tab === "ask") return <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />;
+    if (tab === "write" || tab === "correct") return <Write patient={patient} corrects={rest[0]} />;
+    if (!chart) return !error && <Loading />;
+    if (tab === "results") return <Results scope={scope} chosen={rest[0]} />;
+    if (tab === "timeline") return <Timeline scope={scope} />;
+    if (tab === "record") return <Sources scope={scope} records={rest} />;
+    return tab === "all" ? <WholeChart scope={scope} /> : <Summary of={chart} scope={scope} />;
+  };
+  return (
+    <div class="page patient-chart">
+      <Banner of={chart} scope={scope} />
+      {chart && <Completeness of={chart} />}
+      <Troubles of={{ error }} />
+      {news}
+      <div class="toolbar no-print">
+        <ul class="tabs" aria-label={say("parts")}>
+          {tabs.map((one) => (
+            <li key={one}>
+              <a href={scope.address(one)} aria-current={one === (tab === "record" ? "timeline" : tab) ? "page" : undefined}>
+                {say(one)}
+              </a>
+            </li>
+          ))}
+        </ul>
+        <div class="actions">
+          <Button kind="main" icon="write" onPress={() => openForm(patient, "note")}>
+            {say("note")}
+          </Button>
+          {isKnown && (
+            <a class="button" href={scope.address("ask")}>
+              {say("ask")}
+            </a>
+          )}
+          {isKnown && (
+            <a class="button" href={scope.address("write")}>
+              {say("add_files")}
+            </a>
+          )}
+        </div>
+      </div>
+      <Drafts scope={scope} />
+      <div class="workspace">
+        <FormPanel scope={scope} chart={chart} />
+        <div class={`tab tab-${tab}`}>{content()}</div>
+      </div>
+    </div>
+  );
+}
+
+function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
+  const listed = usePatient(scope.patient);
+  const name = chart?.patient.name || listed.name;
+  const born = chart?.patient.birth_date || listed.born;
+  const banner = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    scrollBack();
+    banner.current?.querySelector("h1")?.focus({ preventScroll: true });
+    // What gets the focus must not scroll under the banner.
+    const { style } = document.documentElement;
+    const watcher = new ResizeObserver(() => style.setProperty("--banner", `${banner.current?.offsetHeight ?? 0}px`));
+    if (banner.current) watcher.observe(banner.current);
+    return () => watcher.disconnect();
+  }, []);
+  useEffect(() => {
+    document.title = `${[name, born, say("chart")].filter(Boolean).join(" · ")} · Caduceus`; // browsers print it on each sheet
+  }, [name, born, say("chart")]);
+  const isEmergency = "case" in scope.input;
+  return (
+    <div class={isEmergency ? "patient-banner emergency" : "patient-banner"} ref={banner}>
+      <div class="identity">
+        <h1 tabIndex={-1} dir="auto">
+          {name}
+        </h1>
+        {chart && (
+          <p>
+            {[born ? say("born", { day: formatDay(born) }) : say("no_birth_date"), chart.patient.age, chart.patient.sex]
+              .filter(Boolean)
+              .join(" · ")}
+          </p>
+        )}
+        {isEmergency && <span class="label danger">{say("emergency_access")}</span>}
+      </div>
+      {chart && <Warnings of={chart.patient.warnings} />}
+      {chart &&
+        (chart.read > 0 || chart.unread_keywords.length > 0 ? (
+          <Glance of={chart} sourceAddress={scope.source} />
+        ) : (
+          <p class="caution">{say("allergies_unknown")}</p>
+        ))}
+    </div>
+  );
+}
+
+// What is missing is said in full. What is there is counted, and explained in the fold.
+function Completeness({ of: chart }: { of: DoctorSummary }) {
+  const line = (
+    <>
+      <Icon name={chart.is_complete ? "info" : "warning"} />
+      <span dir="auto">
+        {say("made_of", { n: chart.read })} {chart.is_complete ? say("may_have_others") : chart.gaps.join(" ")}
+      </span>
+    </>
+  );
+  return (
+    <div class={chart.is_complete ? "completeness" : "completeness incomplete"}>
+      <Details summary={line}>
+        {chart.completeness
+          .filter((one) => !chart.gaps.includes(one))
+          .map((one) => (
+            <p key={one} dir="auto">
+              {one}
+            </p>
+          ))}
+      </Details>
+    </div>
+  );
+}
+
+function WholeChart({ scope }: { scope: Scope }) {
+  const { report, error } = useReport("chart", scope.input);
+  if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
+  return (
+    <>
+      <div class="actions">
+        <Button icon="print" onPress={() => print()}>
+          {sayCommon("print")}
+        </Button>
+      </div>
+      <ChartView of={report.summary} sourceAddress={scope.source} hasHead={false} />
+    </>
+  );
+}

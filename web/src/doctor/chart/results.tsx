@@ -1,0 +1,125 @@
+// The chart's results: a table of all tests, and one test over time.
+import type { ResultSeries, ResultValue } from "../../api_types.ts";
+import { hospitalName } from "../../names.ts";
+import { Empty, Loading, TextField, Troubles } from "../../parts/index.ts";
+import { Labels, Warnings, whenOf } from "../../records/line.tsx";
+import { Sparkline, Trend } from "../../records/trend.tsx";
+import { useKept } from "../../route.ts";
+import { say } from "../../words/chart.ts";
+import { say as sayRecords } from "../../words/records.ts";
+import { useReport } from "../operations.ts";
+import type { Scope } from "./scope.ts";
+
+export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
+  const { report, error } = useReport("results", scope.input);
+  const [text, setText] = useKept("test", "");
+  if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
+  const series = report.series.find((one) => one.id === chosen);
+  if (series) return <OverTime of={series} scope={scope} />;
+  const found = report.series.filter((one) => one.name.toLowerCase().includes(text.trim().toLowerCase()));
+  return (
+    <>
+      <TextField label={say("find_test")} type="search" value={text} onValue={setText} />
+      {found.length === 0 && <Empty title={say("no_results")} />}
+      <Latest title={say("tests")} of={found.filter((one) => !one.is_vital_sign)} scope={scope} />
+      <Latest title={say("vital_signs")} of={found.filter((one) => one.is_vital_sign)} scope={scope} />
+    </>
+  );
+}
+
+const toneOf = ({ flag }: ResultValue) => (flag.startsWith("critical") ? "danger" : flag ? "warning" : "");
+
+function Value({ of: value }: { of: ResultValue }) {
+  return (
+    <>
+      <bdi class="headline">{value.value}</bdi>
+      <Labels of={{ ...value, tone: toneOf(value) }} />
+      {value.remarks.map((remark) => (
+        <span class="hint" dir="auto">
+          {remark}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function Latest({ title, of: all, scope }: { title: string; of: ResultSeries[]; scope: Scope }) {
+  if (all.length === 0) return null;
+  return (
+    <section class="panel">
+      <div class="heading">
+        <h2>{title}</h2>
+      </div>
+      <table class="sheet">
+        <thead>
+          <tr>
+            <th>{sayRecords("test")}</th>
+            <th>{say("latest")}</th>
+            <th>{sayRecords("range")}</th>
+            <th>{say("date")}</th>
+            <th class="wide">{say("trend")}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {all.map((one) => (
+            <tr key={one.id} class={toneOf(one.latest)}>
+              <th scope="row">
+                <a href={scope.address("results", one.id)} dir="auto">
+                  {one.name}
+                </a>
+              </th>
+              <td>
+                <Value of={one.latest} />
+                <Warnings of={one.warnings} />
+              </td>
+              <td>{one.latest.range}</td>
+              <td>{whenOf(one.latest)}</td>
+              <td class="wide quiet">
+                <Sparkline of={one} /> {say("values", { n: one.values.length })}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function OverTime({ of: series, scope }: { of: ResultSeries; scope: Scope }) {
+  return (
+    <section class="panel">
+      <div class="heading">
+        <h2 dir="auto">{series.name}</h2>
+        <a class="button plain no-print" href={scope.address("results")}>
+          {say("all_tests")}
+        </a>
+      </div>
+      <Warnings of={series.warnings} />
+      <Trend of={series} />
+      <table class="sheet">
+        <thead>
+          <tr>
+            <th>{say("date")}</th>
+            <th>{sayRecords("value")}</th>
+            <th>{sayRecords("range")}</th>
+            <th>{say("hospital")}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {series.values.map((one) => (
+            <tr class={toneOf(one)}>
+              <th scope="row">
+                <a href={scope.source(one.record)}>{one.when || say("undated")}</a>
+              </th>
+              <td>
+                <Value of={one} />
+              </td>
+              <td>{one.range}</td>
+              <td>{hospitalName(one.hospital)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

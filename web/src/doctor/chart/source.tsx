@@ -1,0 +1,111 @@
+// One record as it was written, or two side by side. Its author can correct or withdraw it here.
+import { useState } from "preact/hooks";
+import type { TimelineRecord } from "../../api_types.ts";
+import { formatTime } from "../../format.ts";
+import { Button, Details, Dialog, Empty, Form, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
+import { RecordContent } from "../../records/record_content.tsx";
+import { say } from "../../words/chart.ts";
+import { say as sayDoctor, tell } from "../../words/doctor.ts";
+import { call, useReport } from "../operations.ts";
+import type { Scope } from "./scope.ts";
+import { dayOf, originOf, titleOf } from "./timeline.tsx";
+
+export function Sources({ scope, records: names }: { scope: Scope; records: readonly string[] }) {
+  const { report, error } = useReport("timeline", scope.input);
+  const [other, setOther] = useState("");
+  if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
+  const others = report.records.filter((one) => one.file && !names.includes(one.record));
+  const options = [{ value: "", label: "" }, ...others.map((one) => ({ value: one.record, label: `${dayOf(one)} ${titleOf(one)}` }))];
+  return (
+    <>
+      {others.length > 0 && (
+        <div class="no-print">
+          <Details summary={say("compare")}>
+            <Select label={say("other_record")} value={other} options={options} onValue={setOther} />
+          </Details>
+        </div>
+      )}
+      <div class="panes">
+        {[...names, other].filter(Boolean).map((name) => {
+          const record = report.records.find((one) => one.record === name);
+          return record ? (
+            <Source key={name} of={record} scope={scope} />
+          ) : (
+            <Empty key={name} title={say("record_gone")}>
+              {say("record_gone_why")}
+            </Empty>
+          );
+        })}
+      </div>
+    </>
+  );
+}
+
+function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
+  const [isWithdrawing, setWithdrawing] = useState(false);
+  const isChangeable = record.is_own && record.is_delivered && record.status === "current" && record.content !== "notice";
+  const checked = record.file && !record.is_own && sayDoctor(record.verified ? "verified" : "not_verified");
+  return (
+    <section class="pane card">
+      <div class="heading">
+        <h2>
+          <bdi>{titleOf(record)}</bdi> <span class="quiet">· {dayOf(record)}</span>
+        </h2>
+        {isChangeable && (
+          <div class="actions">
+            <a class="button" href={scope.address("correct", record.record)}>
+              {sayDoctor("correct")}
+            </a>
+            <Button onPress={() => setWithdrawing(true)}>{sayDoctor("withdraw")}</Button>
+          </div>
+        )}
+      </div>
+      <p class="quiet">
+        {[originOf(record), record.written && sayDoctor("written_at", { time: formatTime(record.written) }), checked]
+          .filter(Boolean)
+          .join(" · ")}
+      </p>
+      {record.file ? (
+        <RecordContent
+          what={record.file.replace(/^\/+/, "")}
+          title={titleOf(record)}
+          status={record.status}
+          statusText={record.status_text}
+          correctionAddress={record.corrected_by ? scope.source(record.corrected_by) : undefined}
+          interpret={() => call("show", { known: scope.patient, record: record.record, offline: true })}
+        />
+      ) : (
+        <Notice tone="warning">
+          <p>{say(record.is_own ? "no_own_copy" : "not_fetched_why")}</p>
+          <a class="button" href={scope.address("access")}>
+            {say("access")}
+          </a>
+        </Notice>
+      )}
+      {isWithdrawing && <Withdraw patient={scope.patient} record={record} close={() => setWithdrawing(false)} />}
+    </section>
+  );
+}
+
+function Withdraw({ patient, record, close }: { patient: string; record: TimelineRecord; close: () => void }) {
+  const [reason, setReason] = useState("");
+  return (
+    <Dialog title={sayDoctor("withdraw_title")} onClose={close}>
+      <p>{tell("withdraw_why", { title: titleOf(record) })}</p>
+      <Form
+        send={sayDoctor("withdraw")}
+        kind="danger"
+        onSend={() => call("withdraw", { known: patient, record: record.record, reason }).then(close)}
+      >
+        <TextField
+          label={sayDoctor("why_wrong")}
+          hint={sayDoctor("why_wrong_hint")}
+          value={reason}
+          required
+          mostBytes={200}
+          onValue={setReason}
+        />
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,79 @@
+// The chart's first tab: what holds now. Only results and vital signs are cut short, and no abnormal one is.
+import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
+import { Guard } from "../../parts/index.ts";
+import { ChartLine } from "../../records/chart_view.tsx";
+import { say } from "../../words/chart.ts";
+import { openForm } from "./drafts.ts";
+import type { Scope } from "./scope.ts";
+
+type Key = ChartSection["key"];
+const second: readonly Key[] = ["problems", "results", "vital_signs"];
+const mostNormal = 6;
+
+export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
+  const cards = (sections: ChartSection[]) => (
+    <div>
+      {sections.map((one) => (
+        <SectionCard key={one.key} of={one} chart={chart} scope={scope} />
+      ))}
+    </div>
+  );
+  return (
+    <div class="chart columns">
+      {cards(chart.sections.filter((one) => one.rank !== "more" && !second.includes(one.key)))}
+      {cards(chart.sections.filter((one) => second.includes(one.key)))}
+    </div>
+  );
+}
+
+function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSection; chart: DoctorSummary; scope: Scope }) {
+  const lines = chart[key];
+  if (lines.length === 0 && !empty) return null;
+  const isMeasured = key === "results" || key === "vital_signs";
+  const adds = key === "allergies" ? "allergy" : key === "medicines" ? "prescribe" : undefined;
+  return (
+    <section data-section={key} class="panel">
+      <div class="heading">
+        <h2>{title}</h2>
+        {adds && (
+          <button type="button" class="plain" onClick={() => openForm(scope.patient, adds)}>
+            {say(adds)}
+          </button>
+        )}
+        {isMeasured && (
+          <a class="button plain" href={scope.address("results")}>
+            {say("all_over_time", { n: lines.length })}
+          </a>
+        )}
+      </div>
+      {lines.length === 0 && <p class="quiet">{chart.read > 0 ? empty : say("nothing_read")}</p>}
+      <ul class="entries">
+        {lines
+          .filter((line, i) => !isMeasured || i < mostNormal || line.tone)
+          .map((line) => (
+            <li class={line.tone}>
+              <Guard>
+                <ChartLine of={line} sourceAddress={scope.source} />
+                {line.id && key !== "not_understood" && (
+                  <EndButton of={line} form={key === "problems" ? "resolve" : "stop"} patient={scope.patient} />
+                )}
+              </Guard>
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+function EndButton({ of: { id, headline: name }, form, patient }: { of: Line; form: "stop" | "resolve"; patient: string }) {
+  return (
+    <button
+      type="button"
+      class="plain end"
+      aria-label={`${say(`${form}_short`)} ${name}`}
+      onClick={() => openForm(patient, form, { entry: id, name })}
+    >
+      {say(`${form}_short`)}
+    </button>
+  );
+}

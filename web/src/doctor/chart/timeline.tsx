@@ -1,0 +1,79 @@
+// The records of all hospitals, the newest first, and the search in their contents.
+import { useEffect, useState } from "preact/hooks";
+import type { TimelineRecord } from "../../api_types.ts";
+import { formatDay } from "../../format.ts";
+import { doctorName, hospitalName } from "../../names.ts";
+import { List, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
+import { StatusLabel } from "../../records/status.tsx";
+import { useKept } from "../../route.ts";
+import { say } from "../../words/chart.ts";
+import { useReport } from "../operations.ts";
+import type { Scope } from "./scope.ts";
+
+const own = "/own"; // no hospital has this name
+
+export function Timeline({ scope }: { scope: Scope }) {
+  const [text, setText] = useKept("search", "");
+  const [from, setFrom] = useKept("from", "");
+  const [search, setSearch] = useState(text.trim());
+  useEffect(() => {
+    const pause = setTimeout(() => setSearch(text.trim()), 250);
+    return () => clearTimeout(pause);
+  }, [text]);
+  const hospitals = new Set(useReport("timeline", scope.input).report?.records.map((one) => one.hospital));
+  const { report, error } = useReport("timeline", search ? { ...scope.input, search } : scope.input);
+  const records = report?.records.filter((one) => !from || (from === own ? one.is_own : one.hospital === from));
+  const options = [
+    { value: "", label: say("all_hospitals") },
+    { value: own, label: say("your_records") },
+    ...[...hospitals].map((value) => ({ value, label: hospitalName(value) })),
+  ];
+  return (
+    <>
+      <div class="filters">
+        <TextField label={say("search")} type="search" value={text} onValue={setText} />
+        <Select label={say("show")} value={from} options={options} onValue={setFrom} />
+      </div>
+      <Troubles of={{ error }} />
+      {!!report?.not_searched && <Notice tone="warning">{say("not_searched", { n: report.not_searched })}</Notice>}
+      {records ? (
+        <section class="panel timeline">
+          <div class="heading">
+            <h2 aria-live="polite">{say("records", { n: records.length })}</h2>
+          </div>
+          <List of={records} step={40} keyOf={(one) => one.record} each={(one) => <Row of={one} scope={scope} />} />
+        </section>
+      ) : (
+        !error && <Loading />
+      )}
+    </>
+  );
+}
+
+export const titleOf = (record: TimelineRecord) => (record.content === "notice" ? say("withdrawal") : record.title || say("untitled"));
+export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(record.date) : say("undated"));
+export const originOf = (record: TimelineRecord) =>
+  [hospitalName(record.hospital), record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
+
+function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
+  return (
+    <a href={scope.source(record.record)}>
+      <span class="quiet">{dayOf(record)}</span>
+      <span>
+        <bdi class="headline">{titleOf(record)}</bdi>
+        <StatusLabel status={record.status} />{" "}
+        {record.is_own && <span class="label">{say(record.is_delivered ? "yours" : "waits_for_hospital")}</span>}{" "}
+        {record.content === "not_fetched" && <span class="label warning">{say("not_fetched")}</span>}
+        {record.excerpts.map((one) => (
+          <mark dir="auto">{one}</mark>
+        ))}
+        {record.excerpts.length === 0 && (
+          <span class="hint" dir="auto">
+            {record.contents}
+          </span>
+        )}
+      </span>
+      <span class="hint">{originOf(record)}</span>
+    </a>
+  );
+}
