@@ -66,7 +66,7 @@ wallet_unit(core chains
 wallet_unit(core clinical
   core/base/ json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_view
-    resources result_entries terminology value versions)
+    proposal resources result_entries terminology topics value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
@@ -84,6 +84,7 @@ wallet_unit(linked patient
   client/scan/ lock_words lookup_input
   client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
+    patient_proposal
   browser/ connection folder module system words)
 
 if(CADUCEUS_TOGETHER)

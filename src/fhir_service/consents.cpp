@@ -99,7 +99,9 @@ ServedResource asked(const AgentView& view, const roles::QuestionId& id, const r
                     asked.asked,
                     asked.question.until,
                     std::move(words)};
-  return served(consent_of(view, terms, FhirJson::array()), patient_id(asked.patient), asked.asked);
+  FhirJson consent = consent_of(view, terms, FhirJson::array());
+  if (asked.scoped.value) consent.erase("organization");
+  return served(std::move(consent), patient_id(asked.patient), asked.asked);
 }
 
 using roles::AccessKind;

@@ -246,7 +246,7 @@ std::optional<std::string> asked_before(const DoctorSession& session, const Prop
     const bool waits = asked.state == roles::AnswerState::waits && session.now() < asked.question.until;
     const bool is_same = asked.patient == proposal.patient && asked.question.hospital.name.value == proposal.hospital &&
                          asked.question.purpose.value == proposal.purpose && asked.question.words.value == proposal.words;
-    if (waits && is_same) return to_hex(id);
+    if (waits && is_same && !asked.scoped.value) return to_hex(id);
   }
   return std::nullopt;
 }

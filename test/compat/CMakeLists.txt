@@ -6,6 +6,7 @@ foreach(release 799fa5b 4e68490)
   caduceus_check(compat.${release}.commands SLICE compat
     COMMAND ${here}/commands.py $<TARGET_FILE:caduceus> --against ${here}/${release}/commands.tsv)
   caduceus_check(compat.${release}.upgrade SLICE compat ALONE COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
+  caduceus_check(compat.${release}.ask SLICE compat ALONE COMMAND ${NODE} ${here}/ask_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
 caduceus_check(compat.4e68490.wallet SLICE compat ALONE COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} 4e68490)
 # A network whose authority keeps the master secrets, and whose hospitals ask for no PIN.

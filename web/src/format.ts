@@ -46,6 +46,12 @@ export function formatAge(when: Moment, now: number = Date.now()): string {
   return format.format(Math.round(seconds / length), unit);
 }
 
+// Returns "1 week" for 168 hours: the largest unit that fits exactly.
+export function formatDuration(hours: number): string {
+  const [unit, length] = Object.entries({ year: 8760, month: 720, week: 168, day: 24 }).find(([, one]) => hours > 0 && hours % one === 0) ?? ["hour", 1];
+  return formatter(unit, () => new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" })).format(hours / length);
+}
+
 export function formatNumber(value: number, digits = 3): string {
   return formatter(`number ${digits}`, () => new Intl.NumberFormat(locale(), { maximumFractionDigits: digits })).format(value);
 }

@@ -1,5 +1,4 @@
 // caduceus doctor ask: asks a patient to let a doctor read her records (docs/protocol.md §6).
-#include <nlohmann/json.hpp>
 #include <thread>
 
 #include "client/doctor/card_input.h"
@@ -7,19 +6,38 @@
 #include "client/doctor/doctor_grants.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
+#include "client/doctor/referrals.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
-#include "core/crypto/vault.h"
+#include "core/roles/consent_request.h"
+#include "core/roles/doctor/doctor_referrals.h"
 
 namespace caduceus {
 namespace {
 
-PatientsAnswer answer_to(const roles::WriteSet& view, const roles::QuestionId& id, const roles::AskedQuestion& asked) {
-  PatientsAnswer answer{asked.state, asked.words.value, {}};
+struct AwaitedAnswer {
+  AnswerStateName state;
+  std::string words;
+  std::optional<std::string> grant;  // the first of them
+  std::vector<std::string> grants;
+  Flattened<ReceivedRows> received;
+  CADUCEUS_KEYS(AwaitedAnswer, state, words, grant, grants, received);
+};
+struct SentRequest {
+  std::string question;
+  std::string patient;
+  Omittable<Flattened<AwaitedAnswer>> answer;
+  CADUCEUS_KEYS(SentRequest, question, patient, answer);
+};
+
+PatientsAnswer answer_to(const DoctorSession& session, const roles::QuestionId& id, const roles::AskedQuestion& asked) {
+  PatientsAnswer answer{asked.state, asked.words.value, {}, {}};
   if (asked.state != roles::AnswerState::granted) return answer;
-  for (const roles::ReceivedGrant& grant : roles::received_grants(view)) {
-    if (grant.content.question == id) answer.grant = grant.content.grant.policy.id;
+  for (const roles::ReceivedGrant& grant : roles::received_grants(session.step())) {
+    const Policy& policy = grant.content.grant.policy;
+    if (grant.content.question == id && policy.patient == asked.patient) answer.grants.push_back(policy.id);
   }
+  answer.gap = gap_in_answer(session, asked, answer.grants.size());
   return answer;
 }
 
@@ -28,6 +46,9 @@ constexpr std::uint64_t hour = 3'600'000, minute = 60'000;
 struct AskInput {
   CardInput patient;
   std::string hospital;
+  std::vector<std::string> topics;
+  std::string from, to;
+  std::string colleague;
   std::string purpose;
   std::string words;
   std::uint64_t hours = 24;
@@ -38,16 +59,38 @@ struct AskInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--hospital", hospital, "where the records lie: h2").required();
+    const Option one_hospital = command.add_option(
+        "--hospital", hospital, "ask for one hospital's records only: h2; without it, for all of the patient's hospitals");
+    Option by_topic =
+        command.add_option("--topics", topics, "what you need; the default is what the summary needs, or all records of a period")
+            .delimiter(',')
+            .excludes(one_hospital);
+    std::apply([&](auto... keys) { by_topic.one_of({"summary", "all", std::string(keys)...}); }, clinical::topic_keys);
+    command.add_option("--from", from, "the period's first year, month or day: 2020-03").excludes(one_hospital);
+    command.add_option("--to", to, "the period's last year, month or day").excludes(one_hospital);
+    const Option passed_on =
+        command.add_option("--colleague", colleague, "pass the request on to this doctor, who gets the answer: dr-chen.h2")
+            .excludes(one_hospital);
     command.add_option("--purpose", purpose, "what for, in a word or two").required();
     command.add_option("--words", words, "what you would like to read, and why: for the patient");
     command.add_option("--hours", hours, "for how long").range(std::uint64_t{1}, std::uint64_t{87'600});
     command.add_option("--uses", uses, "how often").range(1U, Policy::most_uses);
     const Option folder = command.add_option("--out", out, "with --wait: the folder that the records go to").makes_file();
-    const Option waits = command.add_flag("--wait", wait, "wait for her answer, and fetch the records when she says yes").needs(folder);
+    const Option waits =
+        command.add_flag("--wait", wait, "wait for her answer, and fetch the records when she says yes").needs(folder).excludes(passed_on);
     command.add_option("--minutes", minutes, "with --wait: give up after so many; without it when the request ends")
         .range(std::uint64_t{1}, std::uint64_t{100'000})
         .needs(waits);
+  }
+
+  [[nodiscard]] roles::RequestScope scope() const {
+    const auto has = [&](std::string_view key) { return std::ranges::find(topics, key) != topics.end(); };
+    clinical::Topics wanted = has("summary") || topics.empty() ? clinical::summary_topics : 0;
+    if (has("all") || (topics.empty() && !(from + to).empty())) wanted = clinical::all_topics;
+    for (const clinical::Topic topic : clinical::topics_in(clinical::all_topics)) {
+      if (has(clinical::topic_keys.at(static_cast<std::size_t>(topic)))) wanted |= bit_of(topic);
+    }
+    return {wanted, {from}, {to}};
   }
 };
 
@@ -55,65 +98,83 @@ Result<void> check_question(const DoctorSession& session, const AskInput& input)
   if (input.purpose.empty()) return session.fail(Phrase::text_empty, {"--purpose"});
   if (input.purpose.size() > 64) return session.fail(Phrase::text_too_long, {"--purpose", "64"});
   if (input.words.size() > 1024) return session.fail(Phrase::text_too_long, {"--words", "1024"});
+  if (!clinical_scope(input.scope()).is_valid()) return session.fail(Phrase::bad_request_period);
   return {};
 }
 
-// Checks that the card is of whom SUP has under her account (§2 R3). That takes a while, and is for ever: who was asked
-// before is known by the key that was checked then.
-Result<void> check_account(DoctorSession& session, const roles::Card& card) {
-  const Identity& patient = card.patient.identity;
-  if (const auto good = verify(session.self().ppub, card); !good) return session.refused(Phrase::the_card, good.error());
-  if (session.step().get(roles::doctor_agreements, patient)) return {};
-  TRY(const auto known, session.chains().sup().patient_account(med_account(session.self().net, patient)));
-  const bool is_hers = known.value && known.value->key_hash == patient_key_hash(patient, card.patient.public_point);
-  if (!is_hers) return session.refused(session.say(Phrase::the_patient, {to_string(patient)}), Reject::patient_unknown);
-  return {};
-}
-
-// Waits for her answer, and fetches what she grants.
-Result<void> receive_answer(DoctorSession& session, const AskInput& input, const roles::QuestionId& question, Time until, Report& report) {
+// Waits for the patient's answer, and fetches all that it grants.
+Result<AwaitedAnswer> receive_answer(DoctorSession& session, const AskInput& input, const roles::QuestionId& question, Time until,
+                                     Report& report) {
   session.tell(session.say(Phrase::may_stop_waiting));
   TRY(const PatientsAnswer answer, wait_for_answer(session, question, until));
-  Reading reading;
-  if (answer.grant) {
+  AwaitedAnswer output{name_of(answer.state), answer.words, {}, {}, {}};
+  if (!answer.grants.empty()) {
     session.tell(session.say(Phrase::she_granted));
-    TRY(reading, fetch_granted(session, *answer.grant, {}, input.out));
+    output.grant = to_hex(answer.grants.front());
   }
-  report.add({"state", "", name_of(answer.state)})
-      .add({"words", "", answer.words})
-      .add({"grant", "", answer.grant ? nlohmann::json(to_hex(*answer.grant)) : nlohmann::json()})
-      .add({"records", "", output_json(received_rows(session, reading.records, {}).records)})
-      .add({"missing", "", output_json(received_rows(session, {}, reading.missing).missing)});
+  Reading reading;
+  for (const roles::GrantId& grant : answer.grants) {
+    TRY(Reading part, fetch_granted(session, grant, {}, input.out));
+    std::ranges::move(part.records, std::back_inserter(reading.records));
+    std::ranges::move(part.missing, std::back_inserter(reading.missing));
+    output.grants.push_back(to_hex(grant));
+  }
+  output.received = received_rows(session, reading.records, reading.missing);
   add_records(session, reading.records, report);
   const bool is_denied = answer.state == roles::AnswerState::denied;
   report.missing = is_denied       ? session.say(Phrase::she_denied, {one_line(answer.words)})
-                   : !answer.grant ? session.say(Phrase::no_answer_yet)
+                   : !output.grant ? session.say(Phrase::no_answer_yet)
                                    : what_is_missing(session, reading.missing);
-  return {};
+  if (!answer.gap.empty()) report.missing += (report.missing.empty() ? "" : "\n") + answer.gap;
+  return output;
 }
 
-Result<Report> ask(DoctorSession& session, const AskInput& input) {
+// Puts the request into the outbox: to the colleague if there is one, or else to the patient.
+Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet& change, const AskInput& input, const roles::Card& card,
+                                         const Identity& hospital, const std::optional<roles::Party>& colleague) {
+  const Time now = session.now();
+  Rng& rng = session.random();
+  const roles::GrantQuestion question{rng.bytes<16>(), hospital, {input.purpose}, {input.words}, input.uses, now + input.hours * hour};
+  if (!input.hospital.empty()) return roles::ask_patient(change, session.self(), card, question, now, rng);
+  const roles::ScopedQuestion request{question, input.scope(), {}};
+  TRY_VOID(colleague ? roles::pass_on(change, session.self(), card, *colleague, request, now, rng)
+                     : roles::ask_for_all(change, session.self(), card, request, note_for_older_wallets(session, request), now, rng));
+  return question.id;
+}
+
+Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input) {
   TRY_VOID(check_question(session, input));
   TRY(const roles::Card card, input.patient.read(session));
-  TRY(const Identity hospital, session.hospital_named(trimmed_id(input.hospital)));
-  Report report;
-  deliver_first(session, report);
-  TRY_VOID(check_account(session, card));
-  const Time now = session.now(), end = now + input.hours * hour;
   const Identity& patient = card.patient.identity;
+  TRY(const Identity hospital, input.hospital.empty() ? Result<Identity>(card.relay) : session.hospital_named(trimmed_id(input.hospital)));
+  std::optional<roles::Party> colleague;
+  if (!input.colleague.empty()) {
+    TRY(colleague, colleague_named(session, input.colleague));
+  }
+  Reported<SentRequest> report;
+  deliver_first(session, report);
+  TRY(const auto account, check_patient_account(session, card));
+  if (!account) {
+    const Phrase what = account.error() == Reject::patient_unknown ? Phrase::the_patient : Phrase::the_card;
+    return session.refused(session.say(what, {to_string(patient)}), account.error());
+  }
   roles::WriteSet change = session.step();
-  const roles::GrantQuestion question{{}, hospital, {input.purpose}, {input.words}, input.uses, end};
-  const auto id = roles::ask_patient(change, session.self(), card, question, now, session.random());
+  const auto id = write_request(session, change, input, card, hospital, colleague);
   if (!id) return session.refused(Phrase::the_card, id.error());
   TRY_VOID(session.write(change));
   // She is asked once: a letter that her relay does not take now goes with the next sync.
   if (const auto sent = session.post(); !sent) report.troubles.push_back(session.say(sent.error()));
-  report.add({"question", session.say(Phrase::asked), to_hex(*id)}).add({"patient", session.say(Phrase::patient), to_string(patient)});
-  if (!input.wait) {
+  report.output = {to_hex(*id), to_string(patient), {}};
+  report.say(session.say(Phrase::asked), report.output.question).say(session.say(Phrase::patient), report.output.patient);
+  if (colleague) {
+    report.say(session.say(Phrase::referral_waits, {session.display_name(colleague->key.identity)}));
+  } else if (!input.wait) {
     report.say(session.say(has_agreed(session, patient) ? Phrase::seen_at_next_sync : Phrase::seen_after_keys));
-    return report;
+  } else {
+    const std::uint64_t patience = std::min(input.hours * hour, input.minutes > 0 ? input.minutes * minute : UINT64_MAX);
+    TRY(AwaitedAnswer answer, receive_answer(session, input, *id, session.now() + patience, report));
+    report.output.answer.emplace(std::move(answer));
   }
-  TRY_VOID(receive_answer(session, input, *id, input.minutes > 0 ? std::min(end, now + input.minutes * minute) : end, report));
   return report;
 }
 
@@ -138,7 +199,9 @@ Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::Ques
     const auto mail = exchange_mail(session);
     const auto asked = session.step().get(roles::doctor_questions, question);
     if (!asked) return session.refused(Phrase::the_request, Reject::request_unknown);
-    if (asked->state != roles::AnswerState::waits || session.now() >= until) return answer_to(session.step(), question, *asked);
+    PatientsAnswer answer = answer_to(session, question, *asked);
+    const bool has_all = !asked->scoped.value || answer.grants.size() >= asked->scoped.value->grants;
+    if ((asked->state != roles::AnswerState::waits && has_all) || session.now() >= until) return answer;
     const std::string state = !mail                                 ? session.say(mail.error())
                               : has_agreed(session, asked->patient) ? session.say(Phrase::waits_for_answer)
                                                                     : session.say(Phrase::waits_for_wallet);
@@ -150,8 +213,8 @@ Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::Ques
 }
 
 void add_asking(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("ask", "ask a patient to let you read records",
-                            "doctor ask --dir dr-lee --patient card --hospital h2 --purpose treatment --words \"the last MRI\"", ask));
+  table.push_back(operation(Effect::writes, "ask", "ask a patient to let you read records",
+                            "doctor ask --dir dr-lee --patient card --purpose treatment --topics medicines,results --from 2020", ask));
 }
 
 }  // namespace caduceus

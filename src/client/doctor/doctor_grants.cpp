@@ -1,13 +1,14 @@
 // caduceus doctor grants: what patients granted, denied, or have not answered yet (docs/protocol.md §6).
 #include "client/doctor/doctor_grants.h"
 
-#include <nlohmann/json.hpp>
-
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/ended_rights.h"
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
+#include "core/base/sort_by.h"
+#include "core/roles/consent_request.h"
+#include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus {
@@ -35,86 +36,151 @@ Phrase phrase_of(roles::AnswerState state) {
   return Phrase::waiting_line;
 }
 
-using nlohmann::json;
+struct DoctorGrantRow {
+  std::string grant;
+  std::string patient;
+  std::optional<std::string> patient_name;
+  std::string hospital;
+  std::vector<std::string> records;
+  std::vector<std::string> titles;
+  std::string purpose;
+  Time expires;
+  std::uint32_t uses = 0;
+  std::uint32_t uses_left = 0;
+  OneOf<"not_yet", "in_force", "expired", "used_up", "revoked"> state;
+  std::string question;
+  std::string sentence;
+  CADUCEUS_KEYS(DoctorGrantRow, grant, patient, patient_name, hospital, records, titles, purpose, expires, uses, uses_left, state, question,
+                sentence);
+};
+struct DoctorRequestRow {
+  std::string question;
+  std::string patient;
+  std::optional<std::string> patient_name;
+  std::string hospital;  // empty: all
+  std::optional<std::string> scope;  // topics and period, in words
+  std::optional<std::string> passed_by;
+  std::string purpose;
+  std::string wanted;
+  std::uint32_t uses = 0;
+  Time until;
+  Time asked;
+  AnswerStateName state;
+  std::string words;
+  std::optional<std::string> grant;  // one of those that answer it
+  std::string gap;
+  std::string sentence;
+  CADUCEUS_KEYS(DoctorRequestRow, question, patient, patient_name, hospital, scope, passed_by, purpose, wanted, uses, until, asked, state,
+                words, grant, gap, sentence);
+};
+struct ReferralRow {
+  std::string question;
+  std::string patient;
+  std::string colleague;
+  std::string scope;
+  std::string purpose;
+  Time asked;
+  bool received = false;
+  std::string sentence;
+  CADUCEUS_KEYS(ReferralRow, question, patient, colleague, scope, purpose, asked, received, sentence);
+};
+struct DoctorGrants {
+  std::vector<DoctorGrantRow> grants;
+  std::vector<DoctorRequestRow> questions;
+  std::vector<DoctorRequestRow> requests;  // the questions without a grant
+  std::vector<ReferralRow> passed_on;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(DoctorGrants, grants, questions, requests, passed_on, as_of);
+};
 
-json name_or_null(const roles::WriteSet& view, const Identity& patient) {
-  const auto name = name_of_patient(view, patient);
-  return name ? json(*name) : json();
+std::string asked_in_words(Language language, const roles::RequestScope& scope) {
+  return scope_in_words(clinical::Formatter(language), clinical_scope(scope));
 }
 
-json to_json(const roles::WriteSet& view, const roles::ReceivedGrant& grant, const roles::GrantStanding& standing,
-             const std::string& sentence) {
-  const Policy& policy = grant.content.grant.policy;
-  json records = json::array(), titles = json::array();
-  for (const RecordPlace& place : policy.records.items) records.push_back(to_text(place));
-  for (const auto& title : grant.content.titles.items) titles.push_back(title.value);
-  return {{"grant", to_hex(policy.id)},
-          {"patient", to_string(policy.patient)},
-          {"patient_name", name_or_null(view, policy.patient)},
-          {"hospital", policy.hospital.name.value},
-          {"records", std::move(records)},
-          {"titles", std::move(titles)},
-          {"purpose", policy.purpose.value},
-          {"expires", policy.expires.value()},
-          {"uses", policy.uses},
-          {"uses_left", standing.uses_left},
-          {"state", name_of(standing.state)},
-          {"question", to_hex(grant.content.question)},
-          {"sentence", sentence}};
-}
-
-// `grant`: what the patient answered, if she said yes.
-json to_json(const roles::WriteSet& view, const roles::QuestionId& id, const roles::AskedQuestion& asked, const std::string& sentence,
-             const json& grant) {
-  return {{"question", to_hex(id)},
-          {"patient", to_string(asked.patient)},
-          {"patient_name", name_or_null(view, asked.patient)},
-          {"hospital", asked.question.hospital.name.value},
-          {"purpose", asked.question.purpose.value},
-          {"wanted", asked.question.words.value},
-          {"uses", asked.question.uses},
-          {"until", asked.question.until.value()},
-          {"asked", asked.asked.value()},
-          {"state", name_of(asked.state)},
-          {"words", asked.words.value},
-          {"grant", grant},
-          {"sentence", sentence}};
-}
-
-void add_grants(const DoctorSession& session, const roles::WriteSet& view, const std::vector<roles::ReceivedGrant>& held, Report& report) {
-  json grants = json::array();
-  for (const roles::ReceivedGrant& grant : held) {
+void add_grants(const DoctorSession& session, const roles::WriteSet& view, Reported<DoctorGrants>& report) {
+  for (const roles::ReceivedGrant& grant : roles::received_grants(view)) {
     const Policy& policy = grant.content.grant.policy;
     const roles::GrantStanding standing = roles::standing_of(view, policy, session.now());
-    const std::string sentence = sentence_of(session.language(), view, policy, standing);
-    grants.push_back(to_json(view, grant, standing, sentence));
-    report.say(to_hex(policy.id).substr(0, 8) + "  " + sentence);
+    DoctorGrantRow row{to_hex(policy.id),
+                       to_string(policy.patient),
+                       name_of_patient(view, policy.patient),
+                       policy.hospital.name.value,
+                       {},
+                       {},
+                       policy.purpose.value,
+                       policy.expires,
+                       policy.uses,
+                       standing.uses_left,
+                       standing.state,
+                       to_hex(grant.content.question),
+                       sentence_of(session.language(), view, policy, standing)};
+    report.say(row.grant.substr(0, 8) + "  " + row.sentence);
     for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
-      report.say("    " + to_text(policy.records.items[i]) + "  " + one_line(grant.content.titles.items.at(i).value));
+      row.records.push_back(to_text(policy.records.items[i]));
+      row.titles.push_back(grant.content.titles.items.at(i).value);
+      report.say("    " + row.records.back() + "  " + one_line(row.titles.back()));
     }
+    report.output.grants.push_back(std::move(row));
   }
-  report.add({"grants", "", std::move(grants)});
 }
 
-// Adds all that he asked as `questions`, and as `requests` what has no grant.
-void add_questions(const DoctorSession& session, const roles::WriteSet& view, const std::vector<roles::ReceivedGrant>& held,
-                   Report& report) {
-  std::map<roles::QuestionId, json> granted;
-  for (const roles::ReceivedGrant& grant : held) granted[grant.content.question] = to_hex(grant.content.grant.policy.id);
-  json questions = json::array(), requests = json::array();
+// REQUIRES: the report has the grants.
+void add_questions(const DoctorSession& session, const roles::WriteSet& view, Reported<DoctorGrants>& report) {
+  std::map<std::string, std::vector<std::string>> granted;
+  for (const DoctorGrantRow& one : report.output.grants) granted[one.question].push_back(one.grant);
   for (const auto& [id, asked] : roles::asked_questions(view)) {
-    const std::string sentence = sentence_of(session.language(), view, asked);
-    questions.push_back(to_json(view, id, asked, sentence, granted[id]));
+    const roles::GrantQuestion& question = asked.question;
+    const auto& scoped = asked.scoped.value;
+    const std::vector<std::string>& answers = granted[to_hex(id)];
+    DoctorRequestRow row{to_hex(id),
+                         to_string(asked.patient),
+                         name_of_patient(view, asked.patient),
+                         scoped ? "" : question.hospital.name.value,
+                         {},
+                         {},
+                         question.purpose.value,
+                         question.words.value,
+                         question.uses,
+                         question.until,
+                         asked.asked,
+                         name_of(asked.state),
+                         asked.words.value,
+                         {},
+                         gap_in_answer(session, asked, answers.size()),
+                         sentence_of(session.language(), view, asked)};
+    if (scoped) row.scope = asked_in_words(session.language(), scoped->scope);
+    if (scoped && scoped->passed_by) row.passed_by = scoped->passed_by->name.value;
+    if (!answers.empty()) row.grant = answers.back();
+    report.output.questions.push_back(row);
+    if (!row.gap.empty()) report.say(row.sentence).say("    " + row.gap);
     if (asked.state == roles::AnswerState::granted) continue;
-    requests.push_back(questions.back());
-    report.say(sentence);
-    if (!asked.words.value.empty()) report.say("    " + one_line(asked.words.value));
+    report.say(row.sentence);
+    if (row.passed_by) report.say("    " + session.say(Phrase::request_passed_by, {session.display_name(*scoped->passed_by)}));
+    if (!row.words.empty()) report.say("    " + one_line(row.words));
+    report.output.requests.push_back(std::move(row));
   }
-  report.add({"requests", "", std::move(requests)}).add({"questions", "", std::move(questions)});
 }
 
-Result<Report> grants(DoctorSession& session, const OfflineInput& input) {
-  Report report;
+// Adds the requests that were passed on, the newest first. One that was received goes when it expires.
+void add_referrals(const DoctorSession& session, const roles::WriteSet& view, Reported<DoctorGrants>& report) {
+  std::vector<roles::SentReferral> all;
+  view.for_each_under(roles::sent_referrals, {}, [&](const roles::QuestionId& /*id*/, roles::SentReferral sent) {
+    if (session.now() < sent.request.question.until || !sent.is_taken) all.push_back(std::move(sent));
+    return true;
+  });
+  sort_by(all, [](const roles::SentReferral& one) { return one.request.referrer->time; }, std::greater());
+  for (const auto& [patient, colleague, request, is_taken] : all) {
+    const Identity& to = colleague.key.identity;
+    const std::string sentence = session.say(is_taken ? Phrase::referral_taken : Phrase::referral_waits, {session.display_name(to)});
+    report.output.passed_on.push_back({to_hex(request.question.id), to_string(patient), to.name.value,
+                                       asked_in_words(session.language(), request.scope), request.question.purpose.value,
+                                       request.referrer->time, is_taken, sentence});
+    report.say(patient_in_words(view, patient) + ": " + sentence);
+  }
+}
+
+Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput& input) {
+  Reported<DoctorGrants> report;
   input.deliver_first(session, report);
   if (!input.is_offline) {
     const auto mail = exchange_mail(session);
@@ -124,12 +190,13 @@ Result<Report> grants(DoctorSession& session, const OfflineInput& input) {
     if (mail) check_rights(session, std::nullopt, report.troubles);
   }
   const roles::WriteSet view = session.step();
-  const std::vector<roles::ReceivedGrant> held = roles::received_grants(view);
-  add_grants(session, view, held, report);
-  add_questions(session, view, held, report);
+  add_grants(session, view, report);
+  add_questions(session, view, report);
+  add_referrals(session, view, report);
   const bool is_empty = std::ranges::none_of(report.shown, &Shown::is_for_people);
   if (is_empty) report.say(session.say(Phrase::nothing_here));
-  return report.add({"as_of", "", view.get(roles::doctor_mail_read, Byte{0})});
+  report.output.as_of = view.get(roles::doctor_mail_read, Byte{0});
+  return report;
 }
 
 }  // namespace
@@ -152,33 +219,29 @@ std::string sentence_of(Language language, const roles::WriteSet& view, const Po
 }
 
 std::string sentence_of(Language language, const roles::WriteSet& view, const roles::AskedQuestion& asked) {
+  const auto& scoped = asked.scoped.value;
+  const std::string where =
+      scoped ? say(language, Phrase::all_hospitals_scope, {asked_in_words(language, scoped->scope)}) : asked.question.hospital.name.value;
   return say(language, phrase_of(asked.state),
-             {patient_in_words(view, asked.patient), asked.question.hospital.name.value, one_line(asked.question.purpose.value),
-              to_text(asked.asked)});
+             {patient_in_words(view, asked.patient), where, one_line(asked.question.purpose.value), to_text(asked.asked)});
 }
 
-std::string name_of(roles::GrantState state) {
-  switch (state) {
-    case roles::GrantState::not_yet: return "not_yet";
-    case roles::GrantState::in_force: return "in_force";
-    case roles::GrantState::expired: return "expired";
-    case roles::GrantState::used_up: return "used_up";
-    case roles::GrantState::revoked: return "revoked";
-  }
-  return "";
+std::string gap_in_answer(const Session& session, const roles::AskedQuestion& asked, std::size_t grants) {
+  const auto& scoped = asked.scoped.value;
+  if (!scoped || asked.state != roles::AnswerState::granted) return "";
+  if (scoped->grants == 0) return session.say(Phrase::older_wallet_answered, {session.display_name(asked.question.hospital)});
+  return grants < scoped->grants ? session.say(Phrase::grants_on_their_way) : "";
 }
 
-std::string name_of(roles::AnswerState state) {
-  switch (state) {
-    case roles::AnswerState::waits: return "waits";
-    case roles::AnswerState::granted: return "granted";
-    case roles::AnswerState::denied: return "denied";
-  }
-  return "";
+AnswerStateName name_of(roles::AnswerState state) {
+  if (state == roles::AnswerState::granted) return "granted";
+  if (state == roles::AnswerState::denied) return "denied";
+  return "waits";
 }
 
 void add_doctor_grants(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation("grants", "what patients granted you, denied, or have not answered yet", "doctor grants --dir dr-lee", grants));
+  table.push_back(operation(Effect::reads, "grants", "what patients granted you, denied, or have not answered yet",
+                            "doctor grants --dir dr-lee", grants));
 }
 
 }  // namespace caduceus

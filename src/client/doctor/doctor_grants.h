@@ -20,8 +20,11 @@ namespace caduceus {
 struct PatientsAnswer {
   roles::AnswerState state = roles::AnswerState::waits;
   std::string words;  // of her denial
-  std::optional<roles::GrantId> grant;  // by which the records can be fetched
+  std::vector<roles::GrantId> grants;  // by which the records can be fetched
+  std::string gap;  // as gap_in_answer()
 };
+// Says why so many grants are not the patient's whole answer for all hospitals. Empty: they are.
+[[nodiscard]] std::string gap_in_answer(const Session& session, const roles::AskedQuestion& asked, std::size_t grants);
 // Exchanges mail every few seconds until she has answered, or the time is over. Tells what is waited for, whenever that
 // changes. Between two exchanges the folder is left, so that other programs may use it.
 // REQUIRES: nobody else uses this session meanwhile.
@@ -39,8 +42,7 @@ struct PatientsAnswer {
 // Returns one sentence: whom he asked for what and when, and what she said.
 [[nodiscard]] std::string sentence_of(Language language, const roles::WriteSet& view, const roles::AskedQuestion& asked);
 
-// Return the names of the same for programs: "in_force", "waits".
-[[nodiscard]] std::string name_of(roles::GrantState state);
-[[nodiscard]] std::string name_of(roles::AnswerState state);
+using AnswerStateName = OneOf<"waits", "granted", "denied">;
+[[nodiscard]] AnswerStateName name_of(roles::AnswerState state);
 
 }  // namespace caduceus

@@ -65,7 +65,7 @@ TEST_F(DoctorGrantWords, say_what_became_of_a_question) {
   EXPECT_TRUE(said(roles::AnswerState::waits).starts_with("no answer yet: patient:4f3a9c02d1#1, for records at h2"));
   EXPECT_TRUE(said(roles::AnswerState::granted).starts_with("granted by the patient"));
   EXPECT_TRUE(said(roles::AnswerState::denied).starts_with("denied by the patient"));
-  EXPECT_EQ(name_of(roles::AnswerState::denied), "denied");
+  EXPECT_EQ(name_of(roles::AnswerState::denied).text(), "denied");
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "client/doctor/referrals.h"
 #include "client/words/refusals.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -134,6 +135,7 @@ Result<std::size_t> DoctorSession::collect() {
     if (!mail.envelopes.items.empty()) TRY_VOID(hospitals_.ask<roles::Done>(self().hospital(), roles::Discard{after}));
     if (is_last) break;
   }
+  TRY_VOID(take_referrals(*this));
   return letters;
 }
 

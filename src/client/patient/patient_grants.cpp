@@ -2,11 +2,10 @@
 // a doctor's request or unasked, sees what each grant is worth now, and takes it back.
 #include "client/patient/patient_grants.h"
 
-#include <nlohmann/json.hpp>
-
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
@@ -20,13 +19,53 @@ namespace pat = roles::patient;
 constexpr std::uint64_t ms_a_second = 1000;
 constexpr std::uint64_t ms_an_hour = 3600 * ms_a_second;
 
+struct GivenGrant {
+  std::size_t number = 0;
+  std::string grant;
+  std::optional<std::string> question;  // that it answers
+  std::string doctor;
+  std::string hospital;
+  std::vector<std::string> records;
+  std::string purpose;
+  Time expires;
+  std::uint32_t uses = 0;
+  std::string sentence;
+  CADUCEUS_KEYS(GivenGrant, number, grant, question, doctor, hospital, records, purpose, expires, uses, sentence);
+};
+struct GivenConsent {
+  Flattened<GivenGrant> first;
+  std::string policy;  // of the first grant
+  std::vector<GivenGrant> grants;
+  bool sent = false;
+  CADUCEUS_KEYS(GivenConsent, first, policy, grants, sent);
+};
+struct PatientGrantRow {
+  Flattened<GivenGrant> given;
+  std::size_t used = 0;
+  OneOf<"in_force", "used_up", "ended", "being_revoked", "revoked"> state;
+  bool revoked = false;
+  std::optional<bool> dismissed;  // null: not checked
+  CADUCEUS_KEYS(PatientGrantRow, given, used, state, revoked, dismissed);
+};
+struct PatientGrants {
+  std::vector<PatientGrantRow> grants;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(PatientGrants, grants, as_of);
+};
+struct RevokedConsent {
+  bool revoked = true;
+  std::string grant;
+  std::vector<std::string> grants;  // all of its answer
+  CADUCEUS_KEYS(RevokedConsent, revoked, grant, grants);
+};
+
 struct GrantInput {
   std::string question;
   std::string doctor;
   std::filesystem::path card;
   std::string hospital;
   std::string purpose;
-  std::string records;
+  RecordChoice choice;
   std::optional<std::uint64_t> hours;
   std::optional<std::uint64_t> seconds;
   std::optional<std::uint32_t> uses;
@@ -41,7 +80,11 @@ struct GrantInput {
         .excludes(by_name);
     command.add_option("--hospital", hospital, "without a request: where the records lie").excludes(asked);
     command.add_option("--purpose", purpose, "without a request: what for").excludes(asked);
-    command.add_option("--records", records, "which of your records, 1.1,1.2").required();
+    command.add_option("--records", choice.records, "which of your records, h1:1.1,h2:1.2; without it, those of caduceus patient proposal");
+    command.add_option("--add", choice.add, "share these records as well").needs(asked);
+    command.add_option("--without", choice.without, "do not share these records").needs(asked);
+    command.add_flag("--without-updates", choice.may_lack_updates, "share records even without the later ones that stop or correct them")
+        .needs(asked);
     const auto in_hours =
         command.add_option("--hours", hours, "for how long; without it, as long as the doctor asked for").range(1, std::uint64_t{24} * 366);
     command.add_option("--seconds", seconds, "the same").excludes(in_hours).positive();
@@ -88,83 +131,94 @@ Result<Identity> find_doctor(const Wallet& wallet, const GrantInput& input) {
   return found;
 }
 
-Result<pat::Consent> answer(const Wallet& wallet, const GrantInput& input, Time now) {
+struct Decision {
+  pat::Consent terms;
+  std::vector<pat::RecordName> everywhere{};  // the records, if the request is for all hospitals
+};
+
+Result<Decision> answer(Wallet& wallet, const GrantInput& input, Time now, std::vector<std::string>& troubles) {
   TRY(const pat::HeldQuestion held, find_open_question(wallet, input.question, Phrase::not_granted));
   const roles::GrantQuestion& question = held.question;
-  TRY(auto places, parse_places(wallet, question.hospital, input.records));
+  TRY(auto records, chosen_records(wallet, held, input.choice, troubles));
   const Time expires = input.until(now).value_or(question.until);
   if (expires <= now) return wallet.fail(Phrase::asked_time_is_over);
-  return pat::Consent{.doctor = held.doctor,
-                      .hospital = question.hospital,
-                      .records = std::move(places),
-                      .purpose = question.purpose.value,
-                      .expires = expires,
-                      .uses = input.uses.value_or(question.uses),
-                      .question = question.id};
+  pat::Consent terms{held.doctor, question.hospital, {}, question.purpose.value, expires, input.uses.value_or(question.uses), question.id};
+  if (held.scoped.value) return Decision{std::move(terms), std::move(records)};
+  for (const pat::RecordName& record : records) terms.records.push_back(record.place);
+  return Decision{std::move(terms)};
 }
 
-Result<pat::Consent> unasked(const Wallet& wallet, const GrantInput& input, Time now) {
+Result<Decision> unasked(const Wallet& wallet, const GrantInput& input, Time now) {
   const auto expires = input.until(now);
   if (input.hospital.empty() || input.purpose.empty() || !expires) return wallet.fail(Phrase::unasked_needs);
+  if (input.choice.records.empty()) return wallet.fail(Phrase::nothing_chosen);
   TRY(const Identity doctor, find_doctor(wallet, input));
   TRY(const Identity hospital, wallet.hospital(input.hospital));
-  TRY(auto places, parse_places(wallet, hospital, input.records));
-  return pat::Consent{.doctor = doctor,
-                      .hospital = hospital,
-                      .records = std::move(places),
-                      .purpose = input.purpose,
-                      .expires = *expires,
-                      .uses = input.uses.value_or(1)};
+  TRY(auto places, parse_places(wallet, hospital, input.choice.records));
+  return Decision{{doctor, hospital, std::move(places), input.purpose, *expires, input.uses.value_or(1)}};
 }
 
-// Returns the number that the grant has in the list of grants.
-std::size_t number_of(roles::WriteSet& step, const pat::PolicyId& id) {
+Checked<std::vector<pat::HeldGrant>> make_grants(Wallet& wallet, roles::WriteSet& step, const Decision& decision, Time now) {
+  if (!decision.everywhere.empty()) return pat::consent_to_all(step, wallet.self(), decision.terms, decision.everywhere, now, wallet.rng());
+  TRY(pat::HeldGrant held, pat::consent(step, wallet.self(), decision.terms, now, wallet.rng()));
+  return std::vector{std::move(held)};
+}
+
+std::vector<pat::PolicyId> ids_of_grants(const std::vector<pat::HeldGrant>& all) {
   std::vector<pat::PolicyId> ids;
-  for (const pat::HeldGrant& one : pat::grants_of(step)) ids.push_back(one.policy.id);
-  const auto numbers = pat::give_numbers(step, pat::NumberedList::given, ids);
-  return numbers.at(static_cast<std::size_t>(std::ranges::find(ids, id) - ids.begin()));
+  ids.reserve(all.size());
+  for (const pat::HeldGrant& one : all) ids.push_back(one.policy.id);
+  return ids;
 }
 
-Result<Report> grant(Wallet& wallet, const GrantInput& input) {
+GivenGrant given_grant(const Wallet& wallet, const pat::HeldGrant& held, std::size_t number) {
+  const Policy& policy = held.policy;
+  GivenGrant row{number,         to_hex(policy.id), {}, short_name(policy.doctor), short_name(policy.hospital), {}, policy.purpose.value,
+                 policy.expires, policy.uses,       {}};
+  if (held.question != pat::QuestionId{}) row.question = to_hex(held.question);
+  for (const RecordPlace& place : policy.records.items) row.records.push_back(to_string(place));
+  // An answer for all hospitals may have hundreds of titles.
+  const auto request = wallet.step().get(pat::questions, held.question);
+  row.sentence = request && request->scoped.value
+                     ? wallet.say(Phrase::grant_sentence,
+                                  {doctor_in_words(wallet, policy.doctor), wallet.display_name(policy.hospital), to_text(policy.expires),
+                                   times_in_words(wallet.language(), policy.uses), one_line(row.purpose),
+                                   wallet.say(Phrase::grant_record_count, {std::to_string(row.records.size())})})
+                     : grant_in_words(wallet.language(), wallet.step(), policy);
+  return row;
+}
+
+Result<Reported<GivenConsent>> grant(Wallet& wallet, const GrantInput& input) {
   if (input.question.empty() && input.doctor.empty() && input.card.empty()) return wallet.fail(Phrase::grant_to_whom);
   const Time now = wall_clock();
-  TRY(const pat::Consent given, input.question.empty() ? unasked(wallet, input, now) : answer(wallet, input, now));
-  std::vector<std::string> troubles;
-  if (!input.is_sure && is_dismissed(wallet, given.doctor, troubles).value_or(false)) {
-    return wallet.fail(Phrase::doctor_is_dismissed, {short_name(given.doctor), employer_of(wallet.step(), given.doctor)});
+  Reported<GivenConsent> report;
+  TRY(const Decision decision, input.question.empty() ? unasked(wallet, input, now) : answer(wallet, input, now, report.troubles));
+  const Identity& doctor = decision.terms.doctor;
+  if (!input.is_sure && is_dismissed(wallet, doctor, report.troubles).value_or(false)) {
+    return wallet.fail(Phrase::doctor_is_dismissed, {short_name(doctor), employer_of(wallet.step(), doctor)});
   }
 
   roles::WriteSet step = wallet.step();
-  const auto held = pat::consent(step, wallet.self(), given, now, wallet.rng());
-  if (!held) return wallet.refused(Phrase::not_granted, held.error());
-  const std::size_t number = number_of(step, held->policy.id);
+  const auto made = make_grants(wallet, step, decision, now);
+  if (!made) return wallet.refused(Phrase::not_granted, made.error());
+  const auto ids = ids_of_grants(pat::grants_of(step));
+  const auto numbers = pat::give_numbers(step, pat::NumberedList::given, ids);
   TRY_VOID(wallet.commit(step));
-  std::vector<std::string> unsent;
-  send_letters(wallet, unsent);
+  const std::size_t earlier_troubles = report.troubles.size();
+  send_letters(wallet, report.troubles);
 
-  const Policy& policy = held->policy;
-  std::vector<std::string> places;
-  places.reserve(policy.records.items.size());
-  for (const RecordPlace& place : policy.records.items) places.push_back(to_string(place));
-  const std::string sentence = grant_in_words(wallet.language(), wallet.step(), policy);
-  Report report{{"grant", "", to_hex(policy.id)},
-                {"number", "", number},
-                {"policy", "", to_hex(policy_hash(policy))},
-                {"doctor", "", short_name(policy.doctor)},
-                {"hospital", "", short_name(policy.hospital)},
-                {"records", "", places},
-                {"uses", "", policy.uses},
-                {"expires", "", policy.expires},
-                {"sent", "", unsent.empty()},
-                {"sentence", "", sentence}};
-  report.say(sentence).say(wallet.say(Phrase::how_to_revoke, {std::to_string(number)}));
-  if (!unsent.empty()) report.say(wallet.say(Phrase::grant_unsent));
-  report.troubles = std::move(troubles);
-  report.troubles.insert(report.troubles.end(), unsent.begin(), unsent.end());
+  GivenConsent& output = report.output;
+  for (const pat::HeldGrant& held : *made) {
+    const std::size_t number = numbers.at(static_cast<std::size_t>(std::ranges::find(ids, held.policy.id) - ids.begin()));
+    report.say(output.grants.emplace_back(given_grant(wallet, held, number)).sentence);
+  }
+  output.first = output.grants.front();
+  output.policy = to_hex(policy_hash(made->front().policy));
+  output.sent = report.troubles.size() == earlier_troubles;
+  report.say(wallet.say(Phrase::how_to_revoke, {std::to_string(output.first.number)}));
+  if (!output.sent) report.say(wallet.say(Phrase::grant_unsent));
   return report;
 }
-
-using nlohmann::json;
 
 struct RevokeInput {
   std::string grant;
@@ -174,71 +228,73 @@ struct RevokeInput {
   }
 };
 
-json to_json(const pat::HeldGrant& held, std::size_t number, std::size_t used, Time now, const std::string& sentence) {
-  const Policy& policy = held.policy;
-  std::vector<std::string> places;
-  places.reserve(policy.records.items.size());
-  for (const RecordPlace& place : policy.records.items) places.push_back(to_string(place));
-  return {{"number", number},
-          {"grant", to_hex(policy.id)},
-          {"doctor", short_name(policy.doctor)},
-          {"hospital", short_name(policy.hospital)},
-          {"records", places},
-          {"purpose", policy.purpose.value},
-          {"expires", policy.expires.value()},
-          {"uses", policy.uses},
-          {"used", used},
-          {"state", name_of(pat::standing_of(held, used, now))},
-          {"revoked", held.revoked.has_value()},
-          {"sentence", sentence}};
-}
-
-Result<Report> grants(Wallet& wallet, const ListInput& input) {
-  const Freshness freshness = look_first(wallet, input.is_offline);
+Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
+  Freshness freshness = look_first(wallet, input.is_offline);
   roles::WriteSet step = wallet.step();
   const std::vector<pat::HeldGrant> held = pat::grants_of(step);
-  std::vector<pat::PolicyId> ids;
-  ids.reserve(held.size());
-  for (const pat::HeldGrant& one : held) ids.push_back(one.policy.id);
-  const auto numbers = pat::give_numbers(step, pat::NumberedList::given, ids);
+  const auto numbers = pat::give_numbers(step, pat::NumberedList::given, ids_of_grants(held));
   TRY_VOID(wallet.commit(step));
 
   auto uses = uses_of_grants(step);
   const Time now = wall_clock();
-  json all = json::array();
+  std::map<Identity, std::optional<bool>> dismissals;
+  Reported<PatientGrants> report;
   std::vector<std::vector<std::string>> rows;
   for (std::size_t i = 0; i < held.size(); ++i) {
-    const std::size_t used = uses[held[i].policy.id];
-    std::string sentence = grant_in_words(wallet.language(), step, held[i].policy);
-    all.push_back(to_json(held[i], numbers[i], used, now, sentence));
-    rows.push_back({std::to_string(numbers[i]), standing_in_words(wallet.language(), held[i], used, now), std::move(sentence)});
+    const Policy& policy = held[i].policy;
+    const std::size_t used = uses[policy.id];
+    const pat::GrantStanding standing = pat::standing_of(held[i], used, now);
+    PatientGrantRow row{given_grant(wallet, held[i], numbers[i]), used, standing, held[i].revoked.has_value(), {}};
+    if (!input.is_offline && standing == pat::GrantStanding::in_force) {
+      if (!dismissals.contains(policy.doctor)) dismissals[policy.doctor] = is_dismissed(wallet, policy.doctor, freshness.troubles);
+      row.dismissed = dismissals[policy.doctor];
+    }
+    if (row.dismissed == true)
+      row.given.sentence =
+          wallet.say(Phrase::grant_to_dismissed, {doctor_in_words(wallet, policy.doctor), wallet.display_name(policy.hospital)});
+    rows.push_back({std::to_string(numbers[i]), standing_in_words(wallet.language(), held[i], used, now), row.given.sentence});
+    report.output.grants.push_back(std::move(row));
   }
-  Report report{{"grants", "", std::move(all)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::no_grants));
-  add_freshness(wallet, freshness, report);
+  report.output.as_of = freshness.as_of;
+  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
+  report.troubles = std::move(freshness.troubles);
   return report;
 }
 
-Result<Report> revoke(Wallet& wallet, const RevokeInput& input) {
+// Revokes a grant, and all others of the same answer. A hospital that does not answer is told later, and does not keep
+// the others from being told now.
+Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const RevokeInput& input) {
   if (input.grant.empty()) return wallet.fail(Phrase::which_grant);
   roles::WriteSet step = wallet.step();
-  std::vector<pat::PolicyId> ids;
-  for (const pat::HeldGrant& one : pat::grants_of(step)) ids.push_back(one.policy.id);
-  const auto id = choose_numbered(step, pat::NumberedList::given, input.grant, ids);
-  if (!id) return wallet.refused(Phrase::not_revoked, Reject::grant_unknown);
-  const auto revocation = pat::begin_revocation(step, wallet.self(), *id, wall_clock(), wallet.rng());
-  if (!revocation) return wallet.refused(Phrase::not_revoked, revocation.error());
+  std::vector<pat::HeldGrant> all = pat::grants_of(step);
+  const auto id = choose_numbered(step, pat::NumberedList::given, input.grant, ids_of_grants(all));
+  const auto named = id ? step.get(pat::grants, *id) : std::nullopt;
+  if (!named) return wallet.refused(Phrase::not_revoked, Reject::grant_unknown);
+  std::erase_if(all, [&](const pat::HeldGrant& one) {
+    return named->question == pat::QuestionId{} ? one.policy.id != *id : one.question != named->question;
+  });
+  for (pat::HeldGrant& one : all) one.revocation = *pat::begin_revocation(step, wallet.self(), one.policy.id, wall_clock(), wallet.rng());
   TRY_VOID(wallet.commit(step));
-  if (const auto sent = send_revocation(wallet, *id, *revocation); !sent) {
-    return failure(wallet.say(Phrase::revocation_waits) + ": " + wallet.say(sent.error()));
+
+  Reported<RevokedConsent> report(RevokedConsent{true, to_hex(*id), {}});
+  std::set<Identity> silent;
+  std::set<std::string> hospitals;
+  for (const pat::HeldGrant& one : all) {
+    report.output.grants.push_back(to_hex(one.policy.id));
+    hospitals.insert(wallet.display_name(one.policy.hospital));
+    if (silent.contains(one.policy.hospital)) continue;
+    if (const auto sent = send_revocation(wallet, one.policy.id, *one.revocation); !sent) {
+      silent.insert(one.policy.hospital);
+      report.troubles.push_back(wallet.say(sent.error()));
+    }
   }
-  const Policy policy = wallet.step().get(pat::grants, *id)->policy;
-  const std::string doctor = doctor_in_words(wallet.language(), wallet.step(), policy.doctor);
-  return Report{{"revoked", "", true},
-                {"grant", "", to_hex(*id)},
-                {"", "", wallet.say(Phrase::you_revoked, {doctor, short_name(policy.hospital)})},
-                {"", "", wallet.say(Phrase::seen_stays)}};
+  if (!silent.empty()) return failure(wallet.say(Phrase::revocation_waits) + ": " + clinical::joined(report.troubles, "; "));
+  report.say(wallet.say(Phrase::you_revoked,
+                        {doctor_in_words(wallet, named->policy.doctor), clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));
+  report.say(wallet.say(Phrase::seen_stays));
+  return report;
 }
 
 }  // namespace
@@ -255,6 +311,12 @@ std::string doctor_in_words(Language language, const roles::WriteSet& step, cons
   const auto party = step.get(pat::correspondents, doctor);
   if (!party) return short_name(doctor);
   return say(language, Phrase::doctor_of, {short_name(doctor), short_name(party->relay)});
+}
+
+std::string doctor_in_words(const Wallet& wallet, const Identity& doctor) {
+  const auto party = wallet.step().get(pat::correspondents, doctor);
+  return party ? wallet.say(Phrase::doctor_of, {wallet.display_name(doctor), wallet.display_name(party->relay)})
+               : wallet.display_name(doctor);
 }
 
 std::string times_in_words(Language language, std::size_t times) {
@@ -290,26 +352,16 @@ std::string standing_in_words(Language language, const pat::HeldGrant& grant, st
   return "";
 }
 
-std::string name_of(pat::GrantStanding standing) {
-  switch (standing) {
-    case pat::GrantStanding::in_force: return "in_force";
-    case pat::GrantStanding::used_up: return "used_up";
-    case pat::GrantStanding::ended: return "ended";
-    case pat::GrantStanding::being_revoked: return "being_revoked";
-    case pat::GrantStanding::revoked: return "revoked";
-  }
-  return "";
-}
-
 void add_granting(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("grant", "let a doctor read some records, for a while",
+  table.push_back(operation(Effect::writes, "grant", "let a doctor read some records, for a while",
                             "patient grant 1 --dir pat-a --records 1.1,1.2 --hours 24 --uses 3", grant));
 }
 
 void add_grants(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("grants", "what you granted, how often it was used, and what has ended", "patient grants --dir pat-a", grants));
-  table.push_back(
-      operation("revoke", "take a grant back; the hospital has it on disk when this ends", "patient revoke 1 --dir pat-a", revoke));
+  table.push_back(operation(Effect::reads, "grants", "what you granted, how often it was used, and what has ended",
+                            "patient grants --dir pat-a", grants));
+  table.push_back(operation(Effect::writes, "revoke", "take a grant back; the hospital has it on disk when this ends",
+                            "patient revoke 1 --dir pat-a", revoke));
 }
 
 }  // namespace caduceus

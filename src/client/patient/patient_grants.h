@@ -48,6 +48,8 @@ template <std::ranges::forward_range Ids>
 
 // Returns "dr-okafor of h4", or the name alone of a doctor who has never written.
 [[nodiscard]] std::string doctor_in_words(Language language, const roles::WriteSet& step, const Identity& doctor);
+// Does the same with the names that people use.
+[[nodiscard]] std::string doctor_in_words(const Wallet& wallet, const Identity& doctor);
 // Returns "once", or "3 times".
 [[nodiscard]] std::string times_in_words(Language language, std::size_t times);
 // Returns "1.1 MRI of the knee; 1.2 blood count": records of one hospital, with their titles on one line.
@@ -56,7 +58,5 @@ template <std::ranges::forward_range Ids>
 [[nodiscard]] std::string grant_in_words(Language language, const roles::WriteSet& step, const Policy& policy);
 // Returns what a grant is worth now: "in force, used 1 of 3 times", "revoked".
 [[nodiscard]] std::string standing_in_words(Language language, const roles::patient::HeldGrant& grant, std::size_t used, Time now);
-// Returns the name of the same for programs: "in_force".
-[[nodiscard]] std::string name_of(roles::patient::GrantStanding standing);
 
 }  // namespace caduceus

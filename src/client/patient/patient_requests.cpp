@@ -1,20 +1,56 @@
 // caduceus patient requests, deny: what doctors ask for (docs/protocol.md §6).
-#include <nlohmann/json.hpp>
-
 #include "client/patient/own_records.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/roles/consent_request.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-using nlohmann::json;
 
 constexpr std::uint64_t hour = 3'600'000;  // ms
+
+struct OfferedRecord {
+  std::string place;
+  std::string title;
+  std::string date;
+  CADUCEUS_KEYS(OfferedRecord, place, title, date);
+};
+struct PatientRequestRow {
+  std::size_t number = 0;
+  std::string question;
+  std::string sentence;
+  std::string doctor;
+  std::string works_at;
+  std::optional<bool> dismissed;  // null: not known
+  std::string hospital;  // empty: all
+  std::optional<std::string> scope;  // topics and period, in words
+  std::optional<std::string> passed_by;
+  std::optional<std::string> passed_by_works_at;
+  std::string purpose;
+  std::string words;
+  std::uint64_t hours = 0;
+  std::uint32_t uses = 0;
+  std::vector<OfferedRecord> records_there;
+  CADUCEUS_KEYS(PatientRequestRow, number, question, sentence, doctor, works_at, dismissed, hospital, scope, passed_by, passed_by_works_at,
+                purpose, words, hours, uses, records_there);
+};
+struct PatientRequests {
+  std::vector<PatientRequestRow> requests;
+  std::vector<std::string> agreeing;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(PatientRequests, requests, agreeing, as_of);
+};
+struct DeniedRequest {
+  std::string denied;
+  bool sent = false;
+  CADUCEUS_KEYS(DeniedRequest, denied, sent);
+};
 
 struct DenyInput {
   std::string question;
@@ -31,14 +67,37 @@ std::uint64_t hours_of(const pat::HeldQuestion& held) {
   return (until - std::min(until, held.sent.value()) + hour - 1) / hour;
 }
 
-// The doctor's words come last: nothing in them passes for what they stand before.
-std::string in_words(const Wallet& wallet, const pat::HeldQuestion& held, bool is_dismissed) {
+PatientRequestRow request_row(const Wallet& wallet, const pat::HeldQuestion& held, std::size_t number, std::optional<bool> dismissed) {
   const roles::GrantQuestion& question = held.question;
-  std::string who = doctor_in_words(wallet.language(), wallet.step(), held.doctor);
-  if (is_dismissed) who += wallet.say(Phrase::works_there_no_longer, {employer_of(wallet.step(), held.doctor)});
-  return wallet.say(Phrase::request_sentence,
-                    {who, short_name(question.hospital), std::to_string(hours_of(held)), times_in_words(wallet.language(), question.uses),
-                     one_line(question.purpose.value), one_line(question.words.value)});
+  const auto& scoped = held.scoped.value;
+  PatientRequestRow row{number,
+                        to_hex(question.id),
+                        {},
+                        short_name(held.doctor),
+                        employer_of(wallet.step(), held.doctor),
+                        dismissed,
+                        scoped ? "" : short_name(question.hospital),
+                        {},
+                        {},
+                        {},
+                        question.purpose.value,
+                        question.words.value,
+                        hours_of(held),
+                        question.uses,
+                        {}};
+  if (scoped) row.scope = scope_in_words(clinical::Formatter(wallet.language()), clinical_scope(scoped->scope));
+  if (scoped && scoped->passed_by) {
+    row.passed_by = short_name(*scoped->passed_by);
+    row.passed_by_works_at = employer_of(wallet.step(), *scoped->passed_by);
+    row.sentence = wallet.say(Phrase::request_passed_by, {doctor_in_words(wallet, *scoped->passed_by)}) + " ";
+  }
+  std::string who = doctor_in_words(wallet, held.doctor);
+  if (dismissed == true) who += wallet.say(Phrase::works_there_no_longer, {row.works_at});
+  const std::string where = scoped ? wallet.say(Phrase::all_hospitals_scope, {*row.scope}) : wallet.display_name(question.hospital);
+  // The doctor's words come last: nothing in them passes for what they stand before.
+  row.sentence += wallet.say(Phrase::request_sentence, {who, where, std::to_string(row.hours), times_in_words(wallet.language(), row.uses),
+                                                        one_line(row.purpose), one_line(row.words)});
+  return row;
 }
 
 // What she can give out at the hospitals that were asked about, the newest first. What was corrected or withdrawn is
@@ -46,8 +105,10 @@ std::string in_words(const Wallet& wallet, const pat::HeldQuestion& held, bool i
 class Offer {
  public:
   Offer(const roles::WriteSet& step, const std::vector<pat::HeldQuestion>& open) : step_(step) {
-    if (open.empty()) return;
-    for (const pat::HeldQuestion& held : open) at_[held.question.hospital];
+    for (const pat::HeldQuestion& held : open) {
+      if (!held.scoped.value) at_[held.question.hospital];
+    }
+    if (at_.empty()) return;
     const Corrections corrections = corrections_of(step);
     std::vector<pat::HeldRecord> records = pat::records_of(step);
     put_newest_first(records);
@@ -58,10 +119,10 @@ class Offer {
     }
   }
 
-  [[nodiscard]] json at(const Identity& hospital) const {
-    json all = json::array();
+  [[nodiscard]] std::vector<OfferedRecord> at(const Identity& hospital) const {
+    std::vector<OfferedRecord> all;
     for (const roles::RecordNotice& one : at_.at(hospital)) {
-      all.push_back({{"place", to_string(one.place)}, {"title", one.title.value}, {"date", day_of(one)}});
+      all.push_back({to_string(one.place), one.title.value, day_of(one)});
     }
     return all;
   }
@@ -83,7 +144,7 @@ class Offer {
   std::map<Identity, std::vector<roles::RecordNotice>> at_;
 };
 
-Result<Report> requests(Wallet& wallet, const ListInput& input) {
+Result<Reported<PatientRequests>> requests(Wallet& wallet, const ListInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   roles::WriteSet step = wallet.step();
   const std::vector<pat::HeldQuestion> open = questions_in_order(step);
@@ -94,43 +155,31 @@ Result<Report> requests(Wallet& wallet, const ListInput& input) {
   TRY_VOID(wallet.commit(step));
 
   const Offer offer(step, open);
-  json all = json::array();
+  Reported<PatientRequests> report;
   std::vector<std::vector<std::string>> rows;
   for (std::size_t i = 0; i < open.size(); ++i) {
     const pat::HeldQuestion& held = open[i];
-    const roles::GrantQuestion& question = held.question;
-    json dismissed;  // null: not known
-    if (!input.is_offline) {
-      if (const auto found = is_dismissed(wallet, held.doctor, freshness.troubles)) dismissed = *found;
-    }
-    std::string sentence = in_words(wallet, held, dismissed == true);
-    all.push_back({{"number", numbers[i]},
-                   {"question", to_hex(question.id)},
-                   {"sentence", sentence},
-                   {"doctor", short_name(held.doctor)},
-                   {"works_at", employer_of(step, held.doctor)},
-                   {"dismissed", dismissed},
-                   {"hospital", short_name(question.hospital)},
-                   {"purpose", question.purpose.value},
-                   {"words", question.words.value},
-                   {"hours", hours_of(held)},
-                   {"uses", question.uses},
-                   {"records_there", offer.at(question.hospital)}});
-    rows.push_back({std::to_string(numbers[i]), std::move(sentence)});
+    PatientRequestRow row =
+        request_row(wallet, held, numbers[i], input.is_offline ? std::nullopt : is_dismissed(wallet, held.doctor, freshness.troubles));
+    if (!held.scoped.value) row.records_there = offer.at(held.question.hospital);
+    rows.push_back({std::to_string(row.number), row.sentence});
+    report.output.requests.push_back(std::move(row));
   }
-  std::vector<std::string> agreeing;
-  for (const Identity& doctor : doctors_agreeing(step)) agreeing.push_back(doctor_in_words(wallet.language(), step, doctor));
-
-  Report report{{"requests", "", std::move(all)}, {"agreeing", "", agreeing}};
   report.say_in_columns(rows);
   offer.say_all(wallet, report);
-  for (const std::string& doctor : agreeing) report.say(wallet.say(Phrase::keys_come_first, {doctor}));
-  report.say(open.empty() ? wallet.say(Phrase::no_requests) : wallet.say(Phrase::how_to_answer, {std::to_string(numbers.front())}));
-  add_freshness(wallet, freshness, report);
+  for (const Identity& doctor : doctors_agreeing(step)) {
+    report.say(wallet.say(Phrase::keys_come_first, {report.output.agreeing.emplace_back(doctor_in_words(wallet, doctor))}));
+  }
+  report.say(open.empty() ? wallet.say(Phrase::no_requests)
+                          : wallet.say(open.front().scoped.value ? Phrase::how_to_review : Phrase::how_to_answer,
+                                       {std::to_string(numbers.front())}));
+  report.output.as_of = freshness.as_of;
+  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
+  report.troubles = std::move(freshness.troubles);
   return report;
 }
 
-Result<Report> deny(Wallet& wallet, const DenyInput& input) {
+Result<Reported<DeniedRequest>> deny(Wallet& wallet, const DenyInput& input) {
   if (input.question.empty()) return wallet.fail(Phrase::which_request);
   if (input.words.size() > 1024) return wallet.refused(Phrase::not_denied, Reject::too_long);
   TRY(const pat::HeldQuestion held, find_open_question(wallet, input.question, Phrase::not_denied));
@@ -142,8 +191,8 @@ Result<Report> deny(Wallet& wallet, const DenyInput& input) {
   std::vector<std::string> troubles;
   send_letters(wallet, troubles);
   const bool is_sent = troubles.empty();
-  const std::string doctor = doctor_in_words(wallet.language(), wallet.step(), held.doctor);
-  Report report{{"denied", "", to_hex(held.question.id)}, {"sent", "", is_sent}};
+  const std::string doctor = doctor_in_words(wallet, held.doctor);
+  Reported<DeniedRequest> report(DeniedRequest{to_hex(held.question.id), is_sent});
   report.say(wallet.say(is_sent ? Phrase::you_said_no : Phrase::you_said_no_unsent, {doctor}));
   report.troubles = std::move(troubles);
   return report;
@@ -182,6 +231,7 @@ Result<pat::HeldQuestion> find_open_question(const Wallet& wallet, const std::st
     case pat::QuestionState::denied: return wallet.fail(Phrase::denied_before, {doctor_in_words(wallet.language(), step, held->doctor)});
     case pat::QuestionState::granted: break;
   }
+  if (held->scoped.value) return wallet.fail(Phrase::granted_before, {""});
   const auto grant = pat::grant_for(step, *id);
   return wallet.fail(Phrase::granted_before, {grant ? grant_in_words(wallet.language(), step, grant->policy) : text});
 }
@@ -201,8 +251,11 @@ std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::ve
 }
 
 void add_requests(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("requests", "what doctors ask for, and wait for your word", "patient requests --dir pat-a", requests));
-  table.push_back(operation("deny", "say no to a request", "patient deny 1 --dir pat-a --words 'please call me first'", deny));
+  table.push_back(
+      operation(Effect::reads, "requests", "what doctors ask for, and wait for your word", "patient requests --dir pat-a", requests));
+  add_proposal(table);
+  table.push_back(
+      operation(Effect::writes, "deny", "say no to a request", "patient deny 1 --dir pat-a --words 'please call me first'", deny));
 }
 
 }  // namespace caduceus

@@ -33,6 +33,11 @@ Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, const Envelope& 
   TRY(const auto from, wallet.find_party(letter->from));
   if (!from) return reject(Reject::account_unknown);
   WriteSet step = wallet.step();
+  if (const auto* const request = std::get_if<ScopedQuestion>(&letter->content); request != nullptr && request->referrer) {
+    if (request->referrer->doctor.role != Role::doctor) return reject(Reject::letter_kind);
+    TRY(const auto referrer, wallet.find_party(request->referrer->doctor));
+    if (referrer) step.put(pat::correspondents, request->referrer->doctor, *referrer);
+  }
   auto outcome = receive(step, wallet.self(), *from, *letter, wall_clock(), wallet.rng());
   if (outcome) TRY_VOID(wallet.commit(step));
   return outcome;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "client/words/chart_phrases.h"
+#include "client/words/consent_phrases.h"
 #include "client/words/continuity_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
@@ -55,6 +56,7 @@ namespace caduceus {
   CADUCEUS_COMMON_PHRASES(X)     \
   CADUCEUS_CHAIN_PHRASES(X)      \
   CADUCEUS_CHART_PHRASES(X)      \
+  CADUCEUS_CONSENT_PHRASES(X)    \
   CADUCEUS_CONTINUITY_PHRASES(X) \
   CADUCEUS_OFFICE_PHRASES(X)     \
   CADUCEUS_DESK_PHRASES(X)       \

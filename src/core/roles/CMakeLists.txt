@@ -1,5 +1,5 @@
 caduceus_library(roles
-  HEADERS access_log.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
+  HEADERS access_log.h consent_request.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
   SOURCES access_log.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
@@ -18,9 +18,9 @@ caduceus_library(hospital_roles
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
-          doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h
+          doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
-          doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp
+          doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
   USES roles)
 
 caduceus_library(patient_roles
@@ -41,6 +41,6 @@ caduceus_test(roles
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
-          scan_codes_test.cpp
+          consent_request_test.cpp scan_codes_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src")

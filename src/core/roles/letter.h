@@ -2,8 +2,9 @@
 // who writes, sealed to who reads, and relayed by a hospital (mailbox.h) that can do neither. Every letter may come
 // twice, late, or never; each reader takes it so.
 //
-//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, AccessReport
-//   patient → doctor    Reply, Ack                                 SealedGrant, GrantDenied
+//   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport
+//   doctor → doctor     Referral, ReferralTaken (§6)
+//   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, GrantDenied
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply
 //   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read
 #pragma once
@@ -56,6 +57,49 @@ struct GrantQuestion {
   Time until;  // for how long
 
   static auto fields(auto& self, auto visit) { return visit(self.id, self.hospital, self.purpose, self.words, self.uses, self.until); }
+};
+
+// A clinical::Scope as it is sent.
+struct RequestScope {
+  std::uint16_t topics = 0;
+  Text<0, 10> from, to;
+
+  static auto fields(auto& self, auto visit) { return visit(self.topics, self.from, self.to); }
+};
+// The doctor who passed a request on to the one who asks.
+struct Referrer {
+  Identity doctor;
+  Time time;
+  Signature signature;  // "referral": see consent_request.h
+
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.time, self.signature); }
+};
+// Asks for records at all of the patient's hospitals. The question's hospital is the one on the card, and limits nothing.
+struct ScopedQuestion {
+  GrantQuestion question;
+  RequestScope scope;
+  std::optional<Referrer> referrer;
+
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.scope, self.referrer); }
+};
+// Announces how many grants answer a ScopedQuestion.
+struct GrantCount {
+  ByteArray<16> question{};
+  std::uint32_t grants = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.grants); }
+};
+// Has a colleague ask the patient.
+struct Referral {
+  Card card;
+  Text<0, 256> patient_name;
+  ScopedQuestion request;
+
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.patient_name, self.request); }
+};
+struct ReferralTaken {
+  ByteArray<16> question{};
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
 };
 
 // What a patient consents to, and what the doctor needs to find his way in it.
@@ -150,8 +194,9 @@ struct AccessReport {
   static auto fields(auto& self, auto visit) { return visit(self.grant, self.request, self.time, self.records); }
 };
 
-using LetterContent = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
-                                   ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses, AccessReport>;
+using LetterContent =
+    std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
+                 DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken>;
 
 struct Letter {
   Identity from;

@@ -96,15 +96,16 @@ async function writeRecord(net, he) {
 
 async function ask(he) {
   await he.follow('Ask for records');
+  await he.field('Selected topics').check();
   await he.press('Send');
-  await he.sees('Please fill this in.');
-  await he.field('Which hospital has the records?').selectOption('h1');
+  await he.sees('Choose at least one topic.');
+  await he.field('The summary').check();
   await he.fill('What for?', long);
-  await he.fill('What would you like to read', long);
+  await he.fill('Message to the patient', long);
   await he.press('Send');
   await he.page.locator('main [aria-invalid=true]').nth(1).waitFor();
   await he.fill('What for?', formula);
-  await he.fill('What would you like to read', long.slice(0, 1000));
+  await he.fill('Message to the patient', long.slice(0, 1000));
   await he.look();
   await he.press('Send');
   await he.sees('No answer yet');
@@ -112,15 +113,20 @@ async function ask(he) {
 
 // Without a mouse.
 async function allow(she) {
-  await she.sees('asks to read records of h1');
+  await she.sees('asks to read your records');
   await she.sees(markup);
   await she.look();
   await she.type(she.link('Answer').first(), 'Enter');
-  for (const title of ['First visit, allergy', markup]) await she.type(she.page.getByRole('checkbox', { name: title }), 'Space');
+  const box = (name) => she.page.getByRole('checkbox', { name: she.reads(name) });
+  expect(await box('First visit, allergy').isChecked(), 'the allergy is not proposed');
+  expect(!(await box(markup).isChecked()), 'a note is proposed for the summary');
+  await she.sees('For 1 week');
+  for (let i = 0; i < 2; ++i) await she.type(box('Select all'), 'Space'); // all, then none
+  for (const title of ['First visit, allergy', markup]) await she.type(box(title), 'Space');
   await she.look();
   await she.type(she.button(new RegExp(she.reads('Let dr-okafor.* read 2 records'))), 'Enter');
   await she.sees('You can take it back at any time.');
-  await she.sees('may read 2 records of h1');
+  await she.sees('You shared 2 records');
   await she.look();
 }
 
@@ -158,12 +164,11 @@ async function goesOn(net, she, he) {
   await she.sees('does not answer');
   await openHerPage(he);
   await he.follow('Ask for records');
-  await he.field('Which hospital has the records?').selectOption('h4');
   await he.press('Send');
   await he.sees('No answer yet');
   await net.startPages(patient);
   await she.seesNoMore('does not answer');
-  await she.sees('asks to read records of h4');
+  await she.sees('asks to read your records');
 }
 
 // A doctor writes into her chart and asks for more; she says yes by keyboard alone, he reads, and she takes it back.

@@ -53,7 +53,7 @@ export class TownWithWallets extends Town {
     await work().finally(() => { this.meddle = undefined; });
   }
   write(card, name, content) { return this.of('dr-lee', 'doctor', 'write', '--patient', card, this.file(name, content)); }
-  ask(card, purpose) { return this.of(doctor, 'doctor', 'ask', '--patient', card, '--hospital', 'h1', '--purpose', purpose, '--words', 'please', '--uses', '3'); }
+  ask(card, purpose, scope = ['--hospital', 'h1']) { return this.of(doctor, 'doctor', 'ask', '--patient', card, ...scope, '--purpose', purpose, '--words', 'please', '--uses', '3'); }
   async grantsFor(purpose) { return (await this.of(doctor, 'doctor', 'grants')).grants.filter((one) => one.purpose === purpose); }
   fetch({ grant }, into) { return this.attemptOf(doctor, 'doctor', 'fetch', '--grant', grant, '--out', this.path(into), '--new'); }
 }

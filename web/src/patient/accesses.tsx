@@ -1,6 +1,7 @@
 // The first screen: who asks now, what she should do, and who read what.
 import { useEffect, useState } from "preact/hooks";
 import { formatClock, formatTime } from "../format.ts";
+import { doctorName, hospitalName } from "../names.ts";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { isFinger, lockName } from "../words/locks.ts";
@@ -116,7 +117,7 @@ export function RequestCard({ of: request }: { of: DoctorsRequest }) {
   return (
     <Card
       tone="good"
-      title={tell("asks_now", { doctor: request.doctor, hospital: request.hospital })}
+      title={tell("asks_now", { doctor: doctorName(request.doctor), hospital: hospitalName(request.works_at) })}
       actions={
         <a class="button main" href={addressOf("sharing", "answer", request.question)}>
           {say("answer")}
@@ -124,6 +125,7 @@ export function RequestCard({ of: request }: { of: DoctorsRequest }) {
       }
     >
       <p>{tell("for_purpose", { purpose: request.purpose })}</p>
+      {request.passed_by && <p>{tell("request_passed_by", { doctor: doctorName(request.passed_by) })}</p>}
       {request.words && (
         <blockquote dir="auto" class="cut">
           {request.words}

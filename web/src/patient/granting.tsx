@@ -1,8 +1,9 @@
 // Lets a doctor read records, whether he asked or not: which ones, until when, and how often.
-import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
-import { formatDay } from "../format.ts";
+import type { GivenConsent, PatientRequestRow, ProposedRecord } from "../api_types.ts";
+import { formatDuration } from "../format.ts";
+import { doctorName, hospitalName } from "../names.ts";
 import {
   Button,
   Choice,
@@ -22,17 +23,19 @@ import {
   Troubles,
 } from "../parts/index.ts";
 import { addressOf, go } from "../route.ts";
+import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
-import { call, type DoctorsRequest, type Granted, type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
-import { byYear, kindOf, kinds } from "./records.tsx";
+import { call, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
+import { kindOf } from "./records.tsx";
 import { GrantedPage } from "./sharing.tsx";
 
 // Answers a doctor's request, by a grant or by no.
 export function AnswerPage({ question }: { question: string }) {
   const { report, error } = useReport("requests", { offline: true });
-  const [granted, setGranted] = useState<Granted>();
+  const [granted, setGranted] = useState<GivenConsent>();
   const request = report?.requests.find((one) => one.question === question);
-  if (granted) return <GrantedPage grants={[granted]} />;
+  if (granted) return <GrantedPage consents={[granted]} />;
   if (request) return <Answer to={request} onGranted={setGranted} />;
   return (
     <Page title={say("sharing")} up={["sharing"]}>
@@ -47,51 +50,101 @@ export function AnswerPage({ question }: { question: string }) {
   );
 }
 
-function Answer({ to: request, onGranted }: { to: DoctorsRequest; onGranted: (granted: Granted) => void }) {
-  const { doctor, hospital, hours, question, uses } = request;
-  const { report, error } = useReport("records", { offline: true });
-  const [chosen, setChosen] = useState<Chosen>(new Set());
+function RequestFacts({ of: request }: { of: PatientRequestRow }) {
+  const { scope, passed_by: referrer } = request;
+  const person = (doctor: string, at: string) => tellConsent("doctor_at", { doctor: doctorName(doctor), hospital: hospitalName(at) });
+  return (
+    <Facts
+      of={[
+        [sayConsent("who_asks"), person(request.doctor, request.works_at)],
+        [sayConsent("passed_by"), referrer && person(referrer, request.passed_by_works_at ?? "")],
+        [say("asked_for"), scope ? sayConsent("everywhere", { scope }) : tellConsent("records_at", { hospital: hospitalName(request.hospital) })],
+        [say("purpose"), request.purpose],
+        [say("his_words"), request.words],
+      ]}
+    />
+  );
+}
+
+// Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
+function useProposal(question: string) {
+  const held = useReport("proposal", { question, offline: true });
+  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? { question } : undefined);
+  return whole.report ? whole : held;
+}
+
+function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: (granted: GivenConsent) => void }) {
+  const { hours, question, uses } = request;
+  const doctor = doctorName(request.doctor);
+  const { report, ...rest } = useProposal(question);
+  const [ownChoice, setChosen] = useState<Chosen>();
+  const [waived, setWaived] = useState<readonly string[]>([]);
   const [terms, setTerms] = useState<Terms>({ hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
-  const records = report?.records.filter((record) => record.hospital === hospital && isCurrent(record));
+  const records = report?.records ?? [];
+  const picked = records.filter((one) => (ownChoice ? ownChoice.has(one.record) : one.proposed));
+  const chosen = new Set(picked.map((one) => one.record));
+  const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
+  const isWaived = lacking.every((name) => waived.includes(name));
 
   const allow = async () => {
     if (chosen.size === 0) throw new Error(say("choose_some"));
-    const input = { question, records: [...chosen].join(","), ...terms, ...(isSure && { yes: true }) };
-    const { report: granted } = await call("grant", input);
-    onGranted({ ...granted, purpose: request.purpose });
+    if (!isWaived) throw new Error(sayConsent("decide_updates"));
+    const input = { question, records: [...chosen].join(","), ...terms, yes: isSure, "without-updates": lacking.length > 0 };
+    onGranted((await call("grant", input)).report);
   };
   return (
     <Page title={say("answer_title", { doctor })} up={["sharing"]}>
-      <Facts
-        of={[
-          [say("asked_for"), tell("asked_for_what", { hospital, n: uses, hours })],
-          [say("purpose"), request.purpose],
-          [say("his_words"), request.words],
-        ]}
-      />
+      <RequestFacts of={request} />
       {isDismissed && (
         <Notice tone="warning">
-          <p>{tell("dismissed", { doctor, hospital: request.works_at })}</p>
+          <p>{tell("dismissed", { doctor, hospital: hospitalName(request.works_at) })}</p>
           <Tick label={say("dismissed_yes")} isTicked={isSure} onTick={setSure} />
         </Notice>
       )}
-      <Troubles of={{ error }} />
-      {!records && !error && <Loading />}
-      {records && (
+      <Troubles of={rest} />
+      {!report && !rest.error && <Loading />}
+      {report && (
         <Form
           send={chosen.size > 0 ? say("allow", { doctor, n: chosen.size }) : say("allow_none")}
           onSend={allow}
           beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
         >
-          <RecordPicker of={records} chosen={chosen} onChoose={setChosen} />
-          <TermsFields asked={{ hours, uses }} value={terms} onChange={setTerms} />
+          <RecordPicker of={records} hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")} chosen={chosen} onChoose={setChosen} />
+          {lacking.length > 0 && (
+            <Notice tone="warning" title={sayConsent("outdated")}>
+              <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
+              <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
+            </Notice>
+          )}
+          <Details summary={sayConsent("terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
+            <TermsFields asked={{ hours, uses }} value={terms} onChange={setTerms} />
+          </Details>
+          <p>{say("seen_stays")}</p>
         </Form>
       )}
       {isDenying && <DenyDialog to={request} onClose={() => setDenying(false)} />}
     </Page>
+  );
+}
+
+function LackingUpdates({ names, among, onAdd }: { names: string[]; among: ProposedRecord[]; onAdd: (names: string[]) => void }) {
+  const offered = new Map(among.map((one) => [one.record, one]));
+  const addable = names.filter((name) => offered.has(name));
+  return (
+    <>
+      <p>{sayConsent("outdated_why")}</p>
+      <ul class="updates">
+        {names.map((name) => (
+          <li key={name}>
+            {offered.has(name) ? <RecordWords of={offered.get(name)!} /> : tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0]!) })}
+          </li>
+        ))}
+      </ul>
+      {addable.length > 0 && <Button onPress={() => onAdd(addable)}>{sayConsent("add_updates")}</Button>}
+    </>
   );
 }
 
@@ -108,14 +161,14 @@ function useDismissal(question: string): boolean {
   return isDismissed;
 }
 
-function DenyDialog({ to: request, onClose }: { to: DoctorsRequest; onClose: () => void }) {
+function DenyDialog({ to: request, onClose }: { to: PatientRequestRow; onClose: () => void }) {
   const [words, setWords] = useState("");
   const deny = async () => {
     await call("deny", { question: request.question, words });
     go("sharing");
   };
   return (
-    <Dialog title={tell("deny_title", { doctor: request.doctor })} onClose={onClose}>
+    <Dialog title={tell("deny_title", { doctor: doctorName(request.doctor) })} onClose={onClose}>
       <Form send={say("send_no")} kind="danger" onSend={deny}>
         <TextField label={say("deny_words")} value={words} onValue={setWords} rows={3} mostBytes={1024} required={false} />
       </Form>
@@ -136,9 +189,12 @@ export function GivePage({ first }: { first?: string }) {
   const [purpose, setPurpose] = useState(say("usual_purpose"));
   const [chosen, setChosen] = useState<Chosen>(new Set(first ? [first] : []));
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
-  const [granted, setGranted] = useState<Granted[]>([]);
+  const [granted, setGranted] = useState<GivenConsent[]>([]);
   const [isDone, setDone] = useState(false);
   const to = doctor ?? doctors?.[0] ?? another;
+  const pickable = (report?.records ?? [])
+    .filter(isCurrent)
+    .map((one) => ({ ...one, record: nameOfRecord(one), title: titleOf(one), kind: kindOf(one), sensitive: one.excluded }));
 
   // A permission is about records of one hospital: for several there are several.
   const allow = async () => {
@@ -149,12 +205,12 @@ export function GivePage({ first }: { first?: string }) {
       const records = [...chosen].filter((name) => name.startsWith(`${hospital}:`));
       const { report: made } = await call("grant", { ...who, hospital, purpose, records: records.join(","), ...terms });
       setChosen((before) => new Set([...before].filter((name) => !records.includes(name)))); // another attempt goes on here
-      setGranted((before) => [...before, { ...made, purpose }]);
+      setGranted((before) => [...before, made]);
     }
     setDone(true);
   };
 
-  if (isDone) return <GrantedPage grants={granted} />;
+  if (isDone) return <GrantedPage consents={granted} />;
   return (
     <Page title={say("give_title")} up={["sharing"]}>
       <Troubles of={{ error: error || status.error }} />
@@ -164,78 +220,19 @@ export function GivePage({ first }: { first?: string }) {
           <Select
             label={say("which_doctor")}
             value={to}
-            options={[...doctors.map((name) => ({ value: name, label: name })), { value: another, label: say("doctor_other") }]}
+            options={[...doctors.map((name) => ({ value: name, label: doctorName(name) })), { value: another, label: say("doctor_other") }]}
             onValue={setDoctor}
           />
           {to === another && <FileField label={say("doctor_file")} required onFiles={([chosenFile]) => setFile(chosenFile)} />}
           <TextField label={say("purpose")} value={purpose} onValue={setPurpose} mostBytes={64} required />
-          <RecordPicker of={report.records.filter(isCurrent)} chosen={chosen} onChoose={setChosen} />
+          <RecordPicker of={pickable} chosen={chosen} onChoose={setChosen} />
           <TermsFields value={terms} onChange={setTerms} />
+          <p>{say("seen_stays")}</p>
         </Form>
       ) : (
         !error && <Loading />
       )}
     </Page>
-  );
-}
-
-export type Chosen = ReadonlySet<string>; // names of records
-
-interface PickerInput {
-  of: readonly HeldRecord[];
-  chosen: Chosen;
-  onChoose: (chosen: Chosen) => void;
-}
-
-const kindNames = {
-  visit: "kind_visit",
-  results: "kind_results",
-  letter: "kind_letter",
-  picture: "kind_picture",
-  other: "kind_other",
-} as const;
-
-// Ticks records: all of a kind, all of a year, or one by one.
-function RecordPicker({ of: records, chosen, onChoose }: PickerInput) {
-  const choose = (some: readonly HeldRecord[], isChosen: boolean) => {
-    const next = new Set(chosen);
-    for (const record of some) next[isChosen ? "add" : "delete"](nameOfRecord(record));
-    onChoose(next);
-  };
-  const count = (some: readonly HeldRecord[]) => some.filter((record) => chosen.has(nameOfRecord(record))).length;
-  const several = (label: ComponentChildren, some: readonly HeldRecord[]) => {
-    const n = count(some);
-    return (
-      <Tick label={label} isTicked={n === some.length} isMixed={n > 0 && n < some.length} onTick={(isTicked) => choose(some, isTicked)} />
-    );
-  };
-  const groups = kinds.map((kind) => ({ kind, some: records.filter((record) => kindOf(record) === kind) }));
-  const years = byYear(records);
-  return (
-    <fieldset class="picker">
-      <legend>{say("which_records")}</legend>
-      <div class="kinds">
-        {groups.filter(({ some }) => some.length > 0).map(({ kind, some }) => several(say(kindNames[kind], { n: some.length }), some))}
-      </div>
-      {years.map(([year, some], i) => (
-        <Details
-          key={year}
-          isOpen={i === 0 || records.length <= 12}
-          summary={say("year_chosen", { year: formatDay(year), n: count(some), all: some.length })}
-        >
-          {some.length > 1 && several(<strong>{say("all_of_year", { year: formatDay(year) })}</strong>, some)}
-          {some.map((record) => (
-            <Tick
-              key={nameOfRecord(record)}
-              label={<bdi>{titleOf(record)}</bdi>}
-              hint={formatDay(record.date)}
-              isTicked={chosen.has(nameOfRecord(record))}
-              onTick={(isTicked) => choose([record], isTicked)}
-            />
-          ))}
-        </Details>
-      ))}
-    </fieldset>
   );
 }
 
@@ -257,12 +254,10 @@ function options(asked: Option<string> | undefined, others: Option<string>[]): O
 }
 
 function TermsFields({ asked, value, onChange }: TermsInput) {
-  const hours = options(asked && { value: String(asked.hours), label: say("hours_asked", { hours: asked.hours }) }, [
-    { value: "24", label: say("one_day") },
-    { value: "168", label: say("one_week") },
-    { value: "720", label: say("one_month") },
-    { value: "8760", label: say("one_year") },
-  ]);
+  const hours = options(
+    asked && { value: String(asked.hours), label: sayConsent("as_asked", { duration: formatDuration(asked.hours) }) },
+    [24, 168, 720, 8760].map((one) => ({ value: String(one), label: formatDuration(one) })),
+  );
   const uses = options(asked && { value: String(asked.uses), label: say("times_asked", { n: asked.uses }) }, [
     { value: "1", label: say("once") },
     { value: "3", label: say("times", { n: 3 }) },
@@ -283,7 +278,6 @@ function TermsFields({ asked, value, onChange }: TermsInput) {
         options={uses}
         onValue={(chosen) => onChange({ ...value, uses: Number(chosen) })}
       />
-      <p>{say("seen_stays")}</p>
     </>
   );
 }

@@ -1,6 +1,7 @@
 // What a patient's pages ask her wallet for (docs/commands.md has the same as `--json`). Times are milliseconds since
 // 1970, days are "2026-11-30", a record's name is "h2:1.2".
 import { client } from "../api.ts";
+import type { DeniedRequest, GivenConsent, PatientGrants, PatientRequests, RecordProposal, RevokedConsent } from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
 import type { Lookup } from "../parts/lookup_fields.tsx";
@@ -48,33 +49,7 @@ export interface HeldRecord {
   excluded: boolean; // from emergency access
 }
 
-export interface DoctorsRequest {
-  question: string;
-  doctor: string;
-  works_at: string;
-  dismissed: boolean | null; // null: nobody has looked
-  hospital: string;
-  purpose: string;
-  words: string;
-  hours: number;
-  uses: number;
-}
-
-export interface Granted {
-  grant: string;
-  doctor: string;
-  hospital: string;
-  records: string[]; // places at this hospital
-  purpose: string;
-  expires: number;
-  uses: number;
-  sent?: boolean; // the doctor's hospital has it
-}
-
-export interface Grant extends Granted {
-  used: number;
-  state: "in_force" | "used_up" | "ended" | "being_revoked" | "revoked";
-}
+export type { PatientRequestRow as DoctorsRequest } from "../api_types.ts";
 
 export type Concern =
   | "not_answered"
@@ -149,17 +124,19 @@ interface Given {
   hours: number;
   uses: number;
   yes?: boolean;
+  "without-updates"?: boolean;
 }
 
 type PatientOperations = {
   status: { input: Look; report: Status };
   sync: { input: object; report: object };
   records: { input: Look; report: { records: HeldRecord[] } };
-  requests: { input: Look; report: { requests: DoctorsRequest[]; agreeing: string[] } };
-  grants: { input: Look; report: { grants: Grant[] } };
-  grant: { input: Given; report: Omit<Granted, "purpose"> };
-  deny: { input: { question: string; words: string }; report: { sent: boolean } };
-  revoke: { input: { grant: string }; report: { revoked: boolean } };
+  requests: { input: Look; report: PatientRequests };
+  proposal: { input: Look & { question: string }; report: RecordProposal };
+  grants: { input: Look; report: PatientGrants };
+  grant: { input: Given; report: GivenConsent };
+  deny: { input: { question: string; words: string }; report: DeniedRequest };
+  revoke: { input: { grant: string }; report: RevokedConsent };
   accesses: { input: Look; report: { accesses: Access[]; disputes: Dispute[]; complete: boolean } };
   dispute: { input: { htxu: string; words: string }; report: { told: boolean } };
   summary: { input: Look & { emergency?: boolean }; report: Chart };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/roles/consent_request.h"
+#include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/doctor_statuses.h"
 
 namespace caduceus::roles {
@@ -50,6 +52,13 @@ struct Reading {
     step.put(doctor_grants, policy.id, ReceivedGrant{std::move(content), now});
     return known ? Received::repeat : Received::grant;
   }
+  Checked<Received> operator()(const GrantCount& count) const {
+    auto asked = step.get(doctor_questions, count.question);
+    if (!asked || asked->patient != patient() || !asked->scoped.value) return reject(Reject::request_unknown);
+    asked->scoped.value->grants = count.grants;
+    step.put(doctor_questions, count.question, *asked);
+    return Received::status;
+  }
   Checked<Received> operator()(const GrantDenied& denied) const {
     return answer(denied.question, AnswerState::denied, denied.words) ? Checked<Received>(Received::denial)
                                                                       : reject(Reject::request_unknown);
@@ -70,9 +79,8 @@ struct Reading {
   }
 };
 
-}  // namespace
-
-Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Card& card, GrantQuestion question, Time now, Rng& rng) {
+// Keeps the card, and offers a key agreement until the patient has answered it.
+Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Time now, Rng& rng) {
   TRY_VOID(meet(step, self, card));
   const Identity& patient = card.patient.identity;
   auto agreed = step.get(doctor_agreements, patient);
@@ -81,10 +89,32 @@ Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Ca
     step.put(doctor_agreements, patient, *agreed);
   }
   if (agreed->state() == AgreementState::waiting) send_letter(step, self, card.party(), agreed->hello(), now, rng);
+  return {};
+}
+
+}  // namespace
+
+Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Card& card, GrantQuestion question, Time now, Rng& rng) {
+  TRY_VOID(greet(step, self, card, now, rng));
   question.id = rng.bytes<16>();
   send_letter(step, self, card.party(), question, now, rng);
-  step.put(doctor_questions, question.id, AskedQuestion{patient, question, now, AnswerState::waits, {}});
+  step.put(doctor_questions, question.id, AskedQuestion{card.patient.identity, question, now, AnswerState::waits, {}});
   return question.id;
+}
+
+Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request, const std::string& note,
+                          Time now, Rng& rng) {
+  if (!clinical_scope(request.scope).is_valid()) return reject(Reject::letter_kind);
+  TRY_VOID(greet(step, self, card, now, rng));
+  send_letter(step, self, card.party(), request, now, rng);
+  GrantQuestion copy = request.question;
+  std::string& words = copy.words.value;
+  if (words.size() + note.size() < 1024) words += (words.empty() ? "" : "\n") + note;
+  send_letter(step, self, card.party(), copy, now, rng);
+  AskedScope scoped{request.scope, {}, 0};
+  if (request.referrer) scoped.passed_by = request.referrer->doctor;
+  step.put(doctor_questions, copy.id, AskedQuestion{card.patient.identity, request.question, now, AnswerState::waits, {}, {scoped}});
+  return {};
 }
 
 Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng) {
@@ -95,6 +125,10 @@ Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const E
     TRY_VOID(verify(self.ppub, hospital->key, *statuses));
     note_statuses(step, letter.from, statuses->records.items, statuses->time);
     return Received::status;
+  }
+  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content)) {
+    TRY_VOID(receive_from_colleague(step, self, letter));
+    return Received::referral;
   }
   const auto card = step.get(doctor_patients, letter.from);
   if (!card) return reject(Reject::agreement_unknown);

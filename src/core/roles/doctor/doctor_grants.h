@@ -13,14 +13,23 @@ using QuestionId = ByteArray<16>;
 enum class AnswerState : std::uint8_t { waits = 1, granted = 2, denied = 3 };
 constexpr bool is_known(AnswerState state) { return state >= AnswerState::waits && state <= AnswerState::denied; }
 
+struct AskedScope {
+  RequestScope scope;
+  std::optional<Identity> passed_by;
+  std::uint32_t grants = 0;  // that the patient's wallet has announced; an older one announces none
+
+  static auto fields(auto& self, auto visit) { return visit(self.scope, self.passed_by, self.grants); }
+};
+
 struct AskedQuestion {
   Identity patient;
   GrantQuestion question;
   Time asked;
   AnswerState state = AnswerState::waits;
   Text<0, 1024> words;  // of her denial
+  Tail<AskedScope> scoped{};  // if it is for all hospitals
 
-  static auto fields(auto& self, auto visit) { return visit(self.patient, self.question, self.asked, self.state, self.words); }
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.question, self.asked, self.state, self.words, self.scoped); }
 };
 
 struct ReceivedGrant {
@@ -89,11 +98,16 @@ inline constexpr Table<Byte, Time> doctor_mail_read{56};  // when the relay was 
 [[nodiscard]] Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Card& card, GrantQuestion question, Time now,
                                               Rng& rng);
 
+// Does the same for all hospitals, under the id that the request has. Older wallets get a copy for one hospital, with
+// `note` after its words if there is room. Errors: letter_kind (the scope is not valid), and as meet().
+[[nodiscard]] Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request,
+                                        const std::string& note, Time now, Rng& rng);
+
 // Takes a letter that came. A refused letter changes nothing.
 // Errors: Reject::letter_kind (no patient writes such), agreement_unknown (from nobody whom the doctor wrote to),
 // grant_factors (not a title for each record), request_unknown (a grant's id that another patient used), and as
 // open_letter(), verify(), Initiator::receive() and open_grant().
-enum class Received : std::uint8_t { agreement, grant, denial, repeat, status };
+enum class Received : std::uint8_t { agreement, grant, denial, repeat, status, referral };
 [[nodiscard]] Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng);
 
 [[nodiscard]] std::vector<ReceivedGrant> received_grants(const WriteSet& step);

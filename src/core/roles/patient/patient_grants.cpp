@@ -44,14 +44,7 @@ Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& r
   return policy;
 }
 
-}  // namespace
-
-Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
-  std::optional<HeldQuestion> answered;
-  if (given.question != QuestionId{}) {
-    TRY(answered, open_question(step, given.question));
-    if (answered->doctor != given.doctor || answered->question.hospital != given.hospital) return reject(Reject::request_unknown);
-  }
+Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
   const auto agreement = step.get(doctors, given.doctor);
   if (!agreement || !agreement->is_active()) return reject(Reject::agreement_unknown);
   const Policy policy = policy_of(self, given, now, rng);
@@ -70,8 +63,45 @@ Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consen
   send_letter(step, self, doctor, seal_grant(self.identity(), given.doctor, agreement->keys(), content, rng), now, rng);
   HeldGrant held{policy, given.question, now, {}, {}};
   step.put(grants, policy.id, held);
+  return held;
+}
+
+}  // namespace
+
+Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
+  std::optional<HeldQuestion> answered;
+  if (given.question != QuestionId{}) {
+    TRY(answered, open_question(step, given.question));
+    if (answered->doctor != given.doctor || answered->question.hospital != given.hospital) return reject(Reject::request_unknown);
+  }
+  TRY(HeldGrant held, issue_grant(step, self, given, now, rng));
   if (answered) close(step, *std::move(answered), QuestionState::granted);
   return held;
+}
+
+Checked<std::vector<HeldGrant>> consent_to_all(WriteSet& step, const PatientSelf& self, const Consent& terms,
+                                               std::vector<RecordName> records, Time now, Rng& rng) {
+  TRY(HeldQuestion answered, open_question(step, terms.question));
+  if (answered.doctor != terms.doctor || !answered.scoped.value) return reject(Reject::request_unknown);
+  if (records.empty()) return reject(Reject::policy_records);
+  sort_by(records);
+  records.erase(std::ranges::unique(records).begin(), records.end());
+  std::vector<Consent> parts;
+  for (const RecordName& record : records) {
+    if (parts.empty() || parts.back().hospital != record.hospital || parts.back().records.size() == most_records_at_once) {
+      parts.push_back({terms.doctor, record.hospital, {}, terms.purpose, terms.expires, terms.uses, terms.question});
+    }
+    parts.back().records.push_back(record.place);
+  }
+  send_letter(step, self, correspondent(step, terms.doctor), GrantCount{terms.question, static_cast<std::uint32_t>(parts.size())}, now,
+              rng);
+  std::vector<HeldGrant> all;
+  for (const Consent& part : parts) {
+    TRY(HeldGrant held, issue_grant(step, self, part, now, rng));
+    all.push_back(std::move(held));
+  }
+  close(step, std::move(answered), QuestionState::granted);
+  return all;
 }
 
 Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now, Rng& rng) {

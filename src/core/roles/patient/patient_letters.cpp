@@ -1,5 +1,6 @@
 #include "core/roles/patient/patient_letters.h"
 
+#include "core/roles/consent_request.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_matching.h"
 
@@ -77,6 +78,24 @@ struct Receiver {
     }
     step.put(questions, question.id, HeldQuestion{letter.from, question, letter.sent});
     return LetterOutcome::question;
+  }
+
+  Checked<LetterOutcome> operator()(const ScopedQuestion& request) {
+    if (!clinical_scope(request.scope).is_valid() || request.question.id == QuestionId{}) return reject(Reject::letter_kind);
+    HeldQuestion held{letter.from, request.question, letter.sent, QuestionState::open, {HeldScope{request.scope, {}}}};
+    if (request.referrer) {
+      const auto referrer = step.get(correspondents, request.referrer->doctor);
+      if (!referrer) return reject(Reject::account_unknown);
+      TRY_VOID(verify_referrer(self.ppub, referrer->key, self.identity(), letter.from, request));
+      held.scoped.value->passed_by = request.referrer->doctor;
+      held.sent = request.referrer->time;
+    }
+    TRY(const LetterOutcome outcome, (*this)(request.question));
+    // The copy for older wallets may have come first. The terms that the patient may have seen in it stay.
+    const HeldQuestion before = *step.get(questions, request.question.id);
+    held.question = before.question;
+    if (before.state == QuestionState::open && !before.scoped.value) step.put(questions, request.question.id, held);
+    return outcome;
   }
 
   Checked<LetterOutcome> operator()(const AccessReport& report) {

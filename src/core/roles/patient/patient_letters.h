@@ -10,13 +10,21 @@ namespace caduceus::roles::patient {
 enum class QuestionState : std::uint8_t { open = 0, granted = 1, denied = 2 };
 constexpr bool is_known(QuestionState state) { return state <= QuestionState::denied; }
 
+struct HeldScope {
+  RequestScope scope;
+  std::optional<Identity> passed_by;
+
+  static auto fields(auto& self, auto visit) { return visit(self.scope, self.passed_by); }
+};
+
 struct HeldQuestion {
   Identity doctor;
   GrantQuestion question;
   Time sent;
   QuestionState state = QuestionState::open;
+  Tail<HeldScope> scoped{};  // if it is for all hospitals
 
-  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.question, self.sent, self.state); }
+  static auto fields(auto& self, auto visit) { return visit(self.doctor, self.question, self.sent, self.state, self.scoped); }
 };
 using QuestionId = ByteArray<16>;
 
@@ -43,6 +51,7 @@ enum class LetterOutcome : std::uint8_t {
 };
 
 // Verifies the letter against who wrote it, as SUP has him, and does what it says; answers stand in the outbox.
+// A request's referrer has to be among the correspondents (account_unknown).
 // Errors: letter_parties; letter_kind (nobody of this role writes such a one); note_records (of another hospital's record); signature_…;
 // agreement_…; and those of take_notice(), take_entry(), take_erasure() and take_reply().
 [[nodiscard]] Checked<LetterOutcome> receive(WriteSet& step, const PatientSelf& self, const Party& from, const Letter& letter, Time now,

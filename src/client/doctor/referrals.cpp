@@ -1,0 +1,89 @@
+#include "client/doctor/referrals.h"
+
+#include <charconv>
+
+#include "core/base/shown_text.h"
+#include "core/crypto/vault.h"
+#include "core/roles/consent_request.h"
+#include "core/roles/doctor/doctor_referrals.h"
+
+namespace caduceus {
+namespace {
+
+Result<Checked<roles::Party>> practising_doctor(DoctorSession& session, const Identity& doctor) {
+  SupReader& reader = session.chains().sup();
+  TRY(const auto account, reader.account(doctor));
+  if (!account.value) return Checked<roles::Party>(reject(Reject::account_unknown));
+  const Identity& hospital = account.value->hospital;
+  TRY(const auto revocation, reader.revocation(hospital, doctor));
+  if (revocation.value || reader.client().committees().departure_of(hospital) != nullptr)
+    return Checked<roles::Party>(reject(Reject::doctor_revoked));
+  return Checked<roles::Party>({account.value->key, account.value->sealing_key, hospital});
+}
+
+Result<Checked<void>> check_and_take(DoctorSession& session, const roles::Letter& letter, roles::WriteSet& change) {
+  const auto& referral = std::get<roles::Referral>(letter.content);
+  TRY(const auto from, practising_doctor(session, letter.from));
+  if (!from) return Checked<void>(reject(from.error()));
+  TRY(const auto card, check_patient_account(session, referral.card));
+  if (!card) return card;
+  return roles::take_referral(change, session.self(), *from, letter, note_for_older_wallets(session, referral.request), session.now(),
+                              session.random());
+}
+
+}  // namespace
+
+Result<Checked<void>> check_patient_account(DoctorSession& session, const roles::Card& card) {
+  const Identity& patient = card.patient.identity;
+  const Checked<void> good = verify(session.self().ppub, card);
+  if (!good || session.step().get(roles::doctor_agreements, patient)) return good;
+  TRY(const auto known, session.chains().sup().patient_account(med_account(session.self().net, patient)));
+  const bool is_registered = known.value && known.value->key_hash == patient_key_hash(patient, card.patient.public_point);
+  return is_registered ? good : Checked<void>(reject(Reject::patient_unknown));
+}
+
+Result<roles::Party> colleague_named(DoctorSession& session, const std::string& text) {
+  constexpr std::size_t longest_name = 64;
+  std::string whole = trimmed_id(text);
+  if (!whole.starts_with("doctor:")) whole.insert(0, "doctor:");
+  if (whole.find('#') == std::string::npos) whole += "#1";
+  const std::size_t begin = whole.find(':') + 1, end = whole.find('#');
+  Identity doctor{Role::doctor, {whole.substr(begin, std::min(end - begin, longest_name))}, 0};
+  std::from_chars(whole.data() + end + 1, whole.data() + whole.size(), doctor.version);
+  if (end > begin && doctor.check() && to_string(doctor) == whole && doctor != session.self().identity()) {
+    TRY(auto found, practising_doctor(session, doctor));
+    if (found) return *std::move(found);
+  }
+  return session.fail(Phrase::no_such_colleague, {one_line(text)});
+}
+
+std::string note_for_older_wallets(const DoctorSession& session, const roles::ScopedQuestion& request) {
+  std::string note =
+      session.say(Phrase::older_wallet_note, {scope_in_words(clinical::Formatter(session.language()), clinical_scope(request.scope))});
+  if (request.referrer) note += " " + session.say(Phrase::request_passed_by, {session.display_name(request.referrer->doctor)});
+  return note;
+}
+
+Result<void> take_referrals(DoctorSession& session) {
+  constexpr std::size_t most_a_round = 64;
+  std::vector<std::pair<Bytes32, roles::Letter>> waiting;
+  session.step().for_each_under(roles::unchecked_referrals, {}, [&](const Bytes32& key, roles::Letter letter) {
+    waiting.emplace_back(key, std::move(letter));
+    return waiting.size() < most_a_round;
+  });
+  for (const auto& [key, letter] : waiting) {
+    roles::WriteSet taking = session.step(), dropping = session.step();
+    const auto taken = check_and_take(session, letter, taking);
+    if (!taken) {
+      session.tell(session.say(Phrase::referral_unchecked, {session.say(taken.error())}));
+      break;
+    }
+    if (!*taken) session.tell(session.say(Phrase::letter_refused, {in_words(session.language(), taken->error())}));
+    roles::WriteSet& change = *taken ? taking : dropping;
+    change.erase(roles::unchecked_referrals, key);
+    TRY_VOID(session.write(change));
+  }
+  return {};
+}
+
+}  // namespace caduceus

@@ -1,0 +1,156 @@
+// caduceus patient proposal: the records that fit a consent request.
+#include "client/patient/patient_proposal.h"
+
+#include "client/patient/patient_grants.h"
+#include "client/patient/patient_sync.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
+#include "core/roles/consent_request.h"
+#include "core/roles/patient/patient_history.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+struct ProposalInput : ListInput {
+  std::string question;
+
+  void declare(const Command& command) {
+    ListInput::declare(command);
+    command.add_option("--question,question", question, "which request: its number in caduceus patient requests, or its id");
+  }
+};
+struct RecordProposal {
+  std::vector<ProposedRecord> records;
+  CADUCEUS_KEYS(RecordProposal, records);
+};
+
+std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const PatientSummary& summary) {
+  const std::set<TransactionHash> excluded = pat::excluded_records(step);
+  std::set<std::size_t> all;
+  for (std::size_t i = 0; i < summary.records.size(); ++i) {
+    const bool is_read = summary.chart.sources[i].content == clinical::Content::fhir;
+    if (excluded.contains(summary.records[i].htxm()) || (is_read && clinical::has_security_label(summary.json_of(step, i)))) all.insert(i);
+  }
+  return all;
+}
+
+std::string proposal_note(Language language, const ProposedRecord& row) {
+  if (row.sensitive) return say(language, Phrase::proposal_sensitive);
+  if (row.unread) return say(language, Phrase::proposal_unread);
+  return row.proposed && !row.fits ? say(language, Phrase::proposal_update) : "";
+}
+
+// Reads records' names. In a request for one hospital, a bare number means that hospital's.
+Result<std::vector<pat::RecordName>> records_named(const Wallet& wallet, const pat::HeldQuestion& request, const std::string& text) {
+  std::vector<pat::RecordName> all;
+  if (text.empty()) return all;
+  if (!request.scoped.value) {
+    TRY(const auto places, parse_places(wallet, request.question.hospital, text));
+    for (const RecordPlace& place : places) all.push_back({request.question.hospital, place});
+    return all;
+  }
+  const auto parsed = parse_records(text);
+  if (!parsed) return wallet.fail(Phrase::bad_place, {parsed.error()});
+  for (const ChosenRecord& one : *parsed) {
+    TRY(const pat::HeldRecord record, find_record(wallet, (one.hospital.empty() ? "" : one.hospital + ":") + to_string(one.place)));
+    all.push_back(record.name());
+  }
+  return all;
+}
+
+std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
+  std::set<std::string> lacking;
+  for (const ProposedRecord& one : offered) {
+    for (const std::string& update : one.updated_by) {
+      if (chosen.contains(one.record) && !chosen.contains(update)) lacking.insert(update);
+    }
+  }
+  return {lacking.begin(), lacking.end()};
+}
+
+Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& input) {
+  if (input.question.empty()) return wallet.fail(Phrase::which_request);
+  Reported<RecordProposal> report;
+  report.troubles = look_first(wallet, input.is_offline).troubles;
+  TRY(const pat::HeldQuestion request, find_open_question(wallet, input.question, Phrase::question));
+  LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
+  report.output.records = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
+  for (const ProposedRecord& one : report.output.records) {
+    report.say((one.proposed ? "[x] " : "[ ] ") + one.record + "  " + one.date + "  " + one.title);
+    for (const std::string& line : {one.contents, one.note}) {
+      if (!line.empty()) report.say("    " + one_line(line));
+    }
+  }
+  report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
+  return report;
+}
+
+}  // namespace
+
+std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat::HeldQuestion& request, LongRecords long_records,
+                                         Language language, Time now) {
+  const PatientSummary summary = summary_of(step, std::move(long_records), language, now);
+  const auto& scoped = request.scoped.value;
+  auto proposals = propose(summary.chart, scoped ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive_sources(step, summary));
+  std::vector<ProposedRecord> all;
+  for (std::size_t i = 0; i < proposals.size(); ++i) {
+    const clinical::Source& source = summary.chart.sources[i];
+    const pat::RecordName record = summary.records[i].name();
+    if (!source.feeds_chart() || (!scoped && record.hospital != request.question.hospital)) continue;
+    clinical::SourceProposal& one = proposals[i];
+    const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
+    ProposedRecord row{source.name,
+                       short_name(record.hospital),
+                       source.title,
+                       source.date,
+                       std::move(one.contents),
+                       one.fits,
+                       one.is_proposed,
+                       one.is_sensitive,
+                       is_unread,
+                       {},
+                       {}};
+    row.note = proposal_note(language, row);
+    for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);
+    all.push_back(std::move(row));
+  }
+  return all;
+}
+
+Result<std::vector<pat::RecordName>> chosen_records(Wallet& wallet, const pat::HeldQuestion& request, const RecordChoice& choice,
+                                                    std::vector<std::string>& troubles) {
+  TRY(const auto unwanted, records_named(wallet, request, choice.without));
+  const bool takes_proposal = choice.records.empty();
+  std::vector<ProposedRecord> offered;
+  if (request.scoped.value && (takes_proposal || !choice.may_lack_updates)) {
+    LongRecords long_records = fetch_long_records(wallet, troubles);
+    offered = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
+  }
+  std::vector<std::string> wanted{choice.records, choice.add};
+  for (const ProposedRecord& one : offered) {
+    if (takes_proposal && one.proposed) wanted.push_back(one.record);
+  }
+  std::erase(wanted, "");
+  TRY(auto chosen, records_named(wallet, request, clinical::joined(wanted, ",")));
+  std::erase_if(chosen, [&](const pat::RecordName& one) { return std::ranges::find(unwanted, one) != unwanted.end(); });
+  if (chosen.empty()) return wallet.fail(Phrase::nothing_chosen);
+
+  std::set<std::string> names;
+  for (const pat::RecordName& one : chosen) names.insert(to_string(one));
+  const std::vector<std::string> lacking = lacking_updates(offered, names);
+  if (!lacking.empty() && !choice.may_lack_updates) return wallet.fail(Phrase::updates_left_out, {clinical::joined(lacking, ",")});
+  for (const ProposedRecord& one : offered) {
+    if (takes_proposal && one.unread && !names.contains(one.record))
+      troubles.push_back(wallet.say(Phrase::unread_not_shared, {one.record}));
+  }
+  return chosen;
+}
+
+void add_proposal(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::reads, "proposal", "see which records fit a request, and what each contains",
+                            "patient proposal 1 --dir pat-a", proposal));
+}
+
+}  // namespace caduceus

@@ -1,0 +1,26 @@
+// Proposes the records that answer a consent request (docs/chart.md, "Topics"). A sensitive record is never proposed.
+// Any other record that updates a proposed one is proposed, too.
+#pragma once
+
+#include <set>
+
+#include "core/clinical/chart.h"
+#include "core/clinical/topics.h"
+
+namespace caduceus::clinical {
+
+struct SourceProposal {
+  std::string contents;  // "allergies: Penicillin; medicines: Warfarin"
+  bool fits = false;  // the request's topics and period
+  bool is_sensitive = false;
+  bool is_proposed = false;
+  std::set<std::size_t> updated_by;  // the sources without which this one misleads
+};
+
+// Returns one for each of the chart's sources. `sensitive` has indexes of sources.
+[[nodiscard]] std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const std::set<std::size_t>& sensitive);
+
+// Says whether a FHIR record has, anywhere, a security label that is not known to be harmless.
+[[nodiscard]] bool has_security_label(std::string_view json);
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,32 @@
+// Names the topics by which a doctor asks for records (docs/chart.md, "Topics").
+#pragma once
+
+#include <array>
+
+#include "core/clinical/format.h"
+
+namespace caduceus::clinical {
+
+// The numbers are part of the protocol.
+enum class Topic : std::uint8_t { allergies, alerts, medicines, problems, results, vitals, procedures, immunizations, documents, other };
+inline constexpr std::array<std::string_view, 10> topic_keys{"allergies", "alerts",     "medicines",     "problems",  "results",
+                                                             "vitals",    "procedures", "immunizations", "documents", "other"};
+
+using Topics = std::uint16_t;  // a bit for each
+[[nodiscard]] constexpr Topics bit_of(Topic topic) { return static_cast<Topics>(1U << static_cast<unsigned>(topic)); }
+inline constexpr Topics summary_topics = bit_of(Topic::vitals) - 1, all_topics = (1U << topic_keys.size()) - 1;
+
+struct Scope {
+  Topics topics = summary_topics;
+  std::string from{}, to{};  // a year, a month or a day, inclusive; empty: no limit
+
+  // Says whether there are topics, all of them known, and the period is one.
+  [[nodiscard]] bool is_valid() const;
+};
+
+[[nodiscard]] std::vector<Topic> topics_in(Topics topics);
+[[nodiscard]] std::string topic_name(const Formatter& format, Topic topic);
+// Returns "allergies, medicines (from 2020)".
+[[nodiscard]] std::string scope_in_words(const Formatter& format, const Scope& scope);
+
+}  // namespace caduceus::clinical

@@ -1,0 +1,190 @@
+// A doctor's consent requests: the form that makes one, and those of a patient that still need attention.
+import type { DoctorRequestRow, ReferralRow } from "../api_types.ts";
+import { formatDuration, formatTime } from "../format.ts";
+import { doctorName, hospitalName } from "../names.ts";
+import { Card, Choice, Details, Form, List, Select, TextField, Tick } from "../parts/index.ts";
+import { useKept } from "../route.ts";
+import { say, tell } from "../words/ask.ts";
+import { whoIs } from "./card.tsx";
+import { useColleagues } from "./colleagues.ts";
+import { call, useReport } from "./operations.ts";
+
+const needs = ["summary", "all", "some"] as const;
+const topics = [
+  "allergies",
+  "alerts",
+  "medicines",
+  "problems",
+  "results",
+  "vitals",
+  "procedures",
+  "immunizations",
+  "documents",
+  "other",
+] as const;
+
+const usual = () => ({
+  need: "summary" as (typeof needs)[number],
+  topics: [] as (typeof topics)[number][],
+  colleague: "",
+  purpose: say("treatment"),
+  words: "",
+  from: "",
+  to: "",
+  hospital: "",
+  hours: 168,
+  uses: 3,
+});
+type Draft = ReturnType<typeof usual>;
+
+interface FieldsInput {
+  draft: Draft;
+  change: (some: Partial<Draft>) => void;
+}
+
+function scopeOf({ need, topics: chosen, colleague, from, to, hospital }: Draft) {
+  if (hospital) return { hospital };
+  if (need === "some" && chosen.length === 0) throw new Error(say("no_topic"));
+  if (to && from > to) throw new Error(say("bad_period"));
+  return { topics: need === "some" ? chosen : [need], from, to, colleague };
+}
+
+export function Ask({ patient, done }: { patient: string; done: () => void }) {
+  const [draft, setDraft] = useKept(`request ${patient}`, usual());
+  const change = (some: Partial<Draft>) => setDraft({ ...draft, ...some });
+  const { purpose, words, hours, uses } = draft;
+  const send = async () => {
+    await call("ask", { ...scopeOf(draft), ...(await whoIs(patient)), purpose, words, hours, uses });
+    setDraft(usual());
+    done();
+  };
+  return (
+    <Form send={say("send")} onSend={send}>
+      {!draft.hospital && <WhatAndWho draft={draft} change={change} />}
+      <TextField label={say("purpose")} value={purpose} required mostBytes={64} onValue={(purpose) => change({ purpose })} />
+      <TextField label={say("message")} rows={2} value={words} required={false} mostBytes={1024} onValue={(words) => change({ words })} />
+      <Details summary={say("more", { duration: formatDuration(hours), n: uses })}>
+        <PeriodAndAccess draft={draft} change={change} />
+      </Details>
+    </Form>
+  );
+}
+
+function WhatAndWho({ draft, change }: FieldsInput) {
+  const colleagues = useColleagues().map((one) => ({
+    value: one.doctor,
+    label: [one.name, one.speciality, hospitalName(one.hospital)].filter(Boolean).join(" · "),
+  }));
+  return (
+    <>
+      <p>{say("how_it_works")}</p>
+      <Choice
+        label={say("need")}
+        hint={say("summary_hint")}
+        value={draft.need}
+        options={needs.map((value) => ({ value, label: say(value) }))}
+        onValue={(need) => change({ need })}
+      />
+      {draft.need === "some" && (
+        <fieldset>
+          <legend>{say("topics")}</legend>
+          <div class="kinds">
+            {topics.map((topic) => (
+              <Tick
+                key={topic}
+                label={say(topic)}
+                isTicked={draft.topics.includes(topic)}
+                onTick={(isTicked) => change({ topics: isTicked ? [...draft.topics, topic] : draft.topics.filter((one) => one !== topic) })}
+              />
+            ))}
+          </div>
+        </fieldset>
+      )}
+      {colleagues.length > 0 && (
+        <Select
+          label={say("reader")}
+          hint={draft.colleague && say("colleague_hint")}
+          value={draft.colleague}
+          options={[{ value: "", label: say("myself") }, ...colleagues]}
+          onValue={(colleague) => change({ colleague })}
+        />
+      )}
+    </>
+  );
+}
+
+function PeriodAndAccess({ draft, change }: FieldsInput) {
+  const hospitals = useReport("status", { offline: true }).report?.hospitals ?? [];
+  return (
+    <>
+      {!draft.hospital &&
+        (["from", "to"] as const).map((end) => (
+          <TextField
+            key={end}
+            type="date"
+            label={say(end)}
+            value={draft[end]}
+            max="9999-12-31"
+            required={false}
+            onValue={(day) => change({ [end]: day })}
+          />
+        ))}
+      <Choice
+        label={say("how_long")}
+        value={String(draft.hours)}
+        options={[24, 168, 720, 8760].map((hours) => ({ value: String(hours), label: formatDuration(hours) }))}
+        onValue={(hours) => change({ hours: Number(hours) })}
+      />
+      <Choice
+        label={say("how_often")}
+        value={String(draft.uses)}
+        options={[1, 3, 10, 100].map((n) => ({ value: String(n), label: say("times", { n }) }))}
+        onValue={(uses) => change({ uses: Number(uses) })}
+      />
+      {!draft.colleague && (
+        <Select
+          label={say("hospitals")}
+          hint={say("hospitals_hint")}
+          value={draft.hospital}
+          options={[{ value: "", label: say("all_hospitals") }, ...hospitals.map((value) => ({ value, label: hospitalName(value) }))]}
+          onValue={(hospital) => change({ hospital })}
+        />
+      )}
+    </>
+  );
+}
+
+// Says in a sentence when a request was made, for what and why.
+export function RequestLine({ of }: { of: DoctorRequestRow | ReferralRow }) {
+  const what = "hospital" in of && of.hospital ? say("records_at", { hospital: hospitalName(of.hospital) }) : of.scope;
+  return <p>{tell("asked", { time: formatTime(of.asked), what, purpose: of.purpose })}</p>;
+}
+
+// The requests that wait, were declined, were answered in part, or were passed on.
+export function Requests({ patient }: { patient: string }) {
+  const { report } = useReport("grants", { offline: true });
+  const own =
+    report?.questions.filter((one) => one.state === "waits" || ((one.state === "denied" || one.gap) && one.until > Date.now())) ?? [];
+  const all = [...own, ...(report?.passed_on ?? [])].filter((one) => one.patient === patient).sort((a, b) => b.asked - a.asked);
+  if (all.length === 0) return null;
+  return <List name="requests" of={all} step={3} keyOf={(one) => one.question} each={(one) => <RequestCard of={one} />} />;
+}
+
+function RequestCard({ of }: { of: DoctorRequestRow | ReferralRow }) {
+  if ("colleague" in of) {
+    return (
+      <Card title={tell("passed_to", { doctor: doctorName(of.colleague) })}>
+        <RequestLine of={of} />
+        <p>{of.sentence}</p>
+      </Card>
+    );
+  }
+  return (
+    <Card tone={of.state === "waits" ? undefined : "warning"} title={say(of.state)}>
+      <RequestLine of={of} />
+      {of.passed_by && <p>{tell("passed_by", { doctor: doctorName(of.passed_by) })}</p>}
+      {of.gap && <p>{of.gap}</p>}
+      {of.words && <blockquote dir="auto">{of.words}</blockquote>}
+    </Card>
+  );
+}
