@@ -17,7 +17,7 @@ ExternalProject_Add(wallet_module
 add_executable(write_words src/browser/write_words.cpp)
 target_link_libraries(write_words PRIVATE words)
 file(GLOB speaking CONFIGURE_DEPENDS src/browser/module.cpp src/client/consortium/* src/client/network/* src/client/operation/*
-     src/client/patient/* src/client/scan/lo*)
+     src/client/directory/* src/client/patient/* src/client/scan/lo*)
 foreach(language en zh)
   add_custom_command(OUTPUT ${browser}/words-${language}.txt
     COMMAND write_words ${language} ${browser}/words-${language}.txt ${WALLET_MODULE} ${speaking}

@@ -12,8 +12,8 @@ const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
 const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
-const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/patient', 'client/doctor', 'client/hospital'];
-const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network'];
+const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory', 'client/patient', 'client/doctor', 'client/hospital'];
+const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
@@ -26,7 +26,7 @@ const arrows = {
   records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
-  'client/scan': [...core, 'store', 'picture', ...words],
+  'client/scan': [...core, 'store', 'picture', ...words], 'client/directory': [...runtime, ...words, 'client/network'],
   'client/patient': person, 'client/doctor': person, 'client/hospital': [...person, 'records', 'roles/hospital'],
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],
   fhir_service: [...person, 'client/doctor', 'http'],

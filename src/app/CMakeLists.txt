@@ -5,13 +5,14 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 caduceus_library(app
   HEADERS command_line.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
   SOURCES command_line.cpp command_reference.cpp help_words.cpp serve_pages.cpp terminal.cpp
-  USES store operation member_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
+  USES store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.
 set(english ${CMAKE_CURRENT_SOURCE_DIR}/try/records.en.json)
 set(chinese ${CMAKE_CURRENT_SOURCE_DIR}/try/records.zh.json)
-set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};${chinese}"
-  COMPILE_DEFINITIONS "CADUCEUS_RECORDS_EN=\"${english}\";CADUCEUS_RECORDS_ZH=\"${chinese}\"")
+set(names ${CMAKE_CURRENT_SOURCE_DIR}/try/names.json)
+set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};${chinese};${names}"
+  COMPILE_DEFINITIONS "CADUCEUS_RECORDS_EN=\"${english}\";CADUCEUS_RECORDS_ZH=\"${chinese}\";CADUCEUS_NAMES=\"${names}\"")
 
 # The parties' folders are one target, since each of them would compile CLI11 and JSON again.
 caduceus_library(commands

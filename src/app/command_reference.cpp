@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iostream>
 
+#include "app/serve_pages.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/hospital/desk.h"
 #include "client/patient/patient_operations.h"
@@ -172,7 +173,8 @@ struct CompletionOptions {
 
 Result<void> print_types(const NoInput& /*input*/) {
   std::cout << typescript({described("patient", patient_operations()), described("doctor", doctor_operations()),
-                           described("hospital", desk_operations())})
+                           described("hospital", desk_operations()),
+                           described("welcome", welcome_operations({Role::patient, {}, {}}, {}, {}))})
             << std::flush;
   return {};
 }

@@ -8,6 +8,7 @@
 #include "client/consortium/enrolling.h"
 #include "client/consortium/enrolment.h"
 #include "client/operation/operation.h"
+#include "client/operation/start_output.h"
 
 namespace caduceus {
 
@@ -87,7 +88,7 @@ struct StartOptions : LanguageOption {
 };
 
 // Start is start_patient() or start_doctor().
-using Start = Result<Report> (*)(const StartInvitation&, const std::filesystem::path&, SecretBytes, const Speaker&);
+using Start = Result<Reported<StartOutput>> (*)(const StartInvitation&, const std::filesystem::path&, SecretBytes, const Speaker&);
 
 inline Result<void> check_invited(const StartInvitation& invitation, Role role, const Speaker& speaker) {
   if (invitation.newcomer.role == role) return {};
@@ -102,7 +103,7 @@ inline Result<void> start(const StartOptions& options, Role role, Start work) {
   const bool is_new = enrolment_in(MemberFolder(folder)) == Enrolment::none;
   const std::string again = is_new ? speaker.say(Phrase::the_same_again) : "";
   TRY(SecretBytes words, options.passphrase.read(speaker.say(is_new ? Phrase::start_new_passphrase : Phrase::your_passphrase), again));
-  TRY(const Report report, work(invitation, folder, std::move(words), speaker));
+  TRY(const Report report, untyped(work(invitation, folder, std::move(words), speaker)));
   return show_report(options.json, report);
 }
 

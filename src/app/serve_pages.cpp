@@ -4,6 +4,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
+#include "client/patient/recovery.h"
 #include "host/store/durable_file.h"
 #include "http/house_server.h"
 #include "http/page_server.h"
@@ -11,7 +12,7 @@
 namespace caduceus {
 namespace {
 
-Result<Report> start_by_invitation(const Welcome& welcome, Newcomer& newcomer, const WelcomeInput& input) {
+Result<Reported<StartOutput>> start_by_invitation(const Welcome& welcome, Newcomer& newcomer, const WelcomeInput& input) {
   const auto invitation = read_invitation(input.text);
   if (!invitation) return newcomer.refused(Phrase::the_invitation, invitation.error());
   const Speaker speaker(newcomer.language(), [&](const std::string& how_far) { newcomer.tell(how_far); });
@@ -20,12 +21,28 @@ Result<Report> start_by_invitation(const Welcome& welcome, Newcomer& newcomer, c
                         [&](SecretBytes words) { return welcome.start(*invitation, newcomer.folder(), std::move(words), speaker); });
 }
 
+Result<Reported<RecoveredWalletOutput>> recover_on_page(Newcomer& newcomer, const WelcomeInput& input) {
+  return newcomer.begin(input.passphrase, [&](SecretBytes words) {
+    const Recoverer who{newcomer.language(), [&](const std::string& how_far) { newcomer.tell(how_far); },
+                        [&]() -> Result<SecretBytes> { return std::move(words); }};
+    return recover_wallet(roles::read_recovery_text(as_bytes(input.text)), newcomer.folder(), who);
+  });
+}
+
+struct WelcomeStatusOutput {
+  std::string folder;
+  bool interrupted = false;
+  std::string link;  // empty until the newcomer has begun
+  CADUCEUS_KEYS(WelcomeStatusOutput, folder, interrupted, link);
+};
+
 }  // namespace
 
-Result<Report> Newcomer::begin(std::string_view passphrase, const std::function<Result<Report>(SecretBytes)>& work) {
+template <class Work>
+std::invoke_result_t<Work, SecretBytes> Newcomer::begin(std::string_view passphrase, const Work& work) {
   SecretBytes words(as_bytes(passphrase));
   if (is_too_short(words)) return fail(Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)});
-  TRY(Report report, work(std::move(words)));
+  TRY(auto report, work(std::move(words)));
   passphrase_.emplace(as_bytes(passphrase));
   return report;
 }
@@ -49,6 +66,27 @@ bool Welcome::is_needed_in(const std::filesystem::path& folder) const {
   return !folder.empty() && (lacks(folder / last_file) || lacks(MemberFolder(folder).keystore()));
 }
 
+std::vector<Operation<Newcomer>> welcome_operations(const Welcome& welcome, const std::string& link, const std::function<void()>& open) {
+  const auto begin = [welcome](Newcomer& newcomer, const WelcomeInput& input) { return start_by_invitation(welcome, newcomer, input); };
+  const auto status = [link](Newcomer& newcomer, const NoInput& /*input*/) -> Result<Reported<WelcomeStatusOutput>> {
+    const bool is_interrupted = enrolment_in(MemberFolder(newcomer.folder())) != Enrolment::none;
+    return Reported(
+        WelcomeStatusOutput{std::filesystem::absolute(newcomer.folder()).string(), is_interrupted, newcomer.passphrase() ? link : ""});
+  };
+  const auto go_on = [open](Newcomer& newcomer, const NoInput& /*input*/) -> Result<Reported<NoOutput>> {
+    if (newcomer.passphrase()) open();
+    return Reported<NoOutput>();
+  };
+  std::vector table{
+      operation<Newcomer, WelcomeInput>(Effect::writes, "start", "begin by an invitation", "", begin),
+      operation<Newcomer, NoInput>(Effect::reads, "status", "where the keys are kept; once you have begun, the link to your pages", "",
+                                   status),
+      operation<Newcomer, NoInput>(Effect::writes, "open", "once you have begun, let your pages take the place of this one", "", go_on)};
+  if (welcome.role == Role::patient)
+    table.push_back(operation(Effect::writes, "recover", "a lost wallet, by its code", "", recover_on_page));
+  return table;
+}
+
 Result<std::optional<Welcomed>> serve_welcome(const Welcome& welcome, Newcomer& newcomer, std::uint16_t port, bool json) {
   boost::asio::io_context loop(1);
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
@@ -58,21 +96,7 @@ Result<std::optional<Welcomed>> serve_welcome(const Welcome& welcome, Newcomer& 
   const std::string token = to_hex(random.bytes<16>()), folder = std::filesystem::absolute(newcomer.folder()).string();
 
   Pages<Newcomer> pages;
-  pages.operations = {
-      operation<Newcomer, WelcomeInput>("start", "begin by an invitation", "",
-                                        [&](Newcomer& she, const WelcomeInput& input) { return start_by_invitation(welcome, she, input); }),
-      operation<Newcomer, NoInput>("status", "where the keys are kept; once you have begun, the link to your pages", "",
-                                   [&](Newcomer& she, const NoInput& /*input*/) -> Result<Report> {
-                                     return Report{{"folder", "", folder},
-                                                   {"interrupted", "", enrolment_in(MemberFolder(she.folder())) != Enrolment::none},
-                                                   {"link", "", she.passphrase() ? "/open/" + token : std::string()}};
-                                   }),
-      operation<Newcomer, NoInput>("open", "once you have begun, let your pages take the place of this one", "",
-                                   [&](Newcomer& she, const NoInput& /*input*/) -> Result<Report> {
-                                     if (she.passphrase()) loop.stop();
-                                     return Report{};
-                                   })};
-  pages.operations.insert(pages.operations.end(), welcome.other_ways.begin(), welcome.other_ways.end());
+  pages.operations = welcome_operations(welcome, "/open/" + token, [&] { loop.stop(); });
 
   PageSettings settings;
   settings.folder = newcomer.folder();

@@ -22,7 +22,8 @@ class Newcomer final : public Session {
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   // Lets `work` fill the folder, under this passphrase. Errors: the passphrase is too short; those of `work`.
-  [[nodiscard]] Result<Report> begin(std::string_view passphrase, const std::function<Result<Report>(SecretBytes)>& work);
+  template <class Work>
+  [[nodiscard]] std::invoke_result_t<Work, SecretBytes> begin(std::string_view passphrase, const Work& work);
   // Returns the folder's passphrase. Nothing: no work has succeeded yet.
   [[nodiscard]] const std::optional<SecretBytes>& passphrase() const { return passphrase_; }
 
@@ -47,11 +48,15 @@ struct Welcome {
   Role role;
   std::string last_file;  // that `start` writes into the folder
   Start start;
-  std::vector<Operation<Newcomer>> other_ways;
 
   // Whether nobody has begun in a folder, or was interrupted.
   [[nodiscard]] bool is_needed_in(const std::filesystem::path& folder) const;
 };
+
+// Returns what the welcome page can ask for. Once the newcomer has begun, `link` leads to their own pages, and `open` starts
+// those.
+[[nodiscard]] std::vector<Operation<Newcomer>> welcome_operations(const Welcome& welcome, const std::string& link,
+                                                                  const std::function<void()>& open);
 
 // Welcomed is what her own pages need, so that her browser goes on with them.
 struct Welcomed {

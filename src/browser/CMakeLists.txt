@@ -60,7 +60,7 @@ wallet_unit(core chains
   core/med/ anchored_client emr_index receipt signing state
   core/sup/ anchoring genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
-  core/roles/ access_log history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
+  core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     patient_locks patient_matching patient_recovery patient_slot_upkeep)
 wallet_unit(core clinical
@@ -79,6 +79,7 @@ wallet_unit(linked member
   client/words/ columns refusals
   client/operation/ chart_report command output report
   client/consortium/ enrolling enrolment member member_backup
+  client/directory/ directory_cache directory_operation
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input

@@ -21,6 +21,7 @@ using worker::Gift;
 constexpr std::string_view invitation_file = "/wallet/invitation", code_due_file = "/wallet/code-due";
 
 std::unique_ptr<Wallet> wallet;
+bool has_written = false;  // the call was of an operation that writes, whether it succeeded or not
 
 void tell(const std::string& how_far) { worker::give(Gift::progress, as_bytes(how_far)); }
 
@@ -104,6 +105,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   const Command command;
   const auto run = found->begin(command);
   TRY_VOID(fill_input(command, input, wallet->language(), Files()));
+  has_written = found->effect == Effect::writes;
   auto done = run(*wallet);
   remove_secret_uploads(command);
   wallet->med().leave();
@@ -134,7 +136,9 @@ __attribute__((export_name("call"))) void exported_call(std::size_t name_size, s
                                                         Language language) {
   const SecretBytes name = worker::take(name_size), input = worker::take(input_size);
   const auto done = call(as_text(name.expose()), input.expose(), worker::take(passphrase_size), language);
-  worker::give(Gift::answer, as_bytes(json_line(done ? page_answer(*done) : nlohmann::json{{"error", in_words(language, done.error())}})));
+  nlohmann::json answer = done ? page_answer(*done) : nlohmann::json{{"error", in_words(language, done.error())}};
+  answer["writes"] = std::exchange(has_written, false);
+  worker::give(Gift::answer, as_bytes(json_line(answer)));
 }
 
 }  // namespace caduceus::browser

@@ -6,11 +6,12 @@ caduceus_library(words
   HEADERS words/chart_phrases.h words/columns.h words/consent_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
+          words/directory_phrases.h
   SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
-  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h
+  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h operation/start_output.h
   SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
 
@@ -26,6 +27,11 @@ caduceus_library(network_client
           network/network_file.cpp
           network/node_client.cpp network/node_peers.cpp network/receipt_file.cpp network/sup_client.cpp
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
+
+caduceus_library(directory_client
+  HEADERS directory/directory_cache.h directory/directory_operation.h
+  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp
+  USES operation network_client)
 
 caduceus_library(scan_client
   HEADERS scan/lock_words.h scan/lookup_input.h scan/scan_input.h scan/touch_operation.h
@@ -44,7 +50,7 @@ caduceus_library(patient_client
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
-  USES operation scan_client network_client patient_roles fhir nlohmann_json::nlohmann_json)
+  USES operation scan_client directory_client patient_roles fhir nlohmann_json::nlohmann_json)
 
 find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
@@ -63,19 +69,21 @@ caduceus_library(doctor_client
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
           doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
-  USES operation scan_client network_client doctor_roles fhir nlohmann_json::nlohmann_json
+  USES operation scan_client directory_client doctor_roles fhir nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
+          hospital/hospital_directory.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
+          hospital/hospital_directory.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
-  USES operation scan_client network_client records nlohmann_json::nlohmann_json
+  USES operation scan_client directory_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_test(client

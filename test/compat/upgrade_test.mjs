@@ -149,6 +149,15 @@ async function sharedSecretsWorkInMixedNetwork() {
   }
 }
 
+/** Names pass between upgraded hospitals, and reach a doctor whose own hospital is not upgraded. */
+async function namesWorkInMixedNetwork() {
+  await after.publishNames('h2');
+  await until("h1 has the name of h2's doctor", async () => {
+    const known = await after.of('dr-okafor', 'doctor', 'directory');
+    return known.doctors.some((one) => one.name.en === 'Dr Wei Chen');
+  });
+}
+
 /** A network of release 799fa5b has keys for lists of signatures only after this. */
 async function rotateAllKeys() {
   const epoch = async () => (await after.of('h2', 'hospital', 'members')).epoch;
@@ -173,6 +182,7 @@ await runAndReset(after, async () => {
   await upgrade('h1');
   if (release === '799fa5b') await membershipChangeIsRefused();
   await upgrade('h2');
+  await namesWorkInMixedNetwork();
   if (before.hasHandedOver) await sharedSecretsWorkInMixedNetwork();
   await upgrade('h3');
   const level = async () => (await after.of('h1', 'hospital', 'members')).level;

@@ -109,6 +109,10 @@ async function checkStory(patient) {
     const kinds = accesses.filter((access) => access.doctor.startsWith('dr-okafor')).map((access) => access.kind);
     return ['consented', 'opened', 'read'].every((kind) => kinds.includes(kind));
   });
+  await until('the patient knows all hospitals and doctors by name', async () => {
+    const { hospitals, doctors } = await patient('directory');
+    return [...hospitals, ...doctors].filter(({ name }) => name.en && name.zh).length === 7;
+  });
   for (const name of ['h1', 'h2', 'h3', 'h4', 'rosa', 'dr-lee', 'dr-okafor'])
     assert(existsSync(path(name, 'member')), `${name} is missing`);
   assert(existsSync(path('authority', 'handed-over')), 'the authority has not handed over');

@@ -96,6 +96,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   add("valid_sign_again", roles::SignAgain{{1, seeds.group}});
   add("valid_reserve_backup", roles::ReserveBackup{{1}});
   add("valid_cancel_code", roles::CancelCode{{1}});
+  add("valid_update_directory", roles::UpdateDirectory{roles::HospitalProfile{{{"a"}, {"b"}}}, {{{emergency.doctor, now}}}});
+  add("valid_ask_directories", roles::AskDirectories{{{{seeds.hospital, now}}}});
   add("valid_take_over", roles::TakeOver{seeds.hospital});
   add("valid_ask_to_hand_over", roles::AskToHandOver{TransactionHash{11}, 12});
   roles::HandedRecord handed{seeds.patient, {emergency.doctor, seeds.hospital, {13}, now}, {"a"}, {"text/plain"}, {{14}}, {}};
@@ -118,6 +120,7 @@ void add_record_responses(const Corpus& corpus, Seeds& seeds) {
   add("valid_handed_part", roles::HandedPart{{seeds.patient, terms, {"a"}, {"text/plain"}, {}, {}}, {2}, 3, {{4, 5, 6}}});
   add("valid_ended", roles::EndedRights{{{Bytes32{1}}}, {{Bytes32{2}}}});
   add("valid_renewals", roles::Renewals{seeds.w.licence, {{{1, seeds.group}}}});
+  add("valid_directories", roles::Directories{{{{{seeds.hospital, now}, seeds.w.licence.signature}}}});
   add("valid_uploaded", roles::Uploaded{5});
   add("valid_delivered", roles::Delivered{1, 2});
   add("valid_answer", seeds.s.answer);

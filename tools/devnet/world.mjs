@@ -22,6 +22,9 @@ export const miners = ['m1', 'm2'];
 // name → hospital
 export const doctors = { 'dr-lee': 'h1', 'dr-chen': 'h2', 'dr-garcia': 'h3', 'dr-okafor': 'h4' };
 export const patients = ['pat-a', 'pat-b'];
+// What each hospital and doctor publishes, as options and their values. `caduceus try` has the same.
+export const profiles = JSON.parse(readFileSync(new URL('../../src/app/try/names.json', import.meta.url), 'utf8'));
+const optionsOf = (name) => Object.entries(profiles[name]).flatMap(([option, value]) => [`--${option}`, value]);
 
 // What a test makes its devnet of: a new folder, the build that its command line names, ports of its own, and keystores that cost nothing to open.
 // It starts as a copy of the build's cached network.
@@ -37,7 +40,7 @@ export class CommandFailed extends Error {
 
 export class Devnet {
   // `keepsAuthority`: up() stops short of the hand-over, which is left to the caller.
-  // `isLegacy`: the configuration of release 0.1.0. The authority stays, and hospitals ask for no PIN.
+  // `isLegacy`: the configuration of release 0.1.0. The authority stays, and hospitals ask for no PIN and publish no names.
   // `isCopied`: up() fills a new folder from BUILD/test-networks, unless one of the two options above is set.
   // `leastWork`: a block of MED takes at least 2 to this power hashes.
   constructor({ dir, build = 'build/release', port = 7300, hasWeakKeystores = false, keepsAuthority = false, isLegacy = false, isCopied = false,
@@ -125,6 +128,7 @@ export class Devnet {
     }));
     await inParallel(patients, 2, (name) => this.once(`init-${name}`, () => this.of(name, 'patient', 'init', ...this.where, '--relay', 'h1')));
     if (this.usesPins) {
+      await inParallel(hospitals, 2, (name) => this.once(`names-${name}`, () => this.publishNames(name)));
       tell('pins');
       await inParallel(Object.keys(doctors), 2, (name) => this.once(`pin-${name}`, () => this.of(name, 'doctor', 'pin', ...this.withPin)));
     }
@@ -135,12 +139,28 @@ export class Devnet {
     if (isCopy) await this.waitForSup(began);
   }
 
+  async publishNames(hospital) {
+    await this.of(hospital, 'hospital', 'profile', ...optionsOf(hospital));
+    for (const name of Object.keys(doctors).filter((one) => doctors[one] === hospital)) {
+      await this.of(hospital, 'hospital', 'name-doctor', '--doctor', `${name}.${hospital}`, ...optionsOf(name));
+    }
+  }
+  // Waits until a member has the names of all hospitals and doctors: nodes copy them from each other within seconds.
+  async waitForNames(name, party, patience = 120_000) {
+    for (const end = Date.now() + patience; Date.now() < end; await sleep(300)) {
+      const known = await this.of(name, party, 'directory');
+      if ([...known.hospitals, ...known.doctors].filter((one) => one.name.en).length >= Object.keys(profiles).length) return;
+    }
+    throw new Error(`${name} lacks names after ${patience / 1000} s`);
+  }
+
   async copyFromCache() {
     const { build, dir, port } = this;
     await copyCachedNetwork({ cache: join(build, 'test-networks'), programs: [this.program, this.lab], dir, port }, async (at) => {
       const original = new Devnet({ dir: at, build, port, hasWeakKeystores: true });
       try {
         await original.up();
+        for (const name of hospitals) await original.waitForNames(name, 'hospital');
       } finally {
         await original.down();
       }

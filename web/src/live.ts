@@ -37,6 +37,10 @@ function onEvent(listener: (heard: Heard) => void): () => void {
   return () => listeners.delete(listener);
 }
 
+export function onNews(listener: () => void): () => void {
+  return onEvent((heard) => heard.news !== undefined && listener());
+}
+
 function connectionNow(): Connection {
   return connection;
 }
@@ -167,7 +171,7 @@ export function reports<All extends Operations>(party: Party) {
 
     useEffect(() => {
       void look();
-      const stop = onEvent((heard) => heard.news !== undefined && void look());
+      const stop = onNews(() => void look());
       return () => {
         stop();
         shown.current = undefined;

@@ -145,7 +145,7 @@ Result<std::shared_ptr<void>> serve_fhir(const DoctorServeOptions& options, cons
 
 // Runs `caduceus doctor serve`: his pages, a sync every few seconds, and FHIR for other programs.
 Result<void> serve_doctor(const DoctorServeOptions& options) {
-  const Welcome welcome{Role::doctor, "licence", start_doctor, {}};
+  const Welcome welcome{Role::doctor, "licence", start_doctor};
   const Pages<DoctorSession> pages = doctor_pages();
   if (options.fhir == "off") return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json));
   TRY(const HttpPlace place, options.place());

@@ -9,7 +9,6 @@
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
-#include "client/patient/recovery.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -30,21 +29,11 @@ void show_round(bool json, const Result<Report>& done) {
   if (const auto shown = show_report(json, *done); !shown) std::cerr << "caduceus: " << shown.error().message << '\n';
 }
 
-Result<Report> recover_on_page(Newcomer& newcomer, const WelcomeInput& input) {
-  return newcomer.begin(input.passphrase, [&](SecretBytes words) {
-    const Recoverer who{newcomer.language(), [&](const std::string& how_far) { newcomer.tell(how_far); },
-                        [&]() -> Result<SecretBytes> { return std::move(words); }};
-    return recover_wallet(roles::read_recovery_text(as_bytes(input.text)), newcomer.folder(), who);
-  });
-}
-
 // Runs `caduceus patient serve`: her pages, and a sync every few seconds.
 Result<void> serve_patient(const ServeOptions<Wallet>& options) {
-  const Welcome welcome{Role::patient, "card", start_patient, {operation("recover", "a lost wallet, by its code", "", recover_on_page)}};
+  const Welcome welcome{Role::patient, "card", start_patient};
   Pages<Wallet> pages;
   pages.operations = patient_operations();
-  pages.changes = {"visit",  "sync",    "grant",   "deny",           "revoke",           "dispute",          "biometrics enrol", "publish",
-                   "backup", "exclude", "include", "emergency card", "emergency finger", "emergency remove", "emergency lookup"};
   pages.content = [](Wallet& wallet, const std::string& what) { return wallet.said(content_of(wallet, what)); };
   pages.round = [](Wallet& wallet) { return wallet.said(sync_round(wallet)); };
   return serve_pages<Wallet>(options, welcome, pages, [json = options.json](const Result<Report>& done) { show_round(json, done); });

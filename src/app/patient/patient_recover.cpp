@@ -48,7 +48,7 @@ Result<void> recover(const RecoverOptions& options) {
   const Recoverer who{
       language_of(options.language), [](const std::string& how_far) { std::cerr << how_far << '\n'; },
       [&] { return options.passphrase.read(options.say(Phrase::new_keys_passphrase), options.say(Phrase::the_same_again)); }};
-  TRY(const Report report, recover_wallet(text, options.directory, who));
+  TRY(const Report report, untyped(recover_wallet(text, options.directory, who)));
   return show_report(options.json, report);
 }
 

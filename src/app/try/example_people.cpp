@@ -10,6 +10,7 @@
 
 extern "C" {
 extern const char caduceus_records_en[], caduceus_records_en_end[], caduceus_records_zh[], caduceus_records_zh_end[];
+extern const char caduceus_names[], caduceus_names_end[];
 }
 
 namespace caduceus {
@@ -25,6 +26,15 @@ constexpr const char* emergency_doctor = "dr-okafor";
 json records_in(Language language) {
   const bool is_chinese = language == Language::chinese;
   return is_chinese ? json::parse(caduceus_records_zh, caduceus_records_zh_end) : json::parse(caduceus_records_en, caduceus_records_en_end);
+}
+
+// Returns the options that publish the name of a hospital or doctor, with their values.
+json profile_of(const std::string& folder) { return json::parse(caduceus_names, caduceus_names_end).at(folder); }
+
+std::vector<std::string> with_profile(std::vector<std::string> command, const std::string& folder) {
+  const json profile = profile_of(folder);
+  for (const auto& [option, value] : profile.items()) command.insert(command.end(), {"--" + option, value.get<std::string>()});
+  return command;
 }
 
 const json& find(const json& list, const std::string& folder) {
@@ -53,12 +63,28 @@ Result<json> upload_touches(ExampleNetwork& network, const std::string& person, 
 }  // namespace
 
 ExamplePeople::ExamplePeople(ExampleNetwork& network, Language language)
-    : network_(network), all_(std::make_unique<const json>(records_in(language))) {}
+    : network_(network), language_(language), all_(std::make_unique<const json>(records_in(language))) {}
 ExamplePeople::~ExamplePeople() = default;
 
 std::vector<ExamplePeople::Person> ExamplePeople::with_pages() const {
   return {{heroine, "patient", find(all_->at("patients"), heroine).at("known_as").get<std::string>()},
-          {emergency_doctor, "doctor", find(all_->at("doctors"), emergency_doctor).at("says").get<std::string>()}};
+          {emergency_doctor, "doctor", name_of(emergency_doctor)}};
+}
+
+std::string ExamplePeople::name_of(const std::string& folder) const {
+  const json profile = profile_of(folder);
+  const std::string option = profile.contains("name") ? "name" : "full-name";
+  return profile.at(language_ == Language::chinese ? option + "-zh" : option).get<std::string>();
+}
+
+Result<void> ExamplePeople::publish_names(const std::string& hospital) {
+  TRY_VOID(network_.run(hospital, with_profile({"hospital", "profile"}, hospital)));
+  for (const json& doctor : all_->at("doctors")) {
+    const auto folder = doctor.at("folder").get<std::string>();
+    if (doctor.at("hospital") == hospital)
+      TRY_VOID(network_.run(hospital, with_profile({"hospital", "name-doctor", "--doctor", folder}, folder)));
+  }
+  return {};
 }
 
 Result<void> ExamplePeople::invite(const std::string& folder) {
@@ -98,6 +124,9 @@ Result<void> ExamplePeople::settle() {
   for (const std::string_view patient : folders_of(all_->at("patients"))) everybody.push_back(patient);
   TRY_VOID(ExampleNetwork::for_each(
       everybody, [&](const std::string& folder) { return network_.once("invited-" + folder, [&] { return invite(folder); }); }));
+  TRY_VOID(ExampleNetwork::for_each(ExampleNetwork::hospitals, [&](const std::string& hospital) {
+    return network_.once("named-" + hospital, [&] { return publish_names(hospital); });
+  }));
   return ExampleNetwork::for_each(folders_of(all_->at("doctors")), [&](const std::string& doctor) {
     return network_.once("written-" + doctor, [&] { return write(doctor); });
   });

@@ -28,9 +28,12 @@ class ExamplePeople {
     std::string name;  // for people
   };
   [[nodiscard]] std::vector<Person> with_pages() const;
+  // Returns what people call a hospital or a doctor (names.json).
+  [[nodiscard]] std::string name_of(const std::string& folder) const;
 
  private:
   [[nodiscard]] Result<void> invite(const std::string& folder);
+  [[nodiscard]] Result<void> publish_names(const std::string& hospital);
   [[nodiscard]] Result<void> write(const std::string& doctor);
   [[nodiscard]] Result<void> consent();
   [[nodiscard]] Result<void> ask_again();
@@ -44,6 +47,7 @@ class ExamplePeople {
   [[nodiscard]] std::string card(const std::string& patient) const { return (network_.path(patient) / "card").string(); }
 
   ExampleNetwork& network_;
+  Language language_;
   std::unique_ptr<const nlohmann::json> all_;
 };
 

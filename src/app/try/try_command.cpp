@@ -72,7 +72,7 @@ Result<std::vector<Link>> open_pages(const TryOptions& options, ExampleNetwork& 
     links.push_back({person.party, options.say(who, {person.name}), std::move(address)});
   }
   TRY(std::string desk, network.open_pages("h1", "hospital"));
-  links.push_back({"desk", options.say(Phrase::try_desk), std::move(desk)});
+  links.push_back({"desk", options.say(Phrase::try_desk, {people.name_of("h1")}), std::move(desk)});
   links.push_back({"chains", options.say(Phrase::try_chains), network.chains()});
   return links;
 }

@@ -101,18 +101,16 @@ Result<void> wait_for_slots(const std::filesystem::path& folder, roles::WriteSet
 
 }  // namespace
 
-Result<Report> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
-                            const Speaker& speaker) {
+Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
+                                           const Speaker& speaker) {
   TRY_VOID(join(invitation, folder, passphrase, speaker));
   TRY(const SignedLicence signed_licence, take_licence(invitation, folder, passphrase, speaker));
   const Licence& licence = signed_licence.licence;
-  Report report{{"identity", "", to_string(licence.doctor)},
-                {"hospital", "", to_string(licence.hospital)},
-                {"device", "", licence.device},
-                {"expires", "", licence.expires},
-                {"folder", "", folder.string()}};
+  Reported<StartOutput> report(
+      {to_string(licence.doctor), to_string(licence.hospital), folder.string(), {}, licence.device, licence.expires});
   report.say(speaker.say(Phrase::start_done_doctor, {licence.hospital.name.value, to_text(licence.expires), folder.string()}));
-  return report.say(speaker.say(Phrase::start_next, {"doctor", folder.string()}));
+  report.say(speaker.say(Phrase::start_next, {"doctor", folder.string()}));
+  return report;
 }
 
 Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase, const std::filesystem::path& folder,

@@ -5,13 +5,14 @@
 #include "client/consortium/member_backup.h"
 #include "client/network/joining.h"
 #include "client/operation/report.h"
+#include "client/operation/start_output.h"
 
 namespace caduceus {
 
 // Enrols him, opens his account, and takes over the licence that his hospital gave with the invitation. Wherever it
 // stops, the same call goes on. Errors: as join(); a licence that is not the hospital's, or not in force.
-[[nodiscard]] Result<Report> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
-                                          const Speaker& speaker);
+[[nodiscard]] Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder,
+                                                         SecretBytes passphrase, const Speaker& speaker);
 
 // Restores a doctor into a folder in which nobody has enrolled. Errors: as restore_backup().
 [[nodiscard]] Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretBytes& passphrase,

@@ -1,5 +1,7 @@
 #include "client/doctor/doctor_operations.h"
 
+#include "client/directory/directory_operation.h"
+
 namespace caduceus {
 
 std::vector<Operation<DoctorSession>> doctor_operations() {
@@ -18,6 +20,7 @@ std::vector<Operation<DoctorSession>> doctor_operations() {
   add_drafts(table);
   add_results(table);
   add_timeline(table);
+  table.push_back(directory_operation("doctor directory --dir dr-lee", members_directory<DoctorSession>));
   add_pin(table);
   add_tokens(table);
   add_doctor_backup(table);

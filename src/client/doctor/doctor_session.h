@@ -10,6 +10,7 @@
 #include <deque>
 
 #include "client/doctor/chart_cache.h"
+#include "client/directory/directory_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/operation/operation.h"
@@ -32,6 +33,8 @@ class DoctorSession final : public Session {
   [[nodiscard]] ChainReader& chains() { return chains_; }
   [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
+  [[nodiscard]] DirectoryCache& directory() { return directory_; }
+  [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
   [[nodiscard]] const roles::DoctorSelf& self() const { return *self_; }
   // Works under this licence from now on. What self() has returned stays valid, since another thread may be using it.
   void use_licence(SignedLicence licence);
@@ -84,6 +87,7 @@ class DoctorSession final : public Session {
   SecretBytes passphrase_;
   ChainReader chains_;
   MedReader med_{folder_, chains_};
+  DirectoryCache directory_{folder_, chains_.genesis().authority.parameters.signing};
   SecretKey copies_key_;
   RecordsClient hospitals_;
   std::map<Identity, MemberAccount> accounts_;  // that were used since the session began

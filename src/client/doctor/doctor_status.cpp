@@ -170,13 +170,14 @@ std::vector<std::string> warnings_of(Language language, const DoctorStanding& st
 Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
+  if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());
   const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
   TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
   const roles::WriteSet view = session.step();
   Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
-                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires});
+                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires, session.directory().names()->version()});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/consortium/member.h"
+#include "client/hospital/hospital_directory.h"
 #include "client/hospital/hospital_invite.h"
 #include "host/runtime/epoch_files.h"
 
@@ -106,6 +107,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_invitations(of_node);
   add_record_search(of_node);
   add_identifier_systems(of_node);
+  add_hospital_directory(of_node);
   add_disputes(of_node);
   add_readmission(of_node);
   add_members(of_node);

@@ -1,6 +1,7 @@
 // A hospital's desk: what its clerk and its operator do with the hospital's keys, and ask its own running node.
 #pragma once
 
+#include "client/directory/directory_cache.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/network/node_client.h"
 #include "client/network/sup_client.h"
@@ -25,6 +26,8 @@ class Desk final : public Session {
   [[nodiscard]] const HospitalFolder& folder() const { return folder_; }
   [[nodiscard]] const MemberSecrets& member() const { return member_; }
   [[nodiscard]] const Identity& self() const { return member_.known.identity; }
+  [[nodiscard]] DirectoryCache& directory() { return directory_; }
+  [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
 
   // Fails before `hospital init`. desk_operations() says it for every operation that asks the node.
   [[nodiscard]] Result<void> check_node() const;
@@ -47,6 +50,7 @@ class Desk final : public Session {
 
   HospitalFolder folder_;
   MemberSecrets member_;
+  DirectoryCache directory_{folder_.path(), member_.known.authority.parameters.signing};
   sup::Genesis genesis_;
   Network network_;
   std::optional<SupReader> sup_;  // a desk with a node has it

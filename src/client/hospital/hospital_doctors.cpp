@@ -1,9 +1,9 @@
 // caduceus hospital doctors, revoke, reinstate, reset-pin: who works for the hospital (docs/protocol.md §8), and lets a
 // doctor choose another PIN (R23).
-#include <nlohmann/json.hpp>
 
 #include "client/consortium/member.h"
 #include "client/hospital/desk.h"
+#include "client/hospital/hospital_directory.h"
 #include "client/hospital/kept_licences.h"
 #include "client/hospital/lost_periods.h"
 #include "client/hospital/record_search.h"
@@ -48,6 +48,42 @@ struct RenewInput : DoctorInput {
     DoctorInput::declare(command);
     command.add_option("--days", days, "for how long the new licence is valid, from today").range(1, 3660).shows_default();
   }
+};
+
+struct DoctorRevocationOutput {
+  std::string doctor;
+  bool revoked = false;
+  Omittable<Time> expires{};
+  Omittable<std::uint64_t> height{};
+  CADUCEUS_KEYS(DoctorRevocationOutput, doctor, revoked, expires, height);
+};
+
+struct LicensedDoctorRow {
+  std::string doctor, name;
+  Time expires;
+  std::vector<unsigned> devices;
+  bool revoked = false;
+  OneOf<"in_force", "expired", "revoked"> state{};
+  Omittable<Time> revoked_until{};
+  CADUCEUS_KEYS(LicensedDoctorRow, doctor, name, expires, devices, revoked, state, revoked_until);
+};
+
+struct LicensedDoctorsOutput {
+  std::vector<LicensedDoctorRow> doctors;
+  CADUCEUS_KEYS(LicensedDoctorsOutput, doctors);
+};
+
+struct RenewOutput {
+  std::string doctor;
+  std::vector<unsigned> devices;
+  Time expires;
+  CADUCEUS_KEYS(RenewOutput, doctor, devices, expires);
+};
+
+struct ResetPinOutput {
+  std::string doctor;
+  bool reset = true;
+  CADUCEUS_KEYS(ResetPinOutput, doctor, reset);
 };
 
 struct RevocationList {
@@ -105,7 +141,7 @@ Result<void> replace_lost_licence(Desk& desk, const std::string& name) {
   return {};
 }
 
-Result<Report> change_list(Desk& desk, const LicenceInput& input, RevocationAction action) {
+Result<Reported<DoctorRevocationOutput>> change_list(Desk& desk, const LicenceInput& input, RevocationAction action) {
   std::optional<SignedLicence> given;
   if (!input.licence.empty()) {
     TRY(given, load<SignedLicence>(input.licence, "a licence"));
@@ -139,46 +175,51 @@ Result<Report> change_list(Desk& desk, const LicenceInput& input, RevocationActi
   if (entry.has_value() != (action == RevocationAction::add)) {
     return desk.fail(entry ? Phrase::still_on_list : Phrase::not_on_list, {doctor});
   }
-  Report report{{"doctor", "", to_string(licence.doctor)}, {"revoked", "", entry.has_value()}};
-  if (!entry) return report.say(desk.say(Phrase::is_reinstated, {doctor, to_text(licence.expires)}));
-  report.add({"expires", "", entry->expires}).add({"height", "", entry->height.value()});
-  return report.say(desk.say(Phrase::is_revoked, {doctor, to_text(entry->expires)}));
+  Reported<DoctorRevocationOutput> report({to_string(licence.doctor), entry.has_value()});
+  if (entry) {
+    report.output.expires = entry->expires;
+    report.output.height = entry->height.value();
+  }
+  report.say(desk.say(entry ? Phrase::is_revoked : Phrase::is_reinstated, {doctor, to_text(entry ? entry->expires : licence.expires)}));
+  publish_licences(desk.folder(), desk.member(), licence.doctor, {}, desk.language(), report.troubles);
+  return report;
 }
 
-Result<Report> revoke(Desk& desk, const LicenceInput& input) { return change_list(desk, input, RevocationAction::add); }
-Result<Report> reinstate(Desk& desk, const LicenceInput& input) { return change_list(desk, input, RevocationAction::take_off); }
+Result<Reported<DoctorRevocationOutput>> revoke(Desk& desk, const LicenceInput& input) {
+  return change_list(desk, input, RevocationAction::add);
+}
+Result<Reported<DoctorRevocationOutput>> reinstate(Desk& desk, const LicenceInput& input) {
+  return change_list(desk, input, RevocationAction::take_off);
+}
 
 // Adds a doctor to the list for programs, and to the lines for people.
 void list_doctor(const Desk& desk, const Identity& doctor, const DoctorsLicences& licences, const std::optional<RevocationEntry>& revoked,
-                 nlohmann::json& all, std::vector<std::vector<std::string>>& rows) {
+                 std::vector<LicensedDoctorRow>& all, std::vector<std::vector<std::string>>& rows) {
   const Time ends = last_of(licences).licence.expires, now = wall_clock();
-  nlohmann::json devices = nlohmann::json::array();
+  std::vector<unsigned> devices;
   for (const auto& [device, licence] : licences) {
     if (licence.licence.expires > now) devices.push_back(device);
   }
   const bool is_over = ends <= now;
-  all.push_back({{"doctor", to_string(doctor)},
-                 {"name", plain_name(doctor)},
-                 {"expires", ends.value()},
-                 {"devices", std::move(devices)},
-                 {"revoked", revoked.has_value()},
-                 {"state", revoked   ? "revoked"
-                           : is_over ? "expired"
-                                     : "in_force"}});
-  if (revoked) all.back()["revoked_until"] = revoked->expires.value();
+  all.push_back({to_string(doctor), plain_name(doctor), ends, std::move(devices), revoked.has_value()});
+  if (is_over) all.back().state = "expired";
+  if (revoked) {
+    all.back().state = "revoked";
+    all.back().revoked_until = revoked->expires;
+  }
   rows.push_back({plain_name(doctor), desk.say(revoked   ? Phrase::revoked_until
                                                : is_over ? Phrase::licence_ended
                                                          : Phrase::licence_until,
                                                {to_text(revoked ? revoked->expires : ends)})});
 }
 
-Result<Report> doctors(Desk& desk, const SupInput& input) {
+Result<Reported<LicensedDoctorsOutput>> doctors(Desk& desk, const SupInput& input) {
   constexpr std::size_t at_once = 64;
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   std::vector<Identity> names;
   names.reserve(kept.doctors.size());
   for (const auto& [doctor, licences] : kept.doctors) names.push_back(doctor);
-  nlohmann::json all = nlohmann::json::array();
+  std::vector<LicensedDoctorRow> all;
   std::vector<std::vector<std::string>> rows;
   if (!names.empty()) {
     TRY(RevocationList list, open_list(desk, input));
@@ -188,7 +229,7 @@ Result<Report> doctors(Desk& desk, const SupInput& input) {
       for (std::size_t i = 0; i < some.size(); ++i) list_doctor(desk, some[i], kept.doctors.at(some[i]), entries[i], all, rows);
     }
   }
-  Report report{{"doctors", "", std::move(all)}};
+  Reported report(LicensedDoctorsOutput{std::move(all)});
   report.say_in_columns(rows);
   if (rows.empty()) report.say(desk.say(Phrase::no_doctors));
   for (const std::filesystem::path& odd : kept.odd) report.troubles.push_back(desk.say(Phrase::odd_licence, {odd.string()}));
@@ -196,7 +237,7 @@ Result<Report> doctors(Desk& desk, const SupInput& input) {
 }
 
 // Renews the licences of the devices that are in use: those in force, or else the one that ended last.
-Result<Report> renew_licences(Desk& desk, const RenewInput& input) {
+Result<Reported<RenewOutput>> renew_licences(Desk& desk, const RenewInput& input) {
   constexpr std::uint64_t day = 86'400'000;
   TRY_VOID(desk.check_node());
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
@@ -206,7 +247,7 @@ Result<Report> renew_licences(Desk& desk, const RenewInput& input) {
   const Time now = wall_clock(), expires = now + input.days * day, last = last_of(kept.doctors.at(doctor)).licence.expires;
   if (expires <= last) return desk.fail(Phrase::licence_is_longer, {plain_name(doctor), to_text(last)});
   SystemRandom random;
-  nlohmann::json devices = nlohmann::json::array();
+  std::vector<unsigned> devices;
   for (const auto& [device, held] : kept.doctors.at(doctor)) {
     if (held.licence.expires < std::min(now, last)) continue;
     // It takes the old one's place at once, so it has to be valid at hospitals whose clocks are behind.
@@ -217,31 +258,36 @@ Result<Report> renew_licences(Desk& desk, const RenewInput& input) {
     TRY_VOID(desk.ask<roles::Done>(roles::OfferLicence{*issued}));
     devices.push_back(device);
   }
-  Report report{{"doctor", "", to_string(doctor)}, {"devices", "", std::move(devices)}, {"expires", "", expires}};
-  return report.say(desk.say(Phrase::licence_renewed, {plain_name(doctor), to_text(expires)}));
+  Reported<RenewOutput> report({to_string(doctor), std::move(devices), expires});
+  report.say(desk.say(Phrase::licence_renewed, {plain_name(doctor), to_text(expires)}));
+  publish_licences(desk.folder(), desk.member(), doctor, {}, desk.language(), report.troubles);
+  return report;
 }
 
-Result<Report> reset_pin(Desk& desk, const DoctorInput& input) {
+Result<Reported<ResetPinOutput>> reset_pin(Desk& desk, const DoctorInput& input) {
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   TRY(const Identity doctor, doctor_named(kept, input.doctor, desk.language()));
   TRY_VOID(desk.ask<roles::Done>(roles::ResetPinKey{doctor}));
-  return Report{{"doctor", "", to_string(doctor)}, {"reset", "", true}, {"", "", desk.say(Phrase::may_choose_pin, {plain_name(doctor)})}};
+  Reported report(ResetPinOutput{to_string(doctor)});
+  report.say(desk.say(Phrase::may_choose_pin, {plain_name(doctor)}));
+  return report;
 }
 
 }  // namespace
 
 void add_doctors(std::vector<Operation<Desk>>& table) {
   const std::string example = " --dir h1 --doctor dr-lee.h1";
+  table.push_back(operation(Effect::reads, "doctors", "list its doctors: until when they have a licence, and who is revoked",
+                            "hospital doctors --dir h1", doctors));
+  table.push_back(operation(Effect::writes, "renew", "renew a doctor's licence; the doctor's agent collects it by itself",
+                            "hospital renew" + example, renew_licences));
+  table.push_back(operation(Effect::writes, "revoke", "put a doctor on the revocation list", "hospital revoke" + example, revoke));
   table.push_back(
-      operation("doctors", "list its doctors: until when they have a licence, and who is revoked", "hospital doctors --dir h1", doctors));
-  table.push_back(
-      operation("renew", "renew a doctor's licence; the doctor's agent collects it by itself", "hospital renew" + example, renew_licences));
-  table.push_back(operation("revoke", "put a doctor on the revocation list", "hospital revoke" + example, revoke));
-  table.push_back(operation("reinstate", "take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
+      operation(Effect::writes, "reinstate", "take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
 }
 
 void add_pins(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("reset-pin", "let a doctor choose the PIN anew that confirms emergencies",
+  table.push_back(operation(Effect::writes, "reset-pin", "let a doctor choose the PIN anew that confirms emergencies",
                             "hospital reset-pin --dir h1 --doctor dr-lee.h1", reset_pin));
 }
 

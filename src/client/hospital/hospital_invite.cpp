@@ -218,6 +218,7 @@ void InviteInput::declare(const Command& command) {
       .required()
       .one_of({"doctor", "patient", "miner", "hospital"});
   command.add_option("--name", name, "the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random");
+  doctor.declare(command);
   command.add_option("--version", version, "the version of his keys: one more than before, when he enrols again").positive();
   command.add_option("--days", days, "for how long a doctor's licence is valid; 365 by default")
       .range(std::uint64_t{1}, std::uint64_t{3660});
@@ -233,8 +234,10 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   if (!is_patient && !is_doctor && (name.empty() || out.empty()))
     return failure("a miner or a hospital has a --name, and gets its token in the file --out");
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
+  if (!is_doctor && doctor.is_given()) return speaker.fail(Phrase::display_name_of_doctors);
+  TRY_VOID(doctor.check(speaker));
   if (!is_patient && is_named) return speaker.fail(Phrase::invited_alone);
-  if (!folder.is_made() && (out.empty() || is_named)) return speaker.fail(Phrase::invited_to_file);
+  if (!folder.is_made() && (out.empty() || is_named || doctor.is_given())) return speaker.fail(Phrase::invited_to_file);
   if (!out.empty() && std::filesystem::exists(out)) return speaker.fail(Phrase::file_is_there, {out.string()});
   if (!is_named) return {};
   const auto is_good = roles::check(person, wall_clock());
@@ -265,6 +268,7 @@ Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospita
   const std::string text = invitation_text(invitation);
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, as_bytes(text + "\n"), IfExists::fail));
   Report report = report_of(input, given.identity, given.expires, text, speaker);
+  if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, speaker.language(), report.troubles);
   if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
     const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign
     report.add({"link", "", link}).say(speaker.say(Phrase::door_invites, {link}));

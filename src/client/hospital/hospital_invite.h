@@ -3,6 +3,7 @@
 
 #include "client/consortium/speaker.h"
 #include "client/hospital/desk.h"
+#include "client/hospital/hospital_directory.h"
 #include "client/hospital/record_search.h"
 #include "client/operation/operation.h"
 
@@ -13,6 +14,7 @@ struct InviteInput {
   std::string name;
   std::uint32_t version = 1;
   roles::PatientName person;  // a patient's, for the desk
+  DoctorProfileInput doctor;
   std::uint64_t days = 365;
   std::string authority;
   std::filesystem::path out;

@@ -5,6 +5,7 @@
 
 #include "client/consortium/member.h"
 #include "client/hospital/desk.h"
+#include "client/hospital/hospital_directory.h"
 #include "client/hospital/record_search.h"
 #include "client/operation/report.h"
 #include "host/runtime/system.h"
@@ -18,6 +19,7 @@ struct HireInput {
   std::optional<std::uint32_t> device;
   std::uint64_t days = 365;
   std::filesystem::path out;
+  DoctorProfileInput named;
 
   void declare(const Command& command) {
     command.add_option("--doctor", doctor, "the doctor's public file").required();
@@ -27,7 +29,15 @@ struct HireInput {
         .range(0, devices_per_signer - 1U);
     command.add_option("--days", days, "for how long it is valid").range(1, 3660).shows_default();
     command.add_option("--out", out, "the licence").required().makes_file();
+    named.declare(command);
   }
+};
+
+struct HireOutput {
+  std::string licence, kept, doctor;
+  unsigned device = 0;
+  Time expires;
+  CADUCEUS_KEYS(HireOutput, licence, kept, doctor, device, expires);
 };
 
 Result<Member> doctor_in(const Desk& desk, const std::filesystem::path& path) {
@@ -60,7 +70,8 @@ Result<std::uint8_t> device_for(const Desk& desk, const HireInput& input, const 
   return desk.fail(Phrase::which_device, {plain_name(doctor), devices});
 }
 
-Result<Report> hire(Desk& desk, const HireInput& input) {
+Result<Reported<HireOutput>> hire(Desk& desk, const HireInput& input) {
+  TRY_VOID(input.named.check(Speaker(desk.language())));
   TRY(const Member doctor, doctor_in(desk, input.doctor));
   if (std::filesystem::exists(input.out)) return desk.fail(Phrase::file_is_there, {input.out.string()});
   constexpr std::uint64_t day = 86'400'000;
@@ -78,12 +89,15 @@ Result<Report> hire(Desk& desk, const HireInput& input) {
     std::filesystem::remove(kept, ignored);
     return tl::unexpected(given.error());
   }
-  return Report{{"licence", desk.say(Phrase::licence_file), input.out.string()},
-                {"kept", desk.say(Phrase::hospitals_copy), kept.string()},
-                {"doctor", desk.say(Phrase::doctor), to_string(doctor.identity)},
-                {"device", desk.say(Phrase::device), device},
-                {"expires", desk.say(Phrase::valid_until), licence.expires},
-                {"", "", desk.say(Phrase::hand_over_licence, {plain_name(doctor.identity), input.out.string()})}};
+  Reported<HireOutput> report({input.out.string(), kept.string(), to_string(doctor.identity), device, licence.expires});
+  report.say(desk.say(Phrase::licence_file), report.output.licence)
+      .say(desk.say(Phrase::hospitals_copy), report.output.kept)
+      .say(desk.say(Phrase::doctor), report.output.doctor)
+      .say(desk.say(Phrase::device), device)
+      .say(desk.say(Phrase::valid_until), licence.expires)
+      .say(desk.say(Phrase::hand_over_licence, {plain_name(doctor.identity), input.out.string()}));
+  publish_licences(desk.folder(), desk.member(), doctor.identity, input.named, desk.language(), report.troubles);
+  return report;
 }
 
 }  // namespace
@@ -157,8 +171,8 @@ Result<SignedLicence> licence_to_revoke(const KeptLicences& kept, const std::str
 }
 
 void add_hiring(std::vector<Operation<Desk>>& table) {
-  table.push_back(
-      operation("hire", "give a doctor a licence", "hospital hire --dir h1 --doctor dr-lee/member --device 0 --out dr-lee.licence", hire));
+  table.push_back(operation(Effect::writes, "hire", "give a doctor a licence",
+                            "hospital hire --dir h1 --doctor dr-lee/member --device 0 --out dr-lee.licence", hire));
 }
 
 }  // namespace caduceus

@@ -187,6 +187,7 @@ template Result<roles::Accesses> RecordsClient::ask(const Identity&, roles::Reco
 template Result<roles::Backing> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Checkpoint> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Delivered> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Directories> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::DisputeList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Done> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::ErasureReceipt> RecordsClient::ask(const Identity&, roles::RecordRequest);

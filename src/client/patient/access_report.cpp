@@ -1,9 +1,9 @@
 // caduceus patient accesses: who read what, as hospitals and SUP say (docs/protocol.md §7).
 #include "client/patient/access_report.h"
 
-#include <nlohmann/json.hpp>
 #include <set>
 
+#include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
@@ -18,24 +18,22 @@ namespace {
 
 using namespace roles;
 namespace pat = roles::patient;
-using nlohmann::json;
 
 struct ConcernWords {
   pat::AccessConcern concern;
-  std::string_view name;
   Phrase phrase;
 };
 constexpr auto concerns = std::to_array<ConcernWords>({
-    {pat::AccessConcern::not_answered, "not_answered", Phrase::concern_not_answered},
-    {pat::AccessConcern::not_on_sup, "not_on_sup", Phrase::concern_not_on_sup},
-    {pat::AccessConcern::not_granted, "not_granted", Phrase::concern_not_granted},
-    {pat::AccessConcern::after_revocation, "after_revocation", Phrase::concern_after_revocation},
-    {pat::AccessConcern::not_signed, "not_signed", Phrase::concern_not_signed},
-    {pat::AccessConcern::other_log, "other_log", Phrase::concern_other_log},
-    {pat::AccessConcern::other_records, "other_records", Phrase::concern_other_records},
-    {pat::AccessConcern::not_in_force, "not_in_force", Phrase::concern_not_in_force},
-    {pat::AccessConcern::too_many_uses, "too_many_uses", Phrase::concern_too_many_uses},
-    {pat::AccessConcern::not_logged, "not_logged", Phrase::concern_not_logged},
+    {pat::AccessConcern::not_answered, Phrase::concern_not_answered},
+    {pat::AccessConcern::not_on_sup, Phrase::concern_not_on_sup},
+    {pat::AccessConcern::not_granted, Phrase::concern_not_granted},
+    {pat::AccessConcern::after_revocation, Phrase::concern_after_revocation},
+    {pat::AccessConcern::not_signed, Phrase::concern_not_signed},
+    {pat::AccessConcern::other_log, Phrase::concern_other_log},
+    {pat::AccessConcern::other_records, Phrase::concern_other_records},
+    {pat::AccessConcern::not_in_force, Phrase::concern_not_in_force},
+    {pat::AccessConcern::too_many_uses, Phrase::concern_too_many_uses},
+    {pat::AccessConcern::not_logged, Phrase::concern_not_logged},
 });
 
 // Returns nullptr for no concern.
@@ -112,6 +110,7 @@ Result<void> read_log(Wallet& wallet, const Identity& hospital) {
     RecordRequest request = is_only_holder ? RecordRequest(about_slot(AskOpenings{after})) : AskAccesses{after};
     TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, std::move(request)));
     wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
+    wallet.directory().keep_current(wallet.hospitals(), wallet.chains().sup(), hospital);
     WriteSet step = wallet.step();
     for (const SignedLogEntry& entry : page.entries.items) {
       const auto taken = pat::take_entry(step, wallet.self(), party.key, entry);
@@ -126,44 +125,68 @@ Result<void> read_log(Wallet& wallet, const Identity& hospital) {
   }
 }
 
-std::string access_kind(const pat::Access& access) {
-  if (!access.emergency) return "consented";
-  if (access.is_lookup) return "looked_up";
-  return *access.emergency == EmergencyKind::open ? "opened" : "read";
-}
+struct PatientAccessRow {
+  Time time;
+  std::string sentence, doctor, doctor_of, hospital, purpose;
+  OneOf<"consented", "looked_up", "opened", "read"> kind;
+  std::vector<std::string> records, titles;
+  unsigned reason = 0;  // of an emergency: its number in the consortium's list
+  bool signed_ = false, on_sup = false, in_log = false, disputed = false;
+  OneOf<"", "not_answered", "not_on_sup", "not_granted", "after_revocation", "not_signed", "other_log", "other_records", "not_in_force",
+        "too_many_uses", "not_logged">
+      concern;  // in the order of AccessConcern
+  Omittable<std::string> grant, htxu;
+  Omittable<PatientLock> opened_by;
+  CADUCEUS_KEYS(PatientAccessRow, time, sentence, doctor, doctor_of, hospital, purpose, kind, records, titles, reason, signed_, on_sup,
+                in_log, disputed, concern, grant, htxu, opened_by);
+};
 
-json to_json(const WriteSet& step, const pat::Access& access, const Asker& asker, const std::string& sentence) {
-  std::vector<std::string> records;
-  records.reserve(access.records.size());
-  for (const pat::RecordName& name : access.records) records.push_back(to_string(name));
-  json shown{{"time", access.time.value()},         {"sentence", sentence},
-             {"doctor", short_name(access.doctor)}, {"doctor_of", short_name(asker.employer)},
-             {"signed", asker.is_signed},           {"hospital", short_name(access.hospital)},
-             {"kind", access_kind(access)},         {"records", records},
-             {"titles", titles_of(step, access)},   {"reason", access.reason},
-             {"purpose", access.purpose},           {"on_sup", access.is_on_sup},
-             {"in_log", access.is_in_log},          {"disputed", access.is_disputed},
-             {"concern", name_of(access.concern)}};
-  if (access.grant) shown["grant"] = to_hex(*access.grant);
-  if (access_kind(access) == "opened") shown["opened_by"] = lock_key(access.lock);
-  if (access.htxu) shown["htxu"] = to_hex(*access.htxu);
-  return shown;
-}
+struct PatientDisputeRow {
+  std::string dispute, htxu, hospital, words;
+  std::optional<std::string> reply;
+  bool answered = false;
+  CADUCEUS_KEYS(PatientDisputeRow, dispute, htxu, hospital, words, reply, answered);
+};
 
-json disputes_json(const WriteSet& step) {
-  json all = json::array();
-  for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
-    all.push_back({{"dispute", to_hex(dispute.hash())},
-                   {"htxu", to_hex(dispute.transaction.terms.htxu)},
-                   {"hospital", short_name(dispute.hospital)},
-                   {"words", dispute.words.value},
-                   {"reply", dispute.reply ? json(dispute.reply->value) : json()},
-                   {"answered", dispute.is_answered}});
+struct PatientAccessesOutput {
+  std::vector<PatientAccessRow> accesses;
+  std::vector<PatientDisputeRow> disputes;
+  bool complete = false;
+  Omittable<std::optional<Time>> as_of;  // only offline
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, complete, as_of);
+};
+
+PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
+  PatientAccessRow row;
+  row.time = access.time;
+  row.sentence = access_in_words(language, step, access, asker);
+  row.doctor = short_name(access.doctor);
+  row.doctor_of = short_name(asker.employer);
+  row.hospital = short_name(access.hospital);
+  row.purpose = access.purpose;
+  for (const pat::RecordName& name : access.records) row.records.push_back(to_string(name));
+  row.titles = titles_of(step, access);
+  row.reason = access.reason;
+  row.signed_ = asker.is_signed;
+  row.on_sup = access.is_on_sup;
+  row.in_log = access.is_in_log;
+  row.disputed = access.is_disputed;
+  row.concern = access.concern;
+  if (access.grant) row.grant = to_hex(*access.grant);
+  if (access.htxu) row.htxu = to_hex(*access.htxu);
+  if (!access.emergency) return row;
+  if (access.is_lookup) {
+    row.kind = "looked_up";
+  } else if (*access.emergency == EmergencyKind::open) {
+    row.kind = "opened";
+    row.opened_by = patient_lock(access.lock);
+  } else {
+    row.kind = "read";
   }
-  return all;
+  return row;
 }
 
-Result<Report> accesses(Wallet& wallet, const AccessesInput& input) {
+Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
   const bool is_complete = !input.is_offline && troubles.empty();
@@ -175,27 +198,23 @@ Result<Report> accesses(Wallet& wallet, const AccessesInput& input) {
     std::ranges::reverse(shown);
     shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
   }
-  json all = json::array();
-  std::vector<Shown> lines;
+  Reported<PatientAccessesOutput> report;
+  report.output.complete = is_complete;
   for (const pat::Access& access : shown) {
-    const Asker asker = askers.of(access);
-    std::string sentence = access_in_words(wallet.language(), step, access, asker);
-    all.push_back(to_json(step, access, asker, sentence));
-    if (access.htxu) sentence += " [" + to_hex(*access.htxu).substr(0, shown_digits) + "]";
-    lines.push_back({"", to_text(access.time), std::move(sentence)});
+    const PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
+    report.say(to_text(access.time), row.htxu ? row.sentence + " [" + row.htxu->substr(0, shown_digits) + "]" : row.sentence);
   }
   for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
-    if (!dispute.reply) continue;
-    const std::string request = to_hex(dispute.transaction.terms.htxu).substr(0, shown_digits);
-    lines.push_back({"", request, wallet.say(Phrase::answered, {one_line(dispute.reply->value)})});
+    const std::string htxu = to_hex(dispute.transaction.terms.htxu);
+    const auto reply = dispute.reply ? std::optional(dispute.reply->value) : std::nullopt;
+    report.output.disputes.push_back(
+        {to_hex(dispute.hash()), htxu, short_name(dispute.hospital), dispute.words.value, reply, dispute.is_answered});
+    if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
-
-  Report report{{"accesses", "", std::move(all)}, {"disputes", "", disputes_json(step)}, {"complete", "", is_complete}};
-  for (Shown& line : lines) report.add(std::move(line));
   if (input.is_offline) {
-    add_freshness(wallet, look_first(wallet, true), report);
+    report.output.as_of.emplace(say_freshness(wallet, look_first(wallet, true), report));
   } else {
-    report.add({"", wallet.say(Phrase::complete), wallet.say(is_complete ? Phrase::yes : Phrase::no)});
+    report.say(wallet.say(Phrase::complete), wallet.say(is_complete ? Phrase::yes : Phrase::no));
   }
   report.troubles = std::move(troubles);
   return report;
@@ -236,11 +255,6 @@ std::string access_in_words(Language language, const roles::WriteSet& step, cons
   return text;
 }
 
-std::string_view name_of(pat::AccessConcern concern) {
-  const ConcernWords* const words = concern_words(concern);
-  return words == nullptr ? std::string_view() : words->name;
-}
-
 std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Access& access) {
   std::vector<std::string> titles;
   for (const pat::RecordName& name : access.records) {
@@ -251,8 +265,8 @@ std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Acces
 }
 
 void add_accesses(std::vector<Operation<Wallet>>& table) {
-  table.push_back(
-      operation("accesses", "who read what, when and why: hospitals' logs, held against SUP", "patient accesses --dir pat-a", accesses));
+  table.push_back(operation(Effect::reads, "accesses", "who read what, when and why: hospitals' logs, held against SUP",
+                            "patient accesses --dir pat-a", accesses));
 }
 
 std::vector<std::string> read_access_logs(Wallet& wallet) {

@@ -30,8 +30,6 @@ class Askers {
 // Returns one sentence: who read what, where and why, and what is wrong with it.
 [[nodiscard]] std::string access_in_words(Language language, const roles::WriteSet& step, const roles::patient::Access& access,
                                           const Asker& asker);
-// Returns the name of a concern for programs: "not_answered". Of none it is empty.
-[[nodiscard]] std::string_view name_of(roles::patient::AccessConcern concern);
 // Returns the records' titles, in their order. That of a record which the wallet does not know is empty.
 [[nodiscard]] std::vector<std::string> titles_of(const roles::WriteSet& step, const roles::patient::Access& access);
 

@@ -21,7 +21,7 @@ struct FindMeInput {
   }
 };
 
-Result<Report> choose_lookup(Wallet& wallet, const FindMeInput& input) {
+Result<Reported<EmergencyChoicesOutput>> choose_lookup(Wallet& wallet, const FindMeInput& input) {
   LookupInput::Handles handles;
   if (!input.is_off) {
     TRY(handles, input.by.read(wallet, wallet.net()));
@@ -33,8 +33,8 @@ Result<Report> choose_lookup(Wallet& wallet, const FindMeInput& input) {
   pat::choose_handles(step, handles.by_number, handles.by_name, wall_clock());
   TRY_VOID(wallet.commit(step));
   TRY_VOID(tell_choices(wallet));
-  Report report;
-  add_choices(wallet, report);
+  Reported<EmergencyChoicesOutput> report;
+  report.output = say_choices(wallet, report);
   keep_recoverable(wallet, report.troubles);
   return report;
 }
@@ -57,7 +57,7 @@ Result<void> tell_choices(Wallet& wallet) {
   return {};
 }
 
-void add_choices(Wallet& wallet, Report& report) {
+EmergencyChoicesOutput say_choices(Wallet& wallet, Report& report) {
   const roles::WriteSet step = wallet.step();
   const roles::EmergencyChoices choices = pat::setup_of(step).choices;
   std::vector<std::string> ways, waiting;
@@ -67,15 +67,13 @@ void add_choices(Wallet& wallet, Report& report) {
   for (const Identity& hospital : wallet.chains().hospitals()) {
     if (pat::lacks_choices(step, hospital)) waiting.push_back(short_name(hospital));
   }
-  report.add({"found_by_number", "", choices.by_number.has_value()})
-      .add({"found_by_name", "", choices.by_name.has_value()})
-      .add({"", wallet.say(Phrase::found_by_label), ways})
-      .add({"unconfirmed_choices", "", waiting});
+  report.say(wallet.say(Phrase::found_by_label), ways);
   if (!waiting.empty()) report.say(wallet.say(Phrase::choices_wait, {ShownValue(waiting).text()}));
+  return {choices.by_number.has_value(), choices.by_name.has_value(), std::move(waiting)};
 }
 
 void add_emergency_lookup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("emergency lookup", "let doctors find you without your card; your finger then confirms it",
+  table.push_back(operation(Effect::writes, "emergency lookup", "let doctors find you without your card; your finger then confirms it",
                             "patient emergency lookup --dir pat-a --name 'Ann Lee' --born 1948-01-31", choose_lookup));
 }
 

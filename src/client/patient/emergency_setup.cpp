@@ -56,12 +56,12 @@ struct WaitOption {
 };
 
 // The change is stored, so what fails from here on is tried again by each sync.
-Report activate(Wallet& wallet, WaitOption wait) {
-  Report report;
+Reported<EmergencySetupOutput> activate(Wallet& wallet, WaitOption wait) {
+  Reported<EmergencySetupOutput> report;
   const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(wait.seconds), Until::active);
   if (!done) report.troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(done.error())}));
   keep_recoverable(wallet, report.troubles);
-  add_emergency_standing(wallet, report);
+  report.output = say_emergency_setup(wallet, report);
   return report;
 }
 
@@ -81,8 +81,15 @@ struct EmergencyCardInput {
   }
 };
 
-Result<Report> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
-  Report report;
+struct EmergencyCardOutput {
+  Flattened<EmergencySetupOutput> setup;
+  Omittable<Time> made;
+  Omittable<std::string> code;
+  CADUCEUS_KEYS(EmergencyCardOutput, setup, made, code);
+};
+
+Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
+  Reported<EmergencyCardOutput> report;
   if (!input.is_offline && !input.is_new) TRY_VOID(follow_other_devices(wallet));
   if (!input.is_offline && (input.is_new || input.replace.is_given || !pat::own_card(wallet.step()))) {
     TRY(LockChange change, LockChange::begin(wallet, input.replace));
@@ -90,17 +97,20 @@ Result<Report> emergency_card(Wallet& wallet, const EmergencyCardInput& input) {
       return wallet.fail(Phrase::card_is_elsewhere);
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());
-    report = activate(wallet, input.wait);
+    const auto activated = activate(wallet, input.wait);
+    static_cast<Report&>(report) = activated;
+    report.output.setup = activated.output;
   } else {
-    add_emergency_standing(wallet, report);
+    report.output.setup = say_emergency_setup(wallet, report);
   }
   const auto card = pat::own_card(wallet.step());
   if (!card) return report;
   const SecretBytes code = roles::card_code(*card);
-  report.add({"made", "", Time(std::uint64_t{card->number} * 1000)});
-  if (input.out.empty()) report.add({"code", wallet.say(Phrase::lock_card), as_text(code.expose())});
+  report.output.made = Time(std::uint64_t{card->number} * 1000);
+  if (input.out.empty()) report.say(wallet.say(Phrase::lock_card), report.output.code.emplace(as_text(code.expose())));
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, code.expose(), IfExists::replace));
-  return report.say(wallet.say(Phrase::card_is_a_key));
+  report.say(wallet.say(Phrase::card_is_a_key));
+  return report;
 }
 
 struct DeskFingerInput {
@@ -115,7 +125,7 @@ struct DeskFingerInput {
   }
 };
 
-Result<Report> enrol_desk_finger(Wallet& wallet, const DeskFingerInput& input) {
+Result<Reported<EmergencySetupOutput>> enrol_desk_finger(Wallet& wallet, const DeskFingerInput& input) {
   TRY(const SecretBytes text, read_whole(input.code, roles::longest_code));
   const auto scan = roles::read_finger_code(text.expose());
   if (!scan)
@@ -134,7 +144,7 @@ struct RemoveLockInput {
   }
 };
 
-Result<Report> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
+Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveLockInput& input) {
   TRY(LockChange change, LockChange::begin(wallet, {}));
   const std::vector<threshold::LockName> names = change.locks.names();
   const auto found = std::ranges::find(names, trimmed_id(input.lock), lock_key);
@@ -181,24 +191,28 @@ Result<void> follow_other_devices(Wallet& wallet) {
   return {};
 }
 
-void add_emergency_standing(Wallet& wallet, Report& report) {
+PatientLock patient_lock(const threshold::LockName& lock) {
+  enum class Position : std::uint8_t {};
+  return static_cast<Position>(std::ranges::find(PatientLock::choices, lock_key(lock)) - PatientLock::choices.begin());
+}
+
+EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report) {
   const auto vault = pat::vault_of(wallet.step());
   const std::vector<threshold::LockName> locks = pat::own_locks(wallet.step());
   const bool is_pending = vault && !vault->is_on_med;
-  report.add({"locks", "", lock_keys(locks)})
-      .add({"", wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks)})
-      .add({"locks_pending", "", is_pending})
-      .add({"locks_changed", "", pat::setup_of(wallet.step()).changed});
+  report.say(wallet.say(Phrase::locks_label), locks_in_words(wallet.language(), locks));
   if (is_pending) report.say(wallet.say(Phrase::slot_is_pending));
-  add_choices(wallet, report);
+  EmergencySetupOutput output{{}, is_pending, pat::setup_of(wallet.step()).changed, say_choices(wallet, report)};
+  for (const threshold::LockName& lock : locks) output.locks.push_back(patient_lock(lock));
+  return output;
 }
 
 void add_emergency_setup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("emergency card", "make or show the card whose code opens your records in an emergency",
+  table.push_back(operation(Effect::writes, "emergency card", "make or show the card whose code opens your records in an emergency",
                             "patient emergency card --dir pat-a", emergency_card));
-  table.push_back(operation("emergency finger", "enrol a finger that the front desk has scanned",
+  table.push_back(operation(Effect::writes, "emergency finger", "enrol a finger that the front desk has scanned",
                             "patient emergency finger --dir pat-a --code finger.txt", enrol_desk_finger));
-  table.push_back(operation("emergency remove", "stop your card or a finger from opening your records",
+  table.push_back(operation(Effect::writes, "emergency remove", "stop your card or a finger from opening your records",
                             "patient emergency remove --dir pat-a left-thumb", remove_lock));
 }
 

@@ -2,6 +2,7 @@
 // makes a new keyslot, into which the other locks are carried.
 #pragma once
 
+#include "client/patient/emergency_choices.h"
 #include "client/patient/wallet.h"
 #include "core/threshold/scan_kind.h"
 
@@ -26,7 +27,19 @@ struct ReplaceOption {
 // slot. It looks at most every half minute. Failure: as check_slot().
 [[nodiscard]] Result<void> follow_other_devices(Wallet& wallet);
 
-// Adds the locks, whether they are active yet, and the choices. It asks nobody.
-void add_emergency_standing(Wallet& wallet, Report& report);
+using PatientLock = OneOf<"card", "scan", "finger", "right-thumb", "right-index", "right-middle", "right-ring", "right-little",
+                          "left-thumb", "left-index", "left-middle", "left-ring", "left-little">;
+[[nodiscard]] PatientLock patient_lock(const threshold::LockName& lock);
+
+struct EmergencySetupOutput {
+  std::vector<PatientLock> locks;
+  bool locks_pending = false;
+  Time locks_changed;
+  Flattened<EmergencyChoicesOutput> choices;
+  CADUCEUS_KEYS(EmergencySetupOutput, locks, locks_pending, locks_changed, choices);
+};
+
+// Says and returns the locks, whether they are active yet, and the choices. It asks nobody.
+[[nodiscard]] EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report);
 
 }  // namespace caduceus

@@ -2,7 +2,6 @@
 #include "client/patient/own_records.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "client/operation/chart_report.h"
 #include "client/patient/patient_operations.h"
@@ -19,7 +18,6 @@ namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-using nlohmann::json;
 
 struct RecordsInput : ListInput {
   bool verify = false;
@@ -32,36 +30,59 @@ struct RecordsInput : ListInput {
   }
 };
 
+struct PatientRecordRow {
+  std::string place, hospital, htxm, title, date;
+  std::optional<std::string> kind;  // of FHIR: the main resource's type
+  std::string media_type;
+  std::uint64_t size = 0;
+  std::string doctor;
+  Time written;
+  OwnRecordState state;
+  std::optional<std::uint64_t> height;
+  std::optional<std::string> replaced_by;
+  bool withdrawn = false;
+  OneOf<"current", "corrected", "withdrawn", "unknown"> status;
+  bool excluded = false, indexed = false;
+  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, kind, media_type, size, doctor, written, state, height, replaced_by,
+                withdrawn, status, excluded, indexed);
+};
+
+struct PatientRecordsOutput {
+  std::vector<PatientRecordRow> records;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(PatientRecordsOutput, records, as_of);
+};
+
 // Null of what is no FHIR, or too long to lie in the wallet.
-json kind_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
-  if (!record.notice.media_type.value.starts_with("application/fhir+json")) return nullptr;
+std::optional<std::string> kind_of(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  if (!record.notice.media_type.value.starts_with("application/fhir+json")) return std::nullopt;
   const auto bytes = step.get(pat::record_bytes, record.htxm());
   const std::string kind = bytes ? kind_in(as_text(bytes->value)) : "";
-  return kind.empty() ? json() : json(kind);
+  return kind.empty() ? std::nullopt : std::optional(kind);
 }
 
-json to_json(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections, roles::RecordState state,
-             bool is_excluded) {
+PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections,
+                            roles::RecordState state, bool is_excluded) {
   const auto indexed = step.get(pat::indexed_records, record.htxm());
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
-  return {{"place", to_string(notice.place)},
-          {"hospital", short_name(record.name().hospital)},
-          {"htxm", to_hex(record.htxm())},
-          {"title", notice.title.value},
-          {"date", day_of(notice)},
-          {"kind", kind_of(step, record)},
-          {"media_type", notice.media_type.value},
-          {"size", notice.size},
-          {"doctor", short_name(notice.terms.doctor)},
-          {"written", notice.terms.written.value()},
-          {"state", state_name(record)},
-          {"height", record.on_med ? json(record.on_med->height.value()) : json()},
-          {"replaced_by", correction == corrections.end() ? json() : json(correction->second.by)},
-          {"withdrawn", correction != corrections.end() && correction->second.withdraws},
-          {"status", name_of(chart_status(state))},
-          {"excluded", is_excluded},
-          {"indexed", indexed && indexed->is_on_med}};
+  return {.place = to_string(notice.place),
+          .hospital = short_name(record.name().hospital),
+          .htxm = to_hex(record.htxm()),
+          .title = notice.title.value,
+          .date = day_of(notice),
+          .kind = kind_of(step, record),
+          .media_type = notice.media_type.value,
+          .size = notice.size,
+          .doctor = short_name(notice.terms.doctor),
+          .written = notice.terms.written,
+          .state = state_name(record),
+          .height = record.on_med ? std::optional(record.on_med->height.value()) : std::nullopt,
+          .replaced_by = correction == corrections.end() ? std::nullopt : std::optional(correction->second.by),
+          .withdrawn = correction != corrections.end() && correction->second.withdraws,
+          .status = chart_status(state),
+          .excluded = is_excluded,
+          .indexed = indexed && indexed->is_on_med};
 }
 
 // The title is the doctor's text: it comes last.
@@ -82,7 +103,7 @@ Result<void> look_on_med(Wallet& wallet, const RecordsInput& input, std::vector<
   return {};
 }
 
-Result<Report> records(Wallet& wallet, const RecordsInput& input) {
+Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInput& input) {
   Freshness freshness = look_first(wallet, input.is_offline);
   TRY_VOID(look_on_med(wallet, input, freshness.troubles));
   const roles::WriteSet step = wallet.step();
@@ -92,11 +113,12 @@ Result<Report> records(Wallet& wallet, const RecordsInput& input) {
     shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
   }
   const Corrections corrections = corrections_of(step);
-  json all = json::array();
+  Reported<PatientRecordsOutput> report;
   const roles::Revisions revisions = pat::revisions_of(step);
   const std::set<TransactionHash> excluded = pat::excluded_records(step);
   for (const pat::HeldRecord& record : shown) {
-    all.push_back(to_json(step, record, corrections, revisions.status_of(record.notice.terms).state, excluded.contains(record.htxm())));
+    report.output.records.push_back(
+        record_row(step, record, corrections, revisions.status_of(record.notice.terms).state, excluded.contains(record.htxm())));
   }
 
   // People read a whole list to its end, where the newest stands.
@@ -107,10 +129,9 @@ Result<Report> records(Wallet& wallet, const RecordsInput& input) {
   std::vector<std::vector<std::string>> rows;
   rows.reserve(shown.size());
   for (const pat::HeldRecord& record : shown) rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
-  Report report{{"records", "", std::move(all)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::no_records_yet));
-  add_freshness(wallet, freshness, report);
+  report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
 
@@ -152,10 +173,11 @@ std::string kind_in(std::string_view text) {
   return has_visit ? "Encounter" : first;
 }
 
-std::string state_name(const pat::HeldRecord& record) {
+OwnRecordState state_name(const pat::HeldRecord& record) {
   if (record.erased) return "erased";
   if (!record.on_med) return "not on chain";
-  return record.on_med->is_final ? "anchored" : "in a block";
+  if (record.on_med->is_final) return "anchored";
+  return "in a block";
 }
 
 std::string state_in_words(Language language, const pat::HeldRecord& record, Time now) {
@@ -185,7 +207,7 @@ std::string correction_in_words(Language language, const Corrections& all, const
 }
 
 void add_records(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("records", "your records: date, hospital, title, and whether they are on the chain",
+  table.push_back(operation(Effect::reads, "records", "your records: date, hospital, title, and whether they are on the chain",
                             "patient records --dir pat-a", records));
 }
 

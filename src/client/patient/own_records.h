@@ -26,8 +26,9 @@ void put_newest_first(std::vector<roles::patient::HeldRecord>& records);
 // searched, not read as JSON, so a long list of records does not take long.
 [[nodiscard]] std::string kind_in(std::string_view text);
 
-// Returns "anchored", "in a block", "not on chain" or "erased": the names that programs know.
-[[nodiscard]] std::string state_name(const roles::patient::HeldRecord& record);
+// Returns where a record stands, by the names that programs know.
+using OwnRecordState = OneOf<"not on chain", "in a block", "anchored", "erased">;
+[[nodiscard]] OwnRecordState state_name(const roles::patient::HeldRecord& record);
 // Returns the same for a person. A record that is on its way for long is named with the hospital to ask.
 [[nodiscard]] std::string state_in_words(Language language, const roles::patient::HeldRecord& record, Time now);
 

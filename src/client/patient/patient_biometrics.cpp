@@ -37,6 +37,19 @@ struct PublishInput {
   void declare(const Command& command) { command.add_option("--patience", patience, "how many seconds to wait for MED").range(1, 3600); }
 };
 
+struct BiometricsOutput {
+  std::string slot;
+  int version = 0;
+  std::vector<std::string> holders;
+  Flattened<EmergencySetupOutput> setup{};
+  CADUCEUS_KEYS(BiometricsOutput, slot, version, holders, setup);
+};
+
+struct PublishIndexOutput {
+  std::size_t published = 0, waiting = 0;
+  CADUCEUS_KEYS(PublishIndexOutput, published, waiting);
+};
+
 // A holder has to know her, and to run a release that can hold a keyslot.
 Result<void> prepare(Wallet& wallet, const Identity& holder) {
   TRY_VOID(visit_hospital(wallet, holder));
@@ -84,7 +97,7 @@ Result<int> make_vault(Wallet& wallet, const threshold::Scan& scan, std::vector<
   return custody ? 3 : 2;
 }
 
-Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
+Result<Reported<BiometricsOutput>> enrol(Wallet& wallet, const EnrolInput& input) {
   TRY(const threshold::Scan scan, input.scan.read(wallet, finger::Use::enrol));
   std::vector<Identity> holders;
   for (const std::string& name : input.holders) {
@@ -100,10 +113,9 @@ Result<Report> enrol(Wallet& wallet, const EnrolInput& input) {
   const auto vault = pat::vault_of(wallet.step());
   std::vector<std::string> keepers;
   for (const Identity& holder : vault->holders.items) keepers.push_back(short_name(holder));
-  Report report{{"slot", wallet.say(Phrase::slot), to_hex(vault->slot.hash())},
-                {"version", "", version},
-                {"holders", wallet.say(Phrase::holders), version > 2 || input.holders.empty() ? keepers : input.holders}};
-  add_emergency_standing(wallet, report);
+  Reported<BiometricsOutput> report({to_hex(vault->slot.hash()), version, version > 2 || input.holders.empty() ? keepers : input.holders});
+  report.say(wallet.say(Phrase::slot), report.output.slot).say(wallet.say(Phrase::holders), report.output.holders);
+  report.output.setup = say_emergency_setup(wallet, report);
   keep_recoverable(wallet, report.troubles);
   return report;
 }
@@ -113,7 +125,7 @@ std::size_t count_indexed(const roles::WriteSet& step) {
       pat::records_of(step), [&](const pat::HeldRecord& one) { return step.get(pat::indexed_records, one.htxm()).has_value(); }));
 }
 
-Result<Report> publish_index(Wallet& wallet, const PublishInput& input) {
+Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const PublishInput& input) {
   if (!pat::vault_of(wallet.step())) return wallet.fail(Phrase::no_index_yet);
   const std::size_t before = count_indexed(wallet.step());
   TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(input.patience)));
@@ -121,16 +133,19 @@ Result<Report> publish_index(Wallet& wallet, const PublishInput& input) {
   const auto records = pat::records_of(step);
   const auto left_out = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return !one.on_med && !one.erased; });
   const std::size_t after = count_indexed(step);  // fewer than before, if records were corrected or withdrawn
-  return Report{{"published", wallet.say(Phrase::published), after - std::min(before, after)},
-                {"waiting", wallet.say(Phrase::waiting), pat::calls_to_submit(step).size() + static_cast<std::size_t>(left_out)}};
+  Reported<PublishIndexOutput> report(
+      {after - std::min(before, after), pat::calls_to_submit(step).size() + static_cast<std::size_t>(left_out)});
+  report.say(wallet.say(Phrase::published), report.output.published).say(wallet.say(Phrase::waiting), report.output.waiting);
+  return report;
 }
 
 }  // namespace
 
 void add_emergency_index(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("biometrics enrol", "lock your index by a scan, and give the keyslot to hospitals",
+  table.push_back(operation(Effect::writes, "biometrics enrol", "lock your index by a scan, and give the keyslot to hospitals",
                             "patient biometrics enrol --dir pat-a --scan touches --finger right-index", enrol));
-  table.push_back(operation("publish", "put your records into your index on MED", "patient publish --dir pat-a", publish_index));
+  table.push_back(
+      operation(Effect::writes, "publish", "put your records into your index on MED", "patient publish --dir pat-a", publish_index));
 }
 
 }  // namespace caduceus

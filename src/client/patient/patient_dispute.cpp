@@ -19,6 +19,13 @@ struct DisputeInput {
   }
 };
 
+struct PatientDisputeOutput {
+  std::string dispute;
+  std::uint64_t height = 0;
+  bool told = false;
+  CADUCEUS_KEYS(PatientDisputeOutput, dispute, height, told);
+};
+
 // Finds a request that she knows of by its hash, or the beginning of that.
 Result<TransactionHash> find_request(const Wallet& wallet, const std::string& text) {
   std::vector<TransactionHash> known;
@@ -31,7 +38,7 @@ Result<TransactionHash> find_request(const Wallet& wallet, const std::string& te
   return *chosen;
 }
 
-Result<Report> dispute(Wallet& wallet, const DisputeInput& input) {
+Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInput& input) {
   TRY(const TransactionHash htxu, find_request(wallet, input.htxu));
   TRY(const PatientAccount* const account, wallet.account());
   roles::WriteSet begun = wallet.step();
@@ -48,10 +55,10 @@ Result<Report> dispute(Wallet& wallet, const DisputeInput& input) {
   pat::dispute_committed(step, htxu, committed);
   TRY_VOID(wallet.commit(step));
   const auto told = send_dispute_words(wallet, htxu, *held);
-  Report report{{"dispute", wallet.say(Phrase::dispute), to_hex(held->hash())},
-                {"height", wallet.say(Phrase::height), committed.height.value()},
-                {"told", "", told.has_value()},
-                {"", wallet.say(Phrase::told), wallet.say(told ? Phrase::yes : Phrase::no)}};
+  Reported<PatientDisputeOutput> report({to_hex(held->hash()), committed.height.value(), told.has_value()});
+  report.say(wallet.say(Phrase::dispute), report.output.dispute)
+      .say(wallet.say(Phrase::height), report.output.height)
+      .say(wallet.say(Phrase::told), wallet.say(told ? Phrase::yes : Phrase::no));
   if (!told) report.troubles.push_back(wallet.say(told.error()));
   return report;
 }
@@ -59,7 +66,7 @@ Result<Report> dispute(Wallet& wallet, const DisputeInput& input) {
 }  // namespace
 
 void add_disputes(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("dispute", "say on SUP that an emergency request was wrong",
+  table.push_back(operation(Effect::writes, "dispute", "say on SUP that an emergency request was wrong",
                             "patient dispute 5d12ab34 --dir pat-a --words 'I was awake.'", dispute));
 }
 

@@ -1,5 +1,4 @@
 // caduceus patient exclude, include, exclusions: what emergencies leave out (docs/protocol.md §7, "Exclusions").
-#include <nlohmann/json.hpp>
 
 #include "client/patient/emergency_index.h"
 #include "client/patient/own_records.h"
@@ -43,14 +42,34 @@ struct ExclusionsInput : ListInput {
   }
 };
 
-Report exclusions_report(const Wallet& wallet) {
+struct ExclusionRow {
+  std::string hospital;
+  std::string record, title;  // empty for a whole hospital
+  bool is_confirmed = false;
+  CADUCEUS_KEYS(ExclusionRow, hospital, record, title, is_confirmed);
+};
+
+struct ExclusionsOutput {
+  std::vector<ExclusionRow> exclusions;
+  std::string warning;
+  CADUCEUS_KEYS(ExclusionsOutput, exclusions, warning);
+};
+
+struct ExclusionListOutput {
+  Flattened<ExclusionsOutput> current;
+  std::vector<std::string> effects;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(ExclusionListOutput, current, effects, as_of);
+};
+
+ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   const roles::WriteSet step = wallet.step();
-  nlohmann::json all = nlohmann::json::array();
+  std::vector<ExclusionRow> all;
   std::vector<std::vector<std::string>> rows;
   const auto add = [&](const Identity& hospital, const Bytes32& subject, const std::string& record, const std::string& title) {
     if (!pat::is_excluded(step, hospital, subject)) return;
     const bool is_confirmed = std::ranges::count(pat::exclusions_to_tell(step, hospital), subject, &roles::Exclusion::subject) == 0;
-    all.push_back({{"hospital", short_name(hospital)}, {"record", record}, {"title", title}, {"is_confirmed", is_confirmed}});
+    all.push_back({short_name(hospital), record, title, is_confirmed});
     rows.push_back({record.empty() ? short_name(hospital) : record, is_confirmed ? "" : wallet.say(Phrase::exclusion_waits),
                     record.empty() ? wallet.say(Phrase::exclusion_whole) : title});
   };
@@ -65,10 +84,9 @@ Report exclusions_report(const Wallet& wallet) {
     if (revisions.status_of(record.notice.terms).state != roles::RecordState::current || record.erased) continue;
     add(record.name().hospital, revisions.first_version(record.htxm()), to_string(record.name()), title_after_day(record.notice));
   }
-  Report report{{"exclusions", "", std::move(all)}, {"warning", "", wallet.say(Phrase::exclusion_warning)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::exclusion_none));
-  return report;
+  return {std::move(all), wallet.say(Phrase::exclusion_warning)};
 }
 
 struct ExclusionTarget {
@@ -98,7 +116,7 @@ std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& targe
 }
 
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
-Result<Report> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
+Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
   roles::WriteSet step = wallet.step();
   pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
   TRY_VOID(wallet.commit(step));
@@ -113,12 +131,13 @@ Result<Report> choose(Wallet& wallet, const ExclusionTarget& target, bool is_exc
   if (!is_excluded && target.record && pat::excluded_records(wallet.step()).contains(target.record->htxm())) {
     troubles.push_back(wallet.say(Phrase::exclusion_by_hospital, {to_string(target.record->name())}));
   }
-  Report report = exclusions_report(wallet);
+  Reported<ExclusionsOutput> report;
+  report.output = say_exclusions(wallet, report);
   report.troubles = std::move(troubles);
   return report;
 }
 
-Result<Report> exclude(Wallet& wallet, const ExcludeInput& input) {
+Result<Reported<ExclusionsOutput>> exclude(Wallet& wallet, const ExcludeInput& input) {
   TRY(const ExclusionTarget target, target_of(wallet, input));
   if (input.is_sure) return choose(wallet, target, true);
   std::vector<std::string> sentences{wallet.say(Phrase::exclusion_warning)};
@@ -126,34 +145,35 @@ Result<Report> exclude(Wallet& wallet, const ExcludeInput& input) {
   return wallet.fail(Phrase::exclusion_confirm, {clinical::joined(sentences, " ")});
 }
 
-Result<Report> include(Wallet& wallet, const IncludeInput& input) {
+Result<Reported<ExclusionsOutput>> include(Wallet& wallet, const IncludeInput& input) {
   TRY(const ExclusionTarget target, target_of(wallet, input));
   return choose(wallet, target, false);
 }
 
-Result<Report> list_exclusions(Wallet& wallet, const ExclusionsInput& input) {
+Result<Reported<ExclusionListOutput>> list_exclusions(Wallet& wallet, const ExclusionsInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
-  Report report = exclusions_report(wallet);
+  Reported<ExclusionListOutput> report;
+  report.output.current = say_exclusions(wallet, report);
   std::vector<std::string> effects;
   if (!input.target.record.empty() || !input.target.hospital.empty()) {
     TRY(const ExclusionTarget target, target_of(wallet, input.target));
     effects = effects_of(wallet, target, report.troubles);
   }
   for (const std::string& effect : effects) report.say(effect);
-  report.add({"effects", "", effects});
-  add_freshness(wallet, freshness, report);
+  report.output.effects = std::move(effects);
+  report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
 
 }  // namespace
 
 void add_exclusions(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("exclude", "keep a record or a hospital out of emergency access",
+  table.push_back(operation(Effect::writes, "exclude", "keep a record or a hospital out of emergency access",
                             "patient exclude --dir pat-a --record h1:1.2 --yes", exclude));
-  table.push_back(operation("include", "let emergency access have an excluded record or hospital again",
+  table.push_back(operation(Effect::writes, "include", "let emergency access have an excluded record or hospital again",
                             "patient include --dir pat-a --record h1:1.2", include));
-  table.push_back(
-      operation("exclusions", "list what you have excluded from emergency access", "patient exclusions --dir pat-a", list_exclusions));
+  table.push_back(operation(Effect::reads, "exclusions", "list what you have excluded from emergency access",
+                            "patient exclusions --dir pat-a", list_exclusions));
 }
 
 }  // namespace caduceus

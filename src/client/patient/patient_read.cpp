@@ -1,5 +1,4 @@
 // caduceus patient read: her records as files.
-#include <nlohmann/json.hpp>
 
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
@@ -11,7 +10,6 @@ namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-using nlohmann::json;
 
 struct ReadInput {
   std::string record;
@@ -23,6 +21,26 @@ struct ReadInput {
     command.add_flag("--all", is_all, "all your records").excludes(one);
     command.add_option("--out", out, "a new file; with --all, a folder").required().makes_file();
   }
+};
+
+struct SavedRecord {
+  std::string file;
+  std::uint64_t bytes = 0;
+  std::string media_type;
+  OwnRecordState state;
+  CADUCEUS_KEYS(SavedRecord, file, bytes, media_type, state);
+};
+
+struct SavedRecords {
+  std::vector<std::string> files;
+  std::size_t there_before = 0, erased = 0, missing = 0;
+  CADUCEUS_KEYS(SavedRecords, files, there_before, erased, missing);
+};
+
+struct PatientReadOutput {
+  Omittable<Flattened<SavedRecord>> one;
+  Omittable<Flattened<SavedRecords>> all;
+  CADUCEUS_KEYS(PatientReadOutput, one, all);
 };
 
 // Writes a new file, which appears once its hash is that of the record's tx_mr.
@@ -42,11 +60,11 @@ Result<void> save(Wallet& wallet, const pat::HeldRecord& record, const std::file
 
 // Saves what can be had, and names the rest. Files that are there stay as they are, so that the same command goes on
 // after an interruption.
-Result<Report> read_all(Wallet& wallet, const ReadInput& input) {
+Result<Reported<PatientReadOutput>> read_all(Wallet& wallet, const ReadInput& input) {
   constexpr std::size_t files_between_news = 50;
   TRY_VOID(make_folder(input.out));
   std::size_t saved = 0, there = 0, erased = 0, missing = 0;
-  json files = json::array();
+  std::vector<std::string> files;
   std::string troubles;
   const std::vector<pat::HeldRecord> records = pat::records_of(wallet.step());
   for (const pat::HeldRecord& record : records) {
@@ -69,14 +87,15 @@ Result<Report> read_all(Wallet& wallet, const ReadInput& input) {
       wallet.tell(wallet.say(Phrase::so_far_read, {std::to_string(saved + there), std::to_string(records.size())}));
     }
   }
-  Report report{{"files", "", std::move(files)}, {"there_before", "", there}, {"erased", "", erased}, {"missing", "", missing}};
+  Reported<PatientReadOutput> report;
+  report.output.all.emplace(SavedRecords{std::move(files), there, erased, missing});
   report.say(wallet.say(Phrase::all_read, {std::to_string(saved), input.out.string(), std::to_string(there)}));
   if (erased > 0) report.say(wallet.say(Phrase::erased_not_read, {std::to_string(erased)}));
   if (missing > 0) report.missing = wallet.say(Phrase::not_all_read, {std::to_string(missing)}) + troubles;
   return report;
 }
 
-Result<Report> read_records(Wallet& wallet, const ReadInput& input) {
+Result<Reported<PatientReadOutput>> read_records(Wallet& wallet, const ReadInput& input) {
   if (input.is_all) return read_all(wallet, input);
   if (input.record.empty()) return wallet.fail(Phrase::read_which);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
@@ -84,18 +103,20 @@ Result<Report> read_records(Wallet& wallet, const ReadInput& input) {
   if (!std::filesystem::is_directory(folder)) return wallet.fail(Phrase::no_such_folder, {folder.string()});
   if (std::filesystem::exists(input.out)) return wallet.fail(Phrase::file_is_there, {input.out.string()});
   TRY_VOID(save(wallet, record, input.out));
-  return Report{{"file", wallet.say(Phrase::file), input.out.string()},
-                {"bytes", wallet.say(Phrase::bytes), record.notice.size},
-                {"media_type", "", record.notice.media_type.value},
-                {"", wallet.say(Phrase::media_type), one_line(record.notice.media_type.value)},
-                {"state", "", state_name(record)},
-                {"", wallet.say(Phrase::state), state_in_words(wallet.language(), record, wall_clock())}};
+  Reported<PatientReadOutput> report;
+  report.output.one.emplace(SavedRecord{input.out.string(), record.notice.size, record.notice.media_type.value, state_name(record)});
+  report.say(wallet.say(Phrase::file), input.out.string())
+      .say(wallet.say(Phrase::bytes), record.notice.size)
+      .say(wallet.say(Phrase::media_type), one_line(record.notice.media_type.value))
+      .say(wallet.say(Phrase::state), state_in_words(wallet.language(), record, wall_clock()));
+  return report;
 }
 
 }  // namespace
 
 void add_reading(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("read", "your records, as files", "patient read --dir pat-a --all --out my-records", read_records));
+  table.push_back(
+      operation(Effect::reads, "read", "your records, as files", "patient read --dir pat-a --all --out my-records", read_records));
 }
 
 }  // namespace caduceus

@@ -21,6 +21,13 @@ struct ReceiptInput {
   }
 };
 
+struct PatientReceiptOutput {
+  std::string file, record;
+  OneOf<"confirmed", "open", "lost"> standing;
+  std::uint64_t height = 0;
+  CADUCEUS_KEYS(PatientReceiptOutput, file, record, standing, height);
+};
+
 // Finds the certificate of the Sblock that confirmed the block: it makes the shortest receipt. Hospitals may not keep
 // SUP's blocks of that time any more, or have none above the newest one yet.
 Result<CommitProof> find_certificate(Wallet& wallet, const MblockHeader& block) {
@@ -37,7 +44,7 @@ Result<CommitProof> find_certificate(Wallet& wallet, const MblockHeader& block) 
   return wallet.med().certificate_above(block.height);
 }
 
-Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
+Result<Reported<PatientReceiptOutput>> save_receipt(Wallet& wallet, const ReceiptInput& input) {
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
   const std::string name = to_string(record.name());
   const std::filesystem::path folder = std::filesystem::absolute(input.out).parent_path();
@@ -64,10 +71,7 @@ Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
   if (!standing) return wallet.refused(Phrase::receipt_not_made, standing.error().reason);
   TRY_VOID(write_durably(input.out, as_bytes(receipt_text(wallet.net(), made)), IfExists::fail));
 
-  Report report{{"file", "", input.out.string()},
-                {"record", "", to_hex(htxm)},
-                {"standing", "", med::name(*standing)},
-                {"height", "", made.block.height.value()}};
+  Reported<PatientReceiptOutput> report({input.out.string(), to_hex(htxm), *standing, made.block.height.value()});
   report.say(wallet.say(Phrase::receipt_saved, {input.out.string()}));
   if (*standing == med::ReceiptStanding::open) report.say(wallet.say(Phrase::receipt_may_lose));
   return report;
@@ -76,7 +80,7 @@ Result<Report> save_receipt(Wallet& wallet, const ReceiptInput& input) {
 }  // namespace
 
 void add_receipts(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("receipt", "a file by which anybody can check that a record is unchanged",
+  table.push_back(operation(Effect::reads, "receipt", "a file by which anybody can check that a record is unchanged",
                             "patient receipt --dir pat-a --record 1.2 --out record.receipt", save_receipt));
 }
 

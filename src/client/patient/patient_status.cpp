@@ -1,6 +1,6 @@
 // caduceus patient status: what the wallet has, what waits for her, and what she should do now.
-#include <nlohmann/json.hpp>
 
+#include "client/directory/directory_operation.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
@@ -77,11 +77,13 @@ std::vector<std::string> warnings(const Wallet& wallet, const BackupStanding& ba
 }
 
 // The numbers that JSON and people get alike.
-struct Counts {
+struct WalletCounts {
   std::size_t records = 0, anchored = 0, questions = 0, grants = 0, unsent = 0;
+  CADUCEUS_KEYS(WalletCounts, records, anchored, questions, grants, unsent);
 };
-Counts count(const roles::WriteSet& step) {
-  Counts counts;
+
+WalletCounts count(const roles::WriteSet& step) {
+  WalletCounts counts;
   for (const pat::HeldRecord& record : pat::records_of(step)) {
     ++counts.records;
     if (record.on_med && record.on_med->is_final) ++counts.anchored;
@@ -105,11 +107,34 @@ std::vector<std::string> known_doctors(const roles::WriteSet& step) {
   return all;
 }
 
-Result<Report> status(Wallet& wallet, const ListInput& input) {
+struct PatientStatusOutput {
+  std::string identity, relay;
+  std::vector<std::string> hospitals, doctors;
+  Flattened<WalletCounts> counts;
+  std::string slot;
+  bool has_biometrics = false;
+  std::size_t not_in_index = 0;
+  std::optional<Time> last_backup;
+  std::vector<std::string> not_in_backup;
+  bool has_recovery_code = false, recoverable = false;
+  std::optional<Time> sealed_backup;  // when hospitals got what the recovery code opens
+  std::string card_code;
+  std::optional<Time> last_sync;
+  std::vector<std::string> warnings;
+  bool guarded_together = false;  // it takes several hospitals to open the keyslot
+  Flattened<EmergencySetupOutput> setup{};
+  bool enrol_again = false;
+  std::optional<Time> as_of{};
+  CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
+                not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
+                enrol_again, as_of);
+};
+
+Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
   TRY(const roles::Card card, wallet.card());
   const Freshness freshness = look_first(wallet, input.is_offline);
   const roles::WriteSet step = wallet.step();
-  const Counts counts = count(step);
+  const WalletCounts counts = count(step);
   const auto vault = pat::vault_of(step);
   const bool can_be_opened = !pat::own_locks(step).empty();
   const std::size_t missing = pat::count_outside_index(step);
@@ -117,41 +142,46 @@ Result<Report> status(Wallet& wallet, const ListInput& input) {
   const RecoveryStanding recovery = recovery_standing(wallet);
   std::vector<std::string> hospitals;
   for (const Identity& one : pat::visited(step)) hospitals.push_back(short_name(one));
-  Report report{{"identity", wallet.say(Phrase::identity), to_string(wallet.self().identity())},
-                {"relay", wallet.say(Phrase::relay), short_name(card.relay)},
-                {"hospitals", wallet.say(Phrase::hospitals_visited), hospitals},
-                {"doctors", "", known_doctors(step)},
-                {"records", wallet.say(Phrase::records_held), counts.records},
-                {"anchored", wallet.say(Phrase::records_confirmed), counts.anchored},
-                {"questions", wallet.say(Phrase::open_questions), counts.questions},
-                {"grants", wallet.say(Phrase::grants_in_force), counts.grants},
-                {"unsent", wallet.say(Phrase::letters_waiting), counts.unsent},
-                {"slot", "", vault && vault->is_on_med ? to_hex(vault->slot.hash()) : ""},
-                {"has_biometrics", "", can_be_opened},
-                {"not_in_index", "", missing},
-                {"", wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing)},
-                {"last_backup", "", backup.last ? std::optional(backup.last->made) : std::nullopt},
-                {"not_in_backup", "", backup.without},
-                {"", wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all)},
-                {"has_recovery_code", "", recovery.has_code},
-                {"recoverable", "", recovery.has_all},
-                {"sealed_backup", "", recovery.left},
-                {"", wallet.say(Phrase::recovery_left), in_words(wallet, recovery)},
-                {"card_code", "", to_hex(encode(card))},
-                {"last_sync", "", freshness.as_of},
-                {"warnings", "", warnings(wallet, backup, recovery.has_all, can_be_opened, missing)}};
-  report.add({"guarded_together", "", pat::has_matching_slot(wallet.step())});
-  add_emergency_standing(wallet, report);
-  add_enrol_again(wallet, report);
-  add_freshness(wallet, freshness, report);
+  Reported report(PatientStatusOutput{.identity = to_string(wallet.self().identity()),
+                                      .relay = short_name(card.relay),
+                                      .hospitals = hospitals,
+                                      .doctors = known_doctors(step),
+                                      .counts = counts,
+                                      .slot = vault && vault->is_on_med ? to_hex(vault->slot.hash()) : "",
+                                      .has_biometrics = can_be_opened,
+                                      .not_in_index = missing,
+                                      .last_backup = backup.last ? std::optional(backup.last->made) : std::nullopt,
+                                      .not_in_backup = backup.without,
+                                      .has_recovery_code = recovery.has_code,
+                                      .recoverable = recovery.has_all,
+                                      .sealed_backup = recovery.left,
+                                      .card_code = to_hex(encode(card)),
+                                      .last_sync = freshness.as_of,
+                                      .warnings = warnings(wallet, backup, recovery.has_all, can_be_opened, missing),
+                                      .guarded_together = pat::has_matching_slot(step)});
+  report.say(wallet.say(Phrase::identity), report.output.identity)
+      .say(wallet.say(Phrase::relay), report.output.relay)
+      .say(wallet.say(Phrase::hospitals_visited), hospitals)
+      .say(wallet.say(Phrase::records_held), counts.records)
+      .say(wallet.say(Phrase::records_confirmed), counts.anchored)
+      .say(wallet.say(Phrase::open_questions), counts.questions)
+      .say(wallet.say(Phrase::grants_in_force), counts.grants)
+      .say(wallet.say(Phrase::letters_waiting), counts.unsent)
+      .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing))
+      .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
+      .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
+  report.output.setup = say_emergency_setup(wallet, report);
+  report.output.enrol_again = say_enrol_again(wallet, report);
+  report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
 
 }  // namespace
 
 void add_status(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("status", "what the wallet has, what waits for you, and how old its backup is",
+  table.push_back(operation(Effect::reads, "status", "what the wallet has, what waits for you, and how old its backup is",
                             "patient status --dir pat-a --json", status));
+  table.push_back(directory_operation("patient directory --dir pat-a", members_directory<Wallet>));
 }
 
 }  // namespace caduceus

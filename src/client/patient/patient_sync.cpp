@@ -71,6 +71,7 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
     if (mail.is_all || mail.envelopes.items.empty()) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
+      wallet.directory().keep_current(wallet.hospitals(), wallet.chains().sup(), card.relay);
       WriteSet read = wallet.step();
       read.put(pat::mail_read_at, Byte{0}, wall_clock());
       return wallet.commit(read);
@@ -210,15 +211,19 @@ Freshness look_first(Wallet& wallet, bool is_offline) {
 }
 
 void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& report) {
-  report.add({"as_of", "", freshness.as_of});
-  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
-  report.troubles.insert(report.troubles.end(), freshness.troubles.begin(), freshness.troubles.end());
+  report.add({"as_of", "", say_freshness(wallet, freshness, report)});
 }
 
-void add_enrol_again(const Wallet& wallet, Report& report) {
+std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshness, Report& report) {
+  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
+  report.troubles.insert(report.troubles.end(), freshness.troubles.begin(), freshness.troubles.end());
+  return freshness.as_of;
+}
+
+bool say_enrol_again(const Wallet& wallet, Report& report) {
   const bool is_asked = pat::should_enrol_again(wallet.step());
-  report.add({"enrol_again", "", is_asked});
   if (is_asked) report.say(wallet.say(Phrase::enrol_again)).say(wallet.say(Phrase::enrol_again_how, {wallet.folder().string()}));
+  return is_asked;
 }
 
 namespace {
@@ -232,40 +237,55 @@ void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
   for (const Failure& lie : wallet.med().lies()) troubles.push_back(wallet.say(lie));
 }
 
+struct PatientSyncOutput {
+  std::size_t letters = 0, refused = 0, records = 0, accesses = 0, replies = 0, questions = 0;
+  std::size_t anchored = 0, unconfirmed_exclusions = 0, not_in_index = 0, unsent = 0, being_revoked = 0;
+  Omittable<Flattened<EmergencySetupOutput>> setup{};
+  bool enrol_again = false;
+  std::string directory{};  // changes when a name does
+  CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, anchored, unconfirmed_exclusions, not_in_index,
+                unsent, being_revoked, setup, enrol_again, directory);
+};
+
 // Adds what changes without a letter: a page asks again when a round has another report than the one before.
-void add_standing(const WriteSet& step, Report& report) {
+void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   const auto records = pat::records_of(step);
   const auto anchored = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return one.on_med && one.on_med->is_final; });
   const auto grants = pat::grants_of(step);
   const auto revoking = std::ranges::count_if(grants, [](const pat::HeldGrant& one) { return one.revocation && !one.revoked; });
   std::size_t untold = 0;
   for (const Identity& hospital : pat::visited(step)) untold += pat::exclusions_to_tell(step, hospital).size();
-  report.add({"anchored", "", std::uint64_t(anchored)})
-      .add({"unconfirmed_exclusions", "", untold})
-      .add({"not_in_index", "", pat::count_outside_index(step)})
-      .add({"unsent", "", pat::letters_to_send(step).size()})
-      .add({"being_revoked", "", std::uint64_t(revoking)});
+  output.anchored = static_cast<std::size_t>(anchored);
+  output.unconfirmed_exclusions = untold;
+  output.not_in_index = pat::count_outside_index(step);
+  output.unsent = pat::letters_to_send(step).size();
+  output.being_revoked = static_cast<std::size_t>(revoking);
 }
 
-}  // namespace
-
-Result<Report> sync_round(Wallet& wallet) {
+Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const NoInput& /*input*/) {
   TRY(Synced synced, sync(wallet, wallet.is_first_round()));
   look_after_records(wallet, synced.troubles);
-  Report report{
-      {"letters", wallet.say(Phrase::letters), synced.letters},     {"refused", wallet.say(Phrase::refused_letters), synced.refused},
-      {"records", wallet.say(Phrase::new_records), synced.records}, {"accesses", wallet.say(Phrase::new_accesses), synced.accesses},
-      {"replies", wallet.say(Phrase::new_replies), synced.replies}, {"questions", wallet.say(Phrase::open_questions), synced.questions}};
-  add_standing(wallet.step(), report);
-  if (pat::vault_of(wallet.step())) add_emergency_standing(wallet, report);
-  add_enrol_again(wallet, report);
+  Reported<PatientSyncOutput> report({synced.letters, synced.refused, synced.records, synced.accesses, synced.replies, synced.questions});
+  report.say(wallet.say(Phrase::letters), synced.letters)
+      .say(wallet.say(Phrase::refused_letters), synced.refused)
+      .say(wallet.say(Phrase::new_records), synced.records)
+      .say(wallet.say(Phrase::new_accesses), synced.accesses)
+      .say(wallet.say(Phrase::new_replies), synced.replies)
+      .say(wallet.say(Phrase::open_questions), synced.questions);
+  add_standing(wallet.step(), report.output);
+  if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
+  report.output.enrol_again = say_enrol_again(wallet, report);
+  report.output.directory = wallet.directory().names()->version();
   report.troubles = std::move(synced.troubles);
   return report;
 }
 
+}  // namespace
+
+Result<Report> sync_round(Wallet& wallet) { return untyped(run_sync(wallet, {})); }
+
 void add_sync(std::vector<Operation<Wallet>>& table) {
-  const auto run = [](Wallet& wallet, const NoInput& /*input*/) { return sync_round(wallet); };
-  table.push_back(operation<Wallet, NoInput>("sync", "read your mail, and send what waits", "patient sync --dir pat-a --json", run));
+  table.push_back(operation(Effect::writes, "sync", "read your mail, and send what waits", "patient sync --dir pat-a --json", run_sync));
 }
 
 }  // namespace caduceus

@@ -5,6 +5,7 @@
 #include "client/network/joining.h"
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
+#include "client/operation/start_output.h"
 #include "client/patient/wallet.h"
 #include "core/roles/patient/patient_accesses.h"
 
@@ -13,8 +14,8 @@ namespace caduceus {
 // Takes a patient from an invitation to a wallet that her hospital knows.
 // Enrols her, opens her account, makes her card with the hospital that invites as the keeper of her mail, and visits it.
 // Wherever it stops, the same call goes on. Errors: as join(), Wallet::open() and visit_hospital().
-[[nodiscard]] Result<Report> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
-                                           const Speaker& speaker);
+[[nodiscard]] Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder,
+                                                          SecretBytes passphrase, const Speaker& speaker);
 
 struct Visited {
   bool is_first = false;  // keys were agreed on just now
@@ -58,8 +59,8 @@ struct Synced {
 // news. Errors: as sync().
 [[nodiscard]] Result<Report> sync_round(Wallet& wallet);
 
-// Asks her to enrol her biometrics again, if her keyslot is older than the hospitals' shares.
-void add_enrol_again(const Wallet& wallet, Report& report);
+// Asks her to enrol her biometrics again, if her keyslot is older than the hospitals' shares. Returns whether it is.
+[[nodiscard]] bool say_enrol_again(const Wallet& wallet, Report& report);
 
 // How current a list is.
 struct Freshness {
@@ -78,7 +79,8 @@ struct ListInput {
   // Returns the option, for others that contradict it.
   Option declare(const Command& command) { return command.add_flag("--offline", is_offline, "ask nobody: show what this computer has"); }
 };
-// Ends a list: as of when it is, and what troubled the sync.
+// Ends a list: as of when it is, and what troubled the sync. Returns the output's `as_of`.
+std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);
 void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);
 
 // Follows a patient's records and mail when a hospital of hers has gone (docs/protocol.md §14, "A hospital closes").

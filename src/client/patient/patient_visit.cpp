@@ -110,7 +110,14 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
 
 namespace {
 
-Result<Report> visit(Wallet& wallet, const VisitInput& input) {
+struct PatientVisitOutput {
+  std::string hospital;
+  OneOf<"active"> state;
+  bool first = false, backed_up = false;
+  CADUCEUS_KEYS(PatientVisitOutput, hospital, state, first, backed_up);
+};
+
+Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& input) {
   wallet.chains().look_for_epochs(input.hospital);
   TRY(const Identity hospital, wallet.hospital(input.hospital));
   const bool was_there = pat::visit_at(wallet.step(), hospital).has_value();
@@ -125,10 +132,8 @@ Result<Report> visit(Wallet& wallet, const VisitInput& input) {
   }
   keep_recoverable(wallet, troubles);
   const bool is_recoverable = recovery_standing(wallet).has_all;
-  Report report{{"hospital", "", short_name(hospital)},
-                {"state", "", "active"},
-                {"first", "", visited.is_first},
-                {"backed_up", "", is_recoverable || backup == State::has_all || backup == State::written}};
+  Reported<PatientVisitOutput> report(
+      {short_name(hospital), {}, visited.is_first, is_recoverable || backup == State::has_all || backup == State::written});
   report.say(wallet.say(visited.is_first ? Phrase::first_visit_done : Phrase::visited_again, {short_name(hospital)}));
   report.troubles = std::move(troubles);
   if (backup == State::failed) {
@@ -142,27 +147,27 @@ Result<Report> visit(Wallet& wallet, const VisitInput& input) {
 }  // namespace
 
 void add_visits(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(
-      "visit", "you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again",
-      "patient visit --dir pat-a --hospital h2", visit));
+  table.push_back(
+      operation(Effect::writes, "visit",
+                "you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again",
+                "patient visit --dir pat-a --hospital h2", visit));
 }
 
-Result<Report> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
-                             const Speaker& speaker) {
+Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
+                                            const Speaker& speaker) {
   const Identity& hospital = invitation.hospital;
   TRY_VOID(join(invitation, folder, passphrase, speaker));
   TRY(const auto wallet, Wallet::open(folder, std::move(passphrase), speaker.language()));
   if (!std::filesystem::exists(folder / "card")) TRY_VOID(wallet->make_card(hospital));
   speaker.tell(Phrase::start_visits, {short_name(hospital)});
   TRY(const Visited visited, visit_hospital(*wallet, hospital));
+  wallet->directory().keep_current(wallet->hospitals(), wallet->chains().sup(), hospital);
 
-  Report report{{"identity", "", to_string(invitation.newcomer)},
-                {"hospital", "", short_name(hospital)},
-                {"folder", "", folder.string()},
-                {"card", "", (folder / "card").string()}};
+  Reported<StartOutput> report({to_string(invitation.newcomer), short_name(hospital), folder.string(), (folder / "card").string()});
   report.say(speaker.say(Phrase::start_done_patient, {short_name(hospital), folder.string()}));
   if (const std::string news = in_words(*wallet, visited.backup); !news.empty()) report.say(news);
-  return report.say(speaker.say(Phrase::start_next, {"patient", folder.string()}));
+  report.say(speaker.say(Phrase::start_next, {"patient", folder.string()}));
+  return report;
 }
 
 Result<void> follow_departures(Wallet& wallet, std::vector<std::string>& troubles) {

@@ -115,7 +115,8 @@ Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const E
   return *std::move(answer);
 }
 
-Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder, const Recoverer& who) {
+Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder,
+                                                       const Recoverer& who) {
   const Language language = who.language;
   const auto fail = [&](Phrase phrase, std::initializer_list<std::string> with = {}) { return failure(say(language, phrase, with)); };
   if (std::filesystem::exists(MemberFolder(folder).keystore())) return fail(Phrase::enrolled_there, {folder.string()});
@@ -139,7 +140,8 @@ Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesy
   // NOLINTNEXTLINE(readability-suspicious-call-argument): `inner` opens the backup, and her passphrase the new folder
   TRY(const BackedUp done, unpack_backup(wallet_contents, search.content().expose(), inner, passphrase, folder, language, adapt));
 
-  Report report{{"recovered", say(language, Phrase::restored), folder.string()}, {"entries", say(language, Phrase::entries), done.entries}};
+  Reported<RecoveredWalletOutput> report({folder.string(), done.entries});
+  report.say(say(language, Phrase::restored), folder.string()).say(say(language, Phrase::entries), done.entries);
   report.troubles = search.silent();
   // The wallet is there from here on: what does not work now is done by its next sync.
   const auto wallet = Wallet::open(folder, SecretBytes(passphrase.expose()), language);
@@ -148,7 +150,7 @@ Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesy
     return report;
   }
   keep_recoverable(**wallet, report.troubles);
-  report.add({"identity", say(language, Phrase::identity), to_string((*wallet)->self().identity())});
+  report.say(say(language, Phrase::identity), report.output.identity.emplace(to_string((*wallet)->self().identity())));
   report.say(say(language, Phrase::recovery_done, {folder.string()}));
   return report;
 }

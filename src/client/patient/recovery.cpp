@@ -228,7 +228,15 @@ struct RecoveryInput {
   }
 };
 
-Result<Report> recovery(Wallet& wallet, const RecoveryInput& input) {
+struct RecoveryCodeOutput {
+  std::string code, qr;
+  std::optional<Time> left;
+  std::vector<std::string> places;  // hospitals that keep what the code opens
+  bool has_all = false;
+  CADUCEUS_KEYS(RecoveryCodeOutput, code, qr, left, places, has_all);
+};
+
+Result<Reported<RecoveryCodeOutput>> recovery(Wallet& wallet, const RecoveryInput& input) {
   std::vector<std::string> troubles;
   if (input.is_new) TRY_VOID(replace_code(wallet, troubles));
   if (!pat::recovery_of(wallet.step())) TRY_VOID(draw_code(wallet));
@@ -241,12 +249,10 @@ Result<Report> recovery(Wallet& wallet, const RecoveryInput& input) {
   for (const pat::LeftBackup& one : now->left.items) {
     if (const auto address = wallet.chains().network().records_of(one.hospital)) addresses.push_back(*address);
   }
-  Report report{{"code", wallet.say(Phrase::recovery_code), as_text(roles::text_of(now->code).expose())},
-                {"qr", "", as_text(roles::text_of(now->code, addresses).expose())},
-                {"left", "", standing.left},
-                {"places", "", standing.places},
-                {"has_all", "", standing.has_all},
-                {"", wallet.say(Phrase::recovery_left), in_words(wallet, standing)}};
+  Reported<RecoveryCodeOutput> report({std::string(as_text(roles::text_of(now->code).expose())),
+                                       std::string(as_text(roles::text_of(now->code, addresses).expose())), standing.left, standing.places,
+                                       standing.has_all});
+  report.say(wallet.say(Phrase::recovery_code), report.output.code).say(wallet.say(Phrase::recovery_left), in_words(wallet, standing));
   report.say(wallet.say(Phrase::recovery_advice));
   report.troubles = std::move(troubles);
   return report;
@@ -313,7 +319,8 @@ Result<void> catch_up_on_choices(Wallet& wallet) {
 }
 
 void add_recovery(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation("recovery", "the code that brings your wallet back on another phone or computer, and where it is kept for that",
+  table.push_back(operation(Effect::writes, "recovery",
+                            "the code that brings your wallet back on another phone or computer, and where it is kept for that",
                             "patient recovery --dir pat-a", recovery));
 }
 

@@ -46,11 +46,19 @@ struct Recoverer {
   std::function<Result<SecretBytes>()> choose_passphrase;  // is asked once, when the wallet was found
 };
 
+struct RecoveredWalletOutput {
+  std::string recovered;  // the folder
+  std::uint64_t entries = 0;
+  Omittable<std::string> identity{};
+  CADUCEUS_KEYS(RecoveredWalletOutput, recovered, entries, identity);
+};
+
 // Brings a lost wallet back by its recovery code.
 // Asks every hospital that it hears of, restores the newest backup into a folder in which nobody has enrolled, and lets
 // her hospitals write to her of her records again. Errors: a mistyped code; nobody to ask; no hospital that answers has a
 // backup by this code.
-[[nodiscard]] Result<Report> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder, const Recoverer& who);
+[[nodiscard]] Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder,
+                                                                     const Recoverer& who);
 
 // Takes a patient's records from keys that somebody else may have to those of a new wallet (docs/protocol.md §4,
 // "Re-admission"). What was granted by the old keys ends.

@@ -14,6 +14,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "client/directory/directory_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/operation/operation.h"
@@ -46,6 +47,8 @@ class Wallet final : public Session {
   [[nodiscard]] ChainReader& chains() { return chains_; }
   [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
+  [[nodiscard]] DirectoryCache& directory() { return directory_; }
+  [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
   [[nodiscard]] Rng& rng() { return random_; }
   [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
   // Returns true once: for the first round of sync since the wallet was opened.
@@ -80,6 +83,7 @@ class Wallet final : public Session {
   SystemRandom random_;
   ChainReader chains_;
   MedReader med_{folder_, chains_};
+  DirectoryCache directory_{folder_, chains_.genesis().authority.parameters.signing};
   NetworkId net_;
   roles::patient::PatientSelf self_;
   RecordsClient hospitals_;

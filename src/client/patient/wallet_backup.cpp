@@ -135,18 +135,26 @@ struct BackupInput {
   }
 };
 
-Result<Report> backup(Wallet& wallet, const BackupInput& input) {
+struct WalletBackupOutput {
+  std::string backup;
+  std::uint64_t entries = 0, bytes = 0;
+  CADUCEUS_KEYS(WalletBackupOutput, backup, entries, bytes);
+};
+
+Result<Reported<WalletBackupOutput>> backup(Wallet& wallet, const BackupInput& input) {
   TRY(const BackedUp done, back_up(wallet, input.out));
-  return Report{{"backup", wallet.say(Phrase::backup), input.out.string()},
-                {"entries", wallet.say(Phrase::entries), done.entries},
-                {"bytes", wallet.say(Phrase::bytes), done.bytes}};
+  Reported<WalletBackupOutput> report({input.out.string(), done.entries, done.bytes});
+  report.say(wallet.say(Phrase::backup), input.out.string())
+      .say(wallet.say(Phrase::entries), done.entries)
+      .say(wallet.say(Phrase::bytes), done.bytes);
+  return report;
 }
 
 }  // namespace
 
 void add_backup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(
-      operation("backup", "the whole wallet in one file, under its passphrase", "patient backup --dir pat-a --out pat-a.backup", backup));
+  table.push_back(operation(Effect::writes, "backup", "the whole wallet in one file, under its passphrase",
+                            "patient backup --dir pat-a --out pat-a.backup", backup));
 }
 
 }  // namespace caduceus

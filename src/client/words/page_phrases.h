@@ -178,7 +178,7 @@
   X(try_ready, "Open these links in a browser:", "请在浏览器中打开：")                                                        \
   X(try_patient, "{0}, a patient", "患者{0}")                                                                                 \
   X(try_doctor, "{0}, a doctor in the emergency room of hospital h4", "h4 医院急诊科 {0}")                                    \
-  X(try_desk, "the desk of hospital h1", "h1 医院服务台")                                                                     \
+  X(try_desk, "the admin console of {0}", "{0}管理台")                                                                        \
   X(try_then, "While you look, a doctor asks, she says yes, and an emergency happens: it appears by itself.",                 \
     "浏览期间，会有医生提出请求、患者同意，还会发生一次急诊：页面会自动更新。")                                               \
   X(try_lived, "All of it has happened now. An emergency card and fingerprints for an emergency of your own: {0}",            \

@@ -8,6 +8,7 @@
 #include "client/words/chart_phrases.h"
 #include "client/words/consent_phrases.h"
 #include "client/words/continuity_phrases.h"
+#include "client/words/directory_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
 #include "client/words/office_phrases.h"
@@ -60,6 +61,7 @@ namespace caduceus {
   CADUCEUS_CONTINUITY_PHRASES(X) \
   CADUCEUS_OFFICE_PHRASES(X)     \
   CADUCEUS_DESK_PHRASES(X)       \
+  CADUCEUS_DIRECTORY_PHRASES(X)  \
   CADUCEUS_DOCTOR_PHRASES(X)     \
   CADUCEUS_HOSPITAL_PHRASES(X)   \
   CADUCEUS_HOUSE_PHRASES(X)      \

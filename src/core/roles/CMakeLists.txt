@@ -1,16 +1,18 @@
 caduceus_library(roles
-  HEADERS access_log.h consent_request.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
+  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
-  SOURCES access_log.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
+  SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
   USES med sup clinical)
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
+          hospital/hospital_directories.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
+          hospital/hospital_directories.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
@@ -36,6 +38,7 @@ caduceus_library(patient_roles
 caduceus_test(roles
   SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
+          hospital/hospital_directories_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp

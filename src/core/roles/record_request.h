@@ -6,6 +6,7 @@
 #include "core/base/refusal.h"
 #include "core/crypto/vault.h"
 #include "core/med/signing.h"
+#include "core/roles/directory.h"
 #include "core/roles/handover_request.h"
 #include "core/roles/history_request.h"
 #include "core/roles/letter.h"
@@ -263,7 +264,7 @@ using RecordRequest =
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
-                 AskRenewals, SignAgain, ReserveBackup, CancelCode>;
+                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -383,7 +384,7 @@ struct RecordList {
 using RecordResponse =
     std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
                  RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
-                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals>;
+                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

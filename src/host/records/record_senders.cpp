@@ -12,7 +12,7 @@ constexpr bool is_sent_by(Sender sender) {
   using enum Sender;
   using namespace roles;
   if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
-                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, OfferLicence>) {
+                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, OfferLicence, UpdateDirectory>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode>) {
@@ -30,6 +30,8 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator || sender == hospital;
   } else if constexpr (is_among<T, AskRegister>) {
     return sender == administrator || sender == doctor;
+  } else if constexpr (is_among<T, AskDirectories>) {
+    return sender != other;
   } else if constexpr (is_among<T, Readmit>) {
     return sender == administrator || sender == patient;
   } else {

@@ -48,6 +48,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
       keys_(*context_),
       level_(*context_, hospitals_),
+      directories_(*context_),
       endings_(*context_),
       letters_(*context_, hospitals_),
       streams_(*context_),
@@ -81,6 +82,7 @@ void RecordServer::start(Transport& transport) {
   transport_ = &transport;
   context_->start(transport);
   level_.start();
+  directories_.start();
   endings_.start();
   letters_.start();
   deliveries_.start();
@@ -108,6 +110,7 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   if (peer.value() <= hospitals_.size()) {
     letters_.connected(peer);
     level_.connected(peer);
+    directories_.connected(peer);
   }
   context_->connected(*identity, peer);
   questions_.connected(peer);
@@ -121,6 +124,7 @@ void RecordServer::on_down(PeerId peer) {
   if (peer.value() <= hospitals_.size()) {
     letters_.disconnected(peer);
     level_.disconnected(peer);
+    directories_.disconnected(peer);
   }
   callers_.erase(caller);
 }
@@ -271,6 +275,9 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskRegister& one) { history_.on(std::move(call), one); },
                  [&](const roles::AskLetters& one) { letters_.on(std::move(call), one); },
 
+                 [&](roles::UpdateDirectory& one) { directories_.on(call, std::move(one)); },
+                 [&](const roles::AskDirectories& one) { directories_.on(call, one); },
+
                  [&](const roles::AskEnded& one) {
                    context_->answer(call, roles::ended_rights(context_->step(), context_->self(), call.caller, one));
                  },
@@ -293,6 +300,7 @@ void RecordServer::hear(PeerId from, const Bytes& frame) {
   letters_.on_response(from, *response);
   front_.on_response(from, *response);
   level_.on_response(from, *response);
+  directories_.on_response(from, *response);
 }
 
 }  // namespace caduceus

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "host/records/backup_keeper.h"
+#include "host/records/directory_exchange.h"
 #include "host/records/enrolment_front.h"
 #include "host/records/level_announcer.h"
 #include "host/records/record_admin.h"
@@ -81,6 +82,7 @@ class RecordServer final : public TransportEvents {
   FairQueue questions_;
   RecordCallers keys_;
   LevelAnnouncer level_;
+  DirectoryExchange directories_;
   RecordEndings endings_;
   RecordLetters letters_;
   RecordStreams streams_;

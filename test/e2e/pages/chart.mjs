@@ -69,9 +69,9 @@ export async function exclusions(_net, { she: patient }) {
   await patient.press('Continue');
   await patient.confirm('Yes, hide');
   const listed = (text) => patient.page.locator('.exclusions li', { hasText: patient.reads(text) });
-  await listed('All records of h1').waitFor();
+  await listed('All records of Riverside General Hospital').waitFor();
   await patient.look();
-  await patient.button('Stop hiding', listed('All records of h1')).click();
-  await listed('All records of h1').waitFor({ state: 'detached' });
+  await patient.button('Stop hiding', listed('All records of Riverside General Hospital')).click();
+  await listed('All records of Riverside General Hospital').waitFor({ state: 'detached' });
   await listed(hiddenTitle).waitFor();
 }

@@ -1,5 +1,6 @@
 // Somebody at a browser: presses what people press, and notices what is wrong with any page.
 import { readFileSync } from 'node:fs';
+import { jargonOn } from './jargon.mjs';
 
 const axe = readFileSync(new URL('../../../web/node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 // What the tests look for, as a page in Chinese has it. What people wrote is the same in every language.
@@ -102,6 +103,7 @@ export class Person {
       };
     });
     for (const violation of found.violations) this.note(violation);
+    for (const jargon of await jargonOn(page)) this.note(jargon);
     if (found.tooWide > 0) this.note(`it is wider than the screen by ${found.tooWide} pixels`);
     if (found.strangers > 0) this.note('what somebody wrote became an element');
   }

@@ -109,8 +109,8 @@ export async function lying(net, { tab: she, code }) {
   await she.press('Erase it here');
   await she.confirm('Erase it here');
   await she.recover(code);
-  await she.sees('h1 showed you another log before.');
-  await she.sees(/h1 showed a false chain.*\(merkle_root\)/);
+  await she.sees('Riverside General Hospital showed you another log before.');
+  await she.sees(/Riverside General Hospital showed a false chain.*\(merkle_root\)/);
   await openRecord(she, 'A short scan');
   await she.press('Download');
   await she.sees('(record_hash)');

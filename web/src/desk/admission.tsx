@@ -9,6 +9,7 @@ import { save } from "../save.ts";
 import { say, tell } from "../words/desk.ts";
 import { call, type Invitation } from "./operations.ts";
 import { nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
 
 export function InvitePatient() {
   const [invitation, setInvitation] = useState<Invitation>();
@@ -33,9 +34,12 @@ export function InviteDoctor() {
   const [invitation, setInvitation] = useState<Invitation>();
   const [typed, setTyped] = useState("");
   const name = doctorsName(typed);
+  const [edited, setEdited] = useState<DoctorProfile>();
+  const profile = edited ?? { "full-name": typed === name ? "" : typed };
   const invite = async () => {
     if (!name) throw new Error(say("letters_wanted"));
-    setInvitation((await call("invite", { role: "doctor", name })).report);
+    setInvitation((await call("invite", { role: "doctor", name, ...profile })).report);
+    setEdited(undefined);
   };
   if (invitation)
     return <HandOver of={invitation} name={plainName(invitation.identity)} role="doctor" next={() => setInvitation(undefined)} />;
@@ -44,6 +48,7 @@ export function InviteDoctor() {
       <Form send={say("make_invitation")} onSend={invite}>
         <TextField label={say("his_name")} hint={say("his_name_hint")} required value={typed} onValue={setTyped} />
         {name && name !== typed && <p>{tell("will_be_called", { name: <strong>{name}</strong> })}</p>}
+        <DoctorProfileFields value={profile} onValue={setEdited} />
       </Form>
     </Page>
   );

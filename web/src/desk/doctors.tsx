@@ -1,11 +1,15 @@
 // The hospital's doctors: who may read and write in its name, and until when.
 import { useState } from "preact/hooks";
 import { upload } from "../api.ts";
+import type { LicensedDoctorRow as Doctor } from "../api_types.ts";
 import { formatDate } from "../format.ts";
-import { Button, Card, Dialog, Empty, FileField, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import { doctorName, doctorSpeciality } from "../names.ts";
+import { Button, Card, Details, Dialog, Empty, FileField, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
+import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/desk.ts";
-import { call, type Doctor, useReport } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
+import { DoctorProfileButton, HospitalProfileCard } from "./profiles.tsx";
 
 type Change = "renew" | "revoke" | "reinstate" | "reset-pin";
 
@@ -14,7 +18,8 @@ export function Doctors() {
   const [text, setText] = useKept("doctor", "");
   const [isHiring, setHiring] = useState(false);
   const [change, setChange] = useState<{ what: Change; doctor: Doctor }>();
-  const found = report?.doctors.filter((one) => one.name.includes(text.trim().toLowerCase())) ?? [];
+  const wordsOf = (one: Doctor) => `${one.name} ${doctorName(one.doctor)} ${doctorSpeciality(one.doctor)}`.toLowerCase();
+  const found = report?.doctors.filter((one) => wordsOf(one).includes(text.trim().toLowerCase())) ?? [];
   return (
     <Page
       title={say("doctors")}
@@ -36,6 +41,7 @@ export function Doctors() {
       <div class="actions">
         <Button onPress={() => setHiring(true)}>{say("new_licence")}</Button>
       </div>
+      <HospitalProfileCard />
       {isHiring && <Licence close={() => setHiring(false)} />}
       {change && (
         <Confirm
@@ -55,10 +61,11 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
   const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
     <Card
-      title={of.name}
+      title={<bdi>{doctorName(of.doctor)}</bdi>}
       tone={of.state === "in_force" ? undefined : "warning"}
       actions={
         <>
+          <DoctorProfileButton doctor={of.doctor} />
           {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
           {of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>}
           {of.state === "in_force" && (
@@ -70,7 +77,11 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
         </>
       }
     >
+      {doctorSpeciality(of.doctor) && <p dir="auto">{doctorSpeciality(of.doctor)}</p>}
       <p>{say(of.state, { end })}</p>
+      <Details summary={sayCommon("technical_details")}>
+        <code>{of.name}</code>
+      </Details>
     </Card>
   );
 }
@@ -85,11 +96,11 @@ const texts = {
 function Confirm({ what, doctor, close }: { what: Change; doctor: Doctor; close: (isDone: boolean) => void }) {
   const { title, why, send } = texts[what];
   const change = async () => {
-    await call(what, { doctor: doctor.name });
+    await call(what, { doctor: doctor.doctor });
     close(true);
   };
   return (
-    <Dialog title={say(title, { name: doctor.name })} onClose={() => close(false)}>
+    <Dialog title={say(title, { name: doctorName(doctor.doctor) })} onClose={() => close(false)}>
       <Form send={say(send)} kind={what === "revoke" ? "danger" : "main"} onSend={change}>
         <p>{say(why)}</p>
       </Form>
@@ -112,7 +123,9 @@ function Licence({ close }: { close: () => void }) {
     <Dialog title={say("new_licence")} onClose={close}>
       {made ? (
         <Notice tone="good" title={say("licence_made")}>
-          <code>{made}</code>
+          <Details summary={sayCommon("technical_details")} isOpen>
+            <code>{made}</code>
+          </Details>
         </Notice>
       ) : (
         <Form send={say("give_licence")} onSend={hire}>

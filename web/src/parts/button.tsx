@@ -1,8 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useProgress } from "../live.ts";
+import { plainWords } from "../plain_words.ts";
 import { say } from "../words/common.ts";
-import { Notice } from "./content.tsx";
+import { Messages, Notice } from "./content.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
 export interface Work {
@@ -54,8 +55,12 @@ export function WorkNews({ of }: { of: Work }) {
   if (of.isBusy && of.progress)
     return (
       <p class="progress" role="status">
-        {of.progress}
+        {plainWords(of.progress)}
       </p>
     );
-  return of.error ? <Notice tone="bad">{of.error}</Notice> : null;
+  return of.error ? (
+    <Notice tone="bad">
+      <Messages of={[of.error]} />
+    </Notice>
+  ) : null;
 }

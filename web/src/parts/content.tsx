@@ -1,6 +1,7 @@
 // What pages are made of: cards, lists, notices, what can be opened, and what is shown while there is nothing else.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { plainWords } from "../plain_words.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/common.ts";
 import { Icon } from "./icon.tsx";
@@ -139,15 +140,25 @@ export function Notice({ tone = "info", title, children }: NoticeInput) {
   );
 }
 
+// Shows errors and warnings of the program in plain words. Where those differ, a fold has the originals.
+export function Messages({ of: messages }: { of: readonly string[] }) {
+  const paragraphs = (texts: readonly string[]) => texts.map((text) => <p dir="auto">{text}</p>);
+  const reworded = messages.filter((one) => plainWords(one) !== one);
+  return (
+    <>
+      {paragraphs(messages.map((one) => plainWords(one) || say("see_details")))}
+      {reworded.length > 0 && <Details summary={say("technical_details")}>{paragraphs(reworded)}</Details>}
+    </>
+  );
+}
+
 // Says what could not be done beside a report, one a line. Nothing: all went well.
 export function Troubles({ of }: { of: { troubles?: readonly string[]; missing?: string; error?: string } }) {
-  const all = [of.error, of.missing, ...(of.troubles ?? [])].filter(Boolean);
+  const all = [of.error, of.missing, ...(of.troubles ?? [])].filter((one): one is string => !!one);
   if (all.length === 0) return null;
   return (
     <Notice tone="warning">
-      {all.map((one) => (
-        <p dir="auto">{one}</p>
-      ))}
+      <Messages of={all} />
     </Notice>
   );
 }

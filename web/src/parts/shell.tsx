@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { inBrowser, me } from "../api.ts";
 import { isThere, leave, onSigned } from "../house/calls.ts";
 import { startEvents, useConnection } from "../live.ts";
+import { onNames, watchNames } from "../names.ts";
 import { addressOf, usePath } from "../route.ts";
 import { say } from "../words/common.ts";
 import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
@@ -29,6 +30,7 @@ interface ShellInput {
 export function Shell({ places, who, news }: ShellInput) {
   const [first = places[0]!.path, ...rest] = usePath();
   const connection = useConnection();
+  useEffect(watchNames, []);
   const here = places.find((place) => place.path === first);
   const other = language() === "zh" ? "en" : "zh";
   return (
@@ -92,7 +94,7 @@ function skip(event: Event): void {
   document.getElementById("main")?.focus();
 }
 
-// Draws a face into the document, anew when another language is chosen. Returns what draws it anew.
+// Draws a face into the document, anew when another language is chosen or names arrive. Returns what draws it anew.
 export function draw(face: () => ComponentChildren): () => void {
   const Face = face;
   const again = () => {
@@ -100,6 +102,7 @@ export function draw(face: () => ComponentChildren): () => void {
     render(<Face />, document.getElementById("face")!);
   };
   onLanguage(again);
+  onNames(again);
   again();
   return again;
 }

@@ -1,12 +1,13 @@
 // The first screen: who asks now, what she should do, and who read what.
 import { useEffect, useState } from "preact/hooks";
 import { formatClock, formatTime } from "../format.ts";
-import { doctorName, hospitalName } from "../names.ts";
-import { Button, Card, Dialog, Empty, Form, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import { doctorName, doctorSpeciality, hospitalName } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Button, Card, Dialog, Empty, Form, List, Loading, Messages, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { isFinger, lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
-import { type Access, call, type Concern, datedTitle, type Dispute, type DoctorsRequest, isSafe, useReport } from "./operations.ts";
+import { type Access, call, datedTitle, type Dispute, type DoctorsRequest, isSafe, useReport } from "./operations.ts";
 
 const few = 15;
 
@@ -47,7 +48,7 @@ function Requests() {
         <RequestCard key={request.question} of={request} />
       ))}
       {report?.agreeing.map((doctor) => (
-        <Notice key={doctor}>{tell("agreeing", { doctor })}</Notice>
+        <Notice key={doctor}>{tell("agreeing", { doctor: doctorName(doctor) })}</Notice>
       ))}
     </>
   );
@@ -58,9 +59,7 @@ function ToDo() {
   if (!status?.warnings.length) return null;
   return (
     <Notice tone="warning" title={say("to_do")}>
-      {status.warnings.map((warning) => (
-        <p key={warning}>{warning}</p>
-      ))}
+      <Messages of={status.warnings} />
       <a class="button" href={addressOf(isSafe(status) ? "emergency" : "safety")}>
         {say("look_after")}
       </a>
@@ -102,11 +101,7 @@ function Completeness({ onAsked }: { onAsked: () => Promise<void> }) {
     );
   return (
     <Notice tone="warning" title={say("not_all_asked")}>
-      {asked.troubles.map((trouble) => (
-        <p key={trouble} dir="auto">
-          {trouble}
-        </p>
-      ))}
+      <Messages of={asked.troubles} />
       <Button onPress={ask}>{say("ask_again")}</Button>
     </Notice>
   );
@@ -148,7 +143,7 @@ const reasons = {
 } as const;
 
 function sentenceOf(access: Access) {
-  const who = { doctor: access.doctor, hospital: access.doctor_of };
+  const who = { doctor: doctorName(access.doctor), hospital: hospitalName(access.doctor_of) };
   const n = access.records.length;
   if (access.kind === "consented") return tell("read_consented", { ...who, n });
   if (access.kind === "looked_up") return tell("looked_up", who);
@@ -163,7 +158,7 @@ function whyOf(access: Access) {
 }
 
 // A hospital that has not answered may still do so; everything else is a fault of somebody.
-const isAlarm = (concern: Concern | "") => concern !== "" && concern !== "not_answered";
+const isAlarm = (concern: Access["concern"]) => concern !== "" && concern !== "not_answered";
 
 interface AccessInput {
   of: Access;
@@ -175,6 +170,7 @@ interface AccessInput {
 export function AccessCard({ of: access, dispute, onChange }: AccessInput) {
   const [isDisputing, setDisputing] = useState(false);
   const canDispute = access.htxu && !access.disputed;
+  const speciality = doctorSpeciality(access.doctor);
   return (
     <Card
       tone={isAlarm(access.concern) ? "bad" : access.kind === "consented" ? undefined : "warning"}
@@ -182,12 +178,16 @@ export function AccessCard({ of: access, dispute, onChange }: AccessInput) {
       actions={canDispute && <Button onPress={() => setDisputing(true)}>{say("not_right")}</Button>}
     >
       <p class="quiet">
+        {speciality && <><bdi>{speciality}</bdi> · </>}
         {formatTime(access.time)} · {whyOf(access)}
         {access.signed && <> · {say("signed")}</>}
       </p>
       {access.opened_by && isFinger(access.opened_by) && <p class="hint">{say("finger_may_differ")}</p>}
       {access.concern && (
-        <Notice tone={isAlarm(access.concern) ? "bad" : "info"}>{tell(access.concern, { hospital: access.hospital })}</Notice>
+        <Notice tone={isAlarm(access.concern) ? "bad" : "info"}>
+          <p>{tell(access.concern, { hospital: hospitalName(access.hospital) })}</p>
+          {isAlarm(access.concern) && <HospitalContact hospital={access.hospital} />}
+        </Notice>
       )}
       {access.records.length > 0 && <Titles of={access} />}
       {dispute && <DisputeView of={dispute} />}
@@ -220,7 +220,8 @@ function Titles({ of: access }: { of: Access }) {
 }
 
 function DisputeView({ of: dispute }: { of: Dispute }) {
-  const { hospital, reply, words } = dispute;
+  const { reply, words } = dispute;
+  const hospital = hospitalName(dispute.hospital);
   return (
     <Notice tone={reply === null ? "info" : "good"}>
       <p>{tell("you_said", { words })}</p>

@@ -1,6 +1,7 @@
 // What happens if she is unconscious, and what happened when she was.
 import { inBrowser } from "../api.ts";
 import { formatList } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Details, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
 import { say } from "../words/patient.ts";
@@ -51,7 +52,7 @@ function Standing({ status, onChange }: Setup) {
       {!status.has_biometrics && !status.locks_pending && <Notice tone="warning" title={say("would_see_nothing")}>{say("needs_card")}</Notice>}
       <Pending status={status} />
       {status.unconfirmed_choices.length > 0 && (
-        <Notice tone="warning">{say("choices_wait", { hospitals: formatList(status.unconfirmed_choices) })}</Notice>
+        <Notice tone="warning">{say("choices_wait", { hospitals: formatList(status.unconfirmed_choices.map(hospitalName)) })}</Notice>
       )}
       {isActive && status.not_in_index > 0 && (
         <Notice tone="warning" title={say("not_found_yet", { n: status.not_in_index })}>

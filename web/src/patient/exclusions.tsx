@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { hear } from "../live.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
@@ -51,7 +52,7 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
 }
 
 function Confirmation({ of: { is_confirmed, hospital } }: { of: Exclusion }) {
-  return <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital })}</p>;
+  return <p>{tell(is_confirmed ? "exclusion_confirmed" : "exclusion_waits", { hospital: hospitalName(hospital) })}</p>;
 }
 
 // For a record's page.
@@ -65,7 +66,10 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
   return (
     <section class="no-print">
       {exclusion ? (
-        <Notice tone="warning" title={ofHospital ? tell("hospital_is_excluded", { hospital: record.hospital }) : say("record_is_excluded")}>
+        <Notice
+          tone="warning"
+          title={ofHospital ? tell("hospital_is_excluded", { hospital: hospitalName(record.hospital) }) : say("record_is_excluded")}
+        >
           <Confirmation of={exclusion} />
           {ofHospital ? (
             <a class="button" href={addressOf("emergency")}>
@@ -114,10 +118,10 @@ function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
     <>
       {record ? (
         <a class="line" href={addressOf("records", record)}>
-          <strong dir="auto">{datedTitle(title) || record}</strong>
+          <strong dir="auto">{datedTitle(title) || say("untitled_record")}</strong>
         </a>
       ) : (
-        <strong>{tell("all_records_of", { hospital })}</strong>
+        <strong>{tell("all_records_of", { hospital: hospitalName(hospital) })}</strong>
       )}
       <Confirmation of={exclusion} />
       <div class="actions">
@@ -130,7 +134,7 @@ function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
 function HospitalExclusion({ hospitals, warning }: { hospitals: readonly string[]; warning: string }) {
   const [hospital, setHospital] = useState("");
   const [isAsking, setAsking] = useState(false);
-  const options = ["", ...hospitals].map((name) => ({ value: name, label: name }));
+  const options = ["", ...hospitals].map((name) => ({ value: name, label: hospitalName(name) }));
   const close = () => {
     setAsking(false);
     setHospital("");
@@ -141,7 +145,12 @@ function HospitalExclusion({ hospitals, warning }: { hospitals: readonly string[
         <Select label={say("which_hospital")} value={hospital} options={options} required onValue={setHospital} />
       </Form>
       {isAsking && (
-        <ExcludeDialog title={tell("exclude_hospital_title", { hospital })} target={{ hospital }} warning={warning} onClose={close} />
+        <ExcludeDialog
+          title={tell("exclude_hospital_title", { hospital: hospitalName(hospital) })}
+          target={{ hospital }}
+          warning={warning}
+          onClose={close}
+        />
       )}
     </Details>
   );

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { content } from "../api.ts";
 import { formatDay } from "../format.ts";
+import { doctorName, hospitalName } from "../names.ts";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { RecordContent } from "../records/record_content.tsx";
 import { addressOf } from "../route.ts";
@@ -22,7 +23,7 @@ export function RecordPage({ name }: { name: string }) {
   return (
     <Page title={say("records")} up={["records"]}>
       <Troubles of={{ error: first.error || whole.error }} />
-      {whole.report ? <Empty title={tell("no_such_record", { name })} /> : <Loading />}
+      {whole.report ? <Empty title={say("no_such_record")} /> : <Loading />}
     </Page>
   );
 }
@@ -35,7 +36,7 @@ function Known({ of: record }: { of: HeldRecord }) {
       up={["records"]}
       lead={
         <>
-          {formatDay(record.date)} · {tell("by_doctor", { doctor: record.doctor, hospital: record.hospital })}
+          {formatDay(record.date)} · {tell("by_doctor", { doctor: doctorName(record.doctor), hospital: hospitalName(record.hospital) })}
         </>
       }
       actions={
@@ -84,7 +85,7 @@ const steps = ["step_hospital", "step_block", "step_anchored"] as const;
 function Proof({ of: record }: { of: HeldRecord }) {
   if (record.state === "erased") return null;
   const done = { "not on chain": 1, "in a block": 2, anchored: 3 }[record.state];
-  const sentence = done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: record.hospital });
+  const sentence = done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: hospitalName(record.hospital) });
   return (
     <div class="no-print">
       <Details summary={say("proof")} isOpen={done < 3}>

@@ -1,7 +1,9 @@
 // Her records by year, the newest first.
 import { useState } from "preact/hooks";
 import { formatDay } from "../format.ts";
-import { Details, Empty, Form, Icon, type IconName, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import { directory, doctorName, hospitalName, plainId } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Details, Empty, Form, Icon, type IconName, Loading, Notice, Page, Select, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
@@ -84,7 +86,7 @@ export function RecordsPage() {
 export function search(records: readonly HeldRecord[], text: string): HeldRecord[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   return records.filter((record) => {
-    const has = `${record.title} ${record.date} ${record.doctor} ${record.hospital}`.toLowerCase();
+    const has = `${record.title} ${record.date} ${record.doctor} ${doctorName(record.doctor)} ${hospitalName(record.hospital)}`.toLowerCase();
     return words.every((word) => has.includes(word));
   });
 }
@@ -134,7 +136,7 @@ function RecordLine({ of: record }: { of: HeldRecord }) {
           {titleOf(record)}
         </strong>
         <span class="hint">
-          {formatDay(record.date)} · {tell("by_doctor", { doctor: record.doctor, hospital: record.hospital })}
+          {formatDay(record.date)} · {tell("by_doctor", { doctor: doctorName(record.doctor), hospital: hospitalName(record.hospital) })}
           {note && ` · ${note}`}
           {record.excluded && ` · ${say("excluded")}`}
         </span>
@@ -147,16 +149,19 @@ function RecordLine({ of: record }: { of: HeldRecord }) {
 function OtherHospital() {
   const [hospital, setHospital] = useState("");
   const [known, setKnown] = useState("");
+  const members = directory.hospitals.filter((one) => one.is_member).map((one) => plainId(one.hospital));
+  const options = ["", ...members].map((value) => ({ value, label: hospitalName(value) })).sort((a, b) => a.label.localeCompare(b.label));
   const connect = async () => {
-    await call("visit", { hospital: hospital.trim() });
-    setKnown(hospital.trim());
+    await call("visit", { hospital });
+    setKnown(hospital);
   };
   return (
     <Details summary={say("other_hospital")}>
       <p>{say("other_hospital_why")}</p>
-      {known && <Notice tone="good">{tell("connected", { hospital: known })}</Notice>}
+      {known && <Notice tone="good">{tell("connected", { hospital: hospitalName(known) })}</Notice>}
       <Form send={say("connect")} onSend={connect}>
-        <TextField label={say("hospital_name")} value={hospital} onValue={setHospital} required />
+        <Select label={say("hospital_name")} value={hospital} options={options} onValue={setHospital} required />
+        <HospitalContact hospital={hospital} />
       </Form>
     </Details>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { inBrowser } from "../api.ts";
 import { formatList, formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Card, Details, Qr, Troubles } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/patient.ts";
@@ -79,13 +80,18 @@ export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
           <p class="hint">{inBrowser ? say("recovery_use_at", { link: `${location.origin}/wallet` }) : say("recovery_use")}</p>
         </div>
       </div>
-      {recovery.places.length > 0 && <p class="quiet">{say("recovery_places", { names: formatList(recovery.places) })}</p>}
+      {recovery.places.length > 0 && <p class="quiet">{say("recovery_places", { names: formatList(recovery.places.map(hospitalName)) })}</p>}
       <div class="actions">
         <Button kind="main" icon="print" onPress={() => print()}>
           {sayCommon("print")}
         </Button>
         {children}
       </div>
+      {!inBrowser && (
+        <Details summary={sayCommon("technical_details")}>
+          <p>{say("recovery_command")}</p>
+        </Details>
+      )}
       {below}
     </section>
   );

@@ -2,7 +2,9 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { formatAge, formatList, formatTime } from "../format.ts";
+import { hospitalName, memberName } from "../names.ts";
 import { Download } from "../parts/content_link.tsx";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
 import { call, isSafe, type Status, useReport } from "./operations.ts";
@@ -23,6 +25,7 @@ export function SafetyPage({ more }: { more?: ComponentChildren }) {
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
       {status && cards.map((One, i) => <One key={i} of={status} onChange={again} />)}
+      {status && status.hospitals.length > 0 && <HospitalsCard hospitals={status.hospitals} />}
       {more}
     </Page>
   );
@@ -58,7 +61,7 @@ function BackupCard({ of: status, onChange }: Input) {
       {last === null && <p>{say(isUrgent ? "backup_none" : "backup_spare")}</p>}
       {last !== null && <p>{say("backup_last", { time: formatTime(last), age: formatAge(last) })}</p>}
       {isWhole && <p>{say("backup_good")}</p>}
-      {last !== null && lacking.length > 0 && <p>{say("backup_lacks", { names: formatList(lacking) })}</p>}
+      {last !== null && lacking.length > 0 && <p>{say("backup_lacks", { names: formatList(lacking.map(memberName)) })}</p>}
       <p class="hint">{say("backup_open")}</p>
       {made && (
         <Notice tone="good">
@@ -72,12 +75,24 @@ function BackupCard({ of: status, onChange }: Input) {
   );
 }
 
+function HospitalsCard({ hospitals }: { hospitals: readonly string[] }) {
+  return (
+    <Card title={say("your_hospitals")}>
+      {hospitals.map((hospital) => (
+        <div key={hospital}>
+          <strong dir="auto">{hospitalName(hospital)}</strong>
+          <HospitalContact hospital={hospital} />
+        </div>
+      ))}
+    </Card>
+  );
+}
+
 function NewsCard({ of: status, onChange }: Input) {
-  const { last_sync: last, hospitals } = status;
+  const { last_sync: last } = status;
   return (
     <Card title={say("current_title")} actions={<Button onPress={() => call("sync", {}).then(onChange)}>{say("fetch_now")}</Button>}>
       <p>{last === null ? say("current_never") : say("current_as_of", { time: formatTime(last) })}</p>
-      {hospitals.length > 0 && <p class="quiet">{say("hospitals_known", { names: formatList(hospitals) })}</p>}
     </Card>
   );
 }

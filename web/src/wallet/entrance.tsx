@@ -1,7 +1,7 @@
 // The ways into the wallet in this browser: an invitation, her passphrase, or her recovery code.
 import { useEffect, useState } from "preact/hooks";
 import { BeginForm } from "../parts/begin_form.tsx";
-import { Button, Details, Dialog, Form, Loading, Notice, Page, TextField } from "../parts/index.ts";
+import { Button, Details, Dialog, Form, Loading, Messages, Notice, Page, TextField } from "../parts/index.ts";
 import { call, type Recovery } from "../patient/operations.ts";
 import { RecoveryPaper } from "../patient/recovery_card.tsx";
 import { say as sayBegin } from "../words/begin.ts";
@@ -117,7 +117,7 @@ export function FirstCode({ onWritten }: { onWritten: (standing: Standing) => vo
         </RecoveryPaper>
       ) : error ? (
         <Notice tone="warning">
-          <p>{error}</p>
+          <Messages of={[error]} />
           <Button onPress={draw}>{sayCommon("try_again")}</Button>
         </Notice>
       ) : (

@@ -20,5 +20,7 @@ export class Fault extends Error {
   }
 }
 
-export type Outcome = (Answer<object> & { content?: Blob }) | { error: string } | { fault: FaultKind; detail: string };
+// The module says of each call, also of one that failed, whether its operation writes.
+type Done = ((Answer<object> & { content?: Blob }) | { error: string }) & { writes: boolean };
+export type Outcome = Done | { fault: FaultKind; detail: string };
 export type Told = Outcome | { progress: string };

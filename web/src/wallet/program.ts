@@ -1,5 +1,6 @@
 // Stands for the program on a computer: the patient's pages ask it the same, and the worker answers.
 import { type Answer, CallError, type Program } from "../api.ts";
+import type { PatientSyncOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/wallet.ts";
@@ -34,17 +35,24 @@ export function takeWallet(ended: (why: FaultKind) => void): void {
   worker.onerror = () => end("no_module");
 }
 
-export async function ask<Report>(name: string, input: Call["input"] = "", passphrase?: string) {
-  const outcome = await new Promise<Outcome>((done) => {
+function send(name: string, input: Call["input"], passphrase?: string): Promise<Outcome> {
+  return new Promise((done) => {
     const call = { name, input, passphrase, isChinese: language() === "zh" };
     // What asks nobody goes before what waits for the network.
     const isQuick = typeof input === "string" && input.includes('"offline":true');
     waiting.splice(isQuick ? 1 : waiting.length, 0, { call, done });
     if (waiting.length === 1) worker?.postMessage(call);
   });
+}
+
+function answerOf<Report>(outcome: Outcome) {
   if ("error" in outcome) throw new CallError(409, outcome.error);
   if ("fault" in outcome) throw new CallError(507, outcome.fault === "full" ? say("full") : `${say("stopped")} (${outcome.detail})`);
-  return outcome as Answer<Report> & { content?: Blob };
+  return outcome as typeof outcome & Answer<Report>;
+}
+
+export async function ask<Report>(name: string, input: Call["input"] = "", passphrase?: string) {
+  return answerOf<Report>(await send(name, input, passphrase));
 }
 
 // Reads her mail while the page is seen, and at once after a change, of which hospitals then get a sealed backup. `show`
@@ -57,7 +65,7 @@ export function makeRounds(show: (troubles: string[]) => void): void {
     if (!document.hidden && navigator.onLine) {
       try {
         if (!last) await ask("catch-up");
-        const { report, troubles } = await ask<{ letters: number }>("sync", "{}");
+        const { report, troubles } = await ask<PatientSyncOutput>("sync", "{}");
         if (report.letters > 0 || JSON.stringify(report) !== last) hear({ news: 0 });
         last = JSON.stringify(report);
         show(troubles);
@@ -77,17 +85,14 @@ export function makeRounds(show: (troubles: string[]) => void): void {
 }
 let roundAfter: (pause: number) => void = () => {};
 
-const changes = ["visit", "sync", "grant", "deny", "revoke", "dispute", "backup", "exclude", "include"];
 // A blob is of the page's own origin: only what cannot run keeps its type.
 const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 
 export const wallet: Program = {
   async call(name, json) {
-    try {
-      return await ask(name.replace("-", " "), json);
-    } finally {
-      if (changes.includes(name) || name.startsWith("emergency-")) (hear({ news: 0 }), roundAfter(0));
-    }
+    const outcome = await send(name.replace("-", " "), json);
+    if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundAfter(0));
+    return answerOf(outcome);
   },
   async file(what) {
     const { report, content = "" } = await ask<{ media_type: string; file_name: string }>("content", what);

@@ -2,24 +2,17 @@
 import "../../style.css";
 import { useEffect, useState } from "preact/hooks";
 import { type CallError, client, me, type Party } from "../api.ts";
+import type { WelcomeOperations, WelcomeStatusOutput } from "../api_types.ts";
 import { BeginForm } from "../parts/begin_form.tsx";
-import { Button, Loading, Notice, Page, start, TextField } from "../parts/index.ts";
+import { Button, Details, Loading, Notice, Page, start, TextField, Troubles } from "../parts/index.ts";
 import { Frame } from "../parts/shell.tsx";
 import { say } from "../words/begin.ts";
 
-type Typed = { input: { text: string; passphrase: string }; report: object };
-type Status = { folder: string; interrupted: boolean; link: string };
-type Here = Status & { party: Party };
-type Operations = {
-  start: Typed;
-  recover: Typed;
-  status: { input: object; report: Status };
-  open: { input: object; report: object };
-};
+type Here = WelcomeStatusOutput & { party: Party };
 
 // Returns the folder's status while nobody has begun in it. Afterwards it leads to her own pages.
-async function goOn(party: Party): Promise<Status> {
-  const call = client<Operations>(party);
+async function goOn(party: Party): Promise<WelcomeStatusOutput> {
+  const call = client<WelcomeOperations>(party);
   const { report } = await call("status", {});
   if (!report.link) return report;
   await call("open", {}).catch(() => {}); // this server may end before it answers
@@ -38,7 +31,7 @@ function Begin({ party, folder, interrupted }: Here) {
   const [isLost, setLost] = useState(false);
   const [address, setAddress] = useState("");
   const begin = async (how: "start" | "recover", text: string, passphrase: string) => {
-    await client<Operations>(party)(how, { text, passphrase });
+    await client<WelcomeOperations>(party)(how, { text, passphrase });
     await goOn(party);
   };
   const otherWay = party === "patient" && (
@@ -60,7 +53,9 @@ function Begin({ party, folder, interrupted }: Here) {
       ) : (
         <BeginForm by="invitation" onSend={(text, passphrase) => begin("start", text, passphrase)} />
       )}
-      <p class="quiet">{say("kept_in", { folder })}</p>
+      <Details summary={say("where_kept")}>
+        <p>{say("kept_in", { folder })}</p>
+      </Details>
     </Page>
   );
 }
@@ -73,5 +68,5 @@ start(() => {
       .then(async ({ party }) => setHere({ party, ...(await goOn(party)) }))
       .catch((reason: Error) => setError(reason.message));
   }, []);
-  return <Frame>{here ? <Begin {...here} /> : error ? <Notice tone="warning">{error}</Notice> : <Loading />}</Frame>;
+  return <Frame>{here ? <Begin {...here} /> : error ? <Troubles of={{ error }} /> : <Loading />}</Frame>;
 });

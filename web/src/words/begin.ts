@@ -8,6 +8,7 @@ export const { say, tell, table } = wordsOf({
     "You began here before, and nothing is lost. Give the same invitation and the same passphrase to go on.",
     "您此前已在这里开始办理，数据没有丢失。请输入同一邀请码和同一口令以继续。",
   ],
+  where_kept: ["Where are my keys kept?", "密钥保存在哪里？"],
   kept_in: ["Your keys are kept on this computer, in {folder}", "您的密钥保存在本机的 {folder} 中"],
   have_invitation: ["I have an invitation", "我有邀请码"],
   have_code: ["I have a recovery code", "我有恢复码"],
@@ -25,7 +26,7 @@ export const { say, tell, table } = wordsOf({
   code_hint: ["Seven groups of four characters", "共七组，每组四个字符"],
   address: ["A hospital's address", "医院地址"],
   address_hint: ["It stands below the code. Any hospital's desk knows one, too.", "印在恢复码下方，也可向任一医院的服务台询问。"],
-  address_wrong: ["An address ends in a number, like h1.example:7013", "地址应以端口号结尾，例如 h1.example:7013"],
+  address_wrong: ["An address ends in a number, like hospital.example:7013", "地址应以端口号结尾，例如 hospital.example:7013"],
 
   new_passphrase: ["A new passphrase", "设置口令"],
   new_passphrase_hint: [

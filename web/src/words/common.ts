@@ -19,6 +19,16 @@ export const { say, tell, table } = wordsOf({
   print: ["Print", "打印"],
   qr_of: ["QR code: {text}", "二维码：{text}"],
 
+  // In place of what only programs and operators know.
+  unnamed_hospital: ["Hospital {name}", "{name} 医院"],
+  unnamed_doctor: ["Dr {name}", "{name} 医生"],
+  the_patient: ["the patient", "该患者"],
+  numbered_at: ["{place} at {hospital}", "{place}（存于{hospital}）"],
+  shared_log: ["the hospitals' shared log", "医院共用日志"],
+  record_register: ["the register of records", "病历登记簿"],
+  technical_details: ["Technical details", "技术详情"],
+  see_details: ["There is a problem. The technical details say what to do.", "出现了问题，处理方法请见技术详情。"],
+
   // The camera.
   scan_code: ["Scan the code", "扫描二维码"],
   scan_how: ["Hold the code into the picture.", "请将二维码对准画面。"],

@@ -11,10 +11,7 @@ export const { say, tell, table } = wordsOf({
 
   // Who read what.
   accesses_title: ["Who read your records", "谁看过您的病历"],
-  accesses_lead: [
-    "Every reading, as the hospitals' logs have it, and held against what the doctors signed.",
-    "这里列出每一次查看。内容来自各医院的日志，并与医生的签名逐一核对。",
-  ],
+  accesses_lead: ["See who opened your records, when and why.", "查看谁在何时、因何原因打开了您的病历。"],
   asks_now: ["{doctor} of {hospital} asks to read your records", "{hospital} 的 {doctor} 请求查看您的病历"],
   request_passed_by: ["Passed on by {doctor}", "由 {doctor} 转交"],
   for_purpose: ["For: {purpose}", "用途：{purpose}"],
@@ -115,15 +112,13 @@ export const { say, tell, table } = wordsOf({
     "首次就诊后，医院认识您的钱包，就会把病历发给您。",
   ],
   nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
-  other_hospital: ["Does another hospital have records of yours?", "其他医院也有您的病历？"],
-  other_hospital_why: [
-    "Give its short name, such as h2. It then knows this wallet, and sends you what it has.",
-    "请填写该医院的简称，例如 h2。之后它会认识您的钱包，并把已有的病历发给您。",
-  ],
+  other_hospital: ["Add a hospital", "添加医院"],
+  other_hospital_why: ["Choose a hospital that treats you. It will send your records to this app.", "请选择您就诊的医院，它会把您的病历发送到本应用。"],
   hospital_name: ["The hospital's name", "医院名称"],
-  connect: ["Connect", "连接"],
-  connected: ["{hospital} knows you now. Your records come in the next minutes.", "{hospital} 已认识您，病历将在几分钟内送达。"],
-  no_such_record: ["There is no record {name} here", "这里没有病历 {name}"],
+  connect: ["Add this hospital", "添加这家医院"],
+  connected: ["You have added {hospital}. Any records it has of you will arrive in a few minutes.", "已添加{hospital}。如果该院有您的病历，几分钟内即可送达。"],
+  no_such_record: ["This record is not here", "这里没有这份病历"],
+  untitled_record: ["Untitled record", "无标题病历"],
   by_doctor: ["by {doctor}, {hospital}", "{hospital} 的 {doctor}"],
   give_this: ["Let a doctor read it", "授权医生查看"],
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
@@ -356,10 +351,8 @@ export const { say, tell, table } = wordsOf({
   ],
   recovery_head: ["Caduceus recovery code", "Caduceus 恢复码"],
   recovery_use_at: ["On the new phone: {link}, and on its page “I have a recovery code”.", "在新手机上打开 {link}，并在页面上选择“我有恢复码”。"],
-  recovery_use: [
-    "On the new computer: caduceus patient serve --dir my-records, and on its page “I have a recovery code”.",
-    "在新电脑上运行 caduceus patient serve --dir my-records，并在页面上选择“我有恢复码”。",
-  ],
+  recovery_use: ["On the new computer, start the Caduceus patient app and choose “I have a recovery code”.", "在新电脑上启动 Caduceus 患者应用，选择“我有恢复码”。"],
+  recovery_command: ["This command starts the app: caduceus patient serve --dir my-records", "启动应用的命令：caduceus patient serve --dir my-records"],
   recovery_addresses: ["A hospital's address: {addresses}", "医院地址：{addresses}"],
   recovery_places: ["What it opens is kept, sealed, at: {names}", "它所打开的内容已加密存放于：{names}"],
   recovery_seen: ["Has somebody seen it?", "有人看到过它？"],
@@ -388,5 +381,5 @@ export const { say, tell, table } = wordsOf({
   current_as_of: ["Last fetched: {time}.", "上次获取：{time}。"],
   current_never: ["Nothing was fetched yet.", "尚未获取。"],
   fetch_now: ["Fetch now", "立即获取"],
-  hospitals_known: ["Hospitals that know you: {names}", "认识您的医院：{names}"],
+  your_hospitals: ["Your hospitals", "您的医院"],
 });

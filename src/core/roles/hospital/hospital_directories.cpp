@@ -1,0 +1,59 @@
+#include "core/roles/hospital/hospital_directories.h"
+
+#include <algorithm>
+
+namespace caduceus::roles {
+
+Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update, Time now, Rng& rng) {
+  const auto held = step.get(directories, self.identity);
+  Directory next = held ? held->directory : Directory{self.identity};
+  const Bytes before = encode(next);
+  if (update.profile) next.profile = *update.profile;
+  std::vector<ListedDoctor>& doctors = next.doctors.items;
+  for (const ListedDoctor& one : update.doctors.items) {
+    auto place = std::ranges::lower_bound(doctors, one.doctor, {}, &ListedDoctor::doctor);
+    if (place == doctors.end() || place->doctor != one.doctor) place = doctors.insert(place, one);
+    place->licensed_until = one.licensed_until;
+    if (!one.profile.name.empty()) place->profile = one.profile;
+  }
+  if (doctors.size() > Directory::most_doctors) return reject(Reject::too_long);
+  if (encode(next) == before) return {};
+  next.issued = std::max(now, next.issued + 1);
+  return take_directory(step, ppub, self.verification_key(), sign_directory(ppub, self, std::move(next), rng));
+}
+
+Checked<void> take_directory(WriteSet& step, const G1& ppub, const VerificationKey& hospital, const SignedDirectory& one) {
+  const auto held = step.get(directory_versions, hospital.identity);
+  if (held && *held >= one.directory.issued) return {};
+  if (!held && held_directories(step).held.items.size() == AskDirectories::most) return reject(Reject::too_long);
+  TRY_VOID(verify(ppub, hospital, one));
+  step.put(directories, hospital.identity, one);
+  step.put(directory_versions, hospital.identity, one.directory.issued);
+  return {};
+}
+
+AskDirectories held_directories(const WriteSet& step) {
+  AskDirectories ask;
+  step.for_each_under(directory_versions, {}, [&](const Identity& hospital, Time issued) {
+    ask.held.items.emplace_back(hospital, issued);
+    return true;
+  });
+  return ask;
+}
+
+Directories newer_directories(const WriteSet& step, const AskDirectories& ask) {
+  constexpr std::size_t enough = 1U << 20U;  // with one more of the greatest length, the answer still fits into a frame
+  std::map<Identity, Time> theirs(ask.held.items.begin(), ask.held.items.end());
+  const AskDirectories ours = held_directories(step);
+  Directories answer;
+  std::size_t bytes = 0;
+  for (const auto& [hospital, issued] : ours.held.items) {
+    if (theirs[hospital] >= issued) continue;
+    answer.is_all = bytes <= enough;
+    if (!answer.is_all) break;
+    bytes += encode(answer.newer.items.emplace_back(*step.get(directories, hospital))).size();
+  }
+  return answer;
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,36 @@
+// Serves the hospitals' directories, and copies them from the other nodes in the background, so that a client gets all
+// names from one hospital (docs/protocol.md §2, "Directories"). A network that has published none exchanges nothing.
+#pragma once
+
+#include "host/records/record_context.h"
+
+namespace caduceus {
+
+class DirectoryExchange {
+ public:
+  // REQUIRES: the context outlives it.
+  explicit DirectoryExchange(RecordContext& context) : context_(context) {}
+
+  void start();
+  void on(const RecordCall& call, roles::UpdateDirectory update);
+  void on(const RecordCall& call, const roles::AskDirectories& ask);
+
+  void connected(PeerId hospital) { peers_[hospital] = Peer::unknown; }
+  void disconnected(PeerId hospital) { peers_.erase(hospital); }
+  void on_response(PeerId from, const roles::NumberedResponse& response);
+
+ private:
+  // An earlier release refuses the probe, and so stays `probed` until it connects again.
+  enum class Peer : std::uint8_t { unknown, probed, idle, asked };
+
+  void begin_rounds();
+  void ask_next();
+  void ask(PeerId peer, Peer& state);
+
+  RecordContext& context_;
+  std::map<PeerId, Peer> peers_;
+  PeerId last_asked_;
+  bool has_rounds_ = false;
+};
+
+}  // namespace caduceus

@@ -1,0 +1,90 @@
+// Forms for what the hospital publishes: its own name and contact details, and each doctor's name and speciality.
+import { useState } from "preact/hooks";
+import { client } from "../api.ts";
+import type { HospitalInputs, HospitalOperations } from "../api_types.ts";
+import { directory, doctorName, hospitalName, listedDoctor, listedHospital } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
+import { Button, Card, Dialog, Form, TextField } from "../parts/index.ts";
+import { say } from "../words/profiles.ts";
+
+const call = client<HospitalOperations>("hospital");
+
+type Profile = HospitalInputs["profile"];
+export type DoctorProfile = Omit<HospitalInputs["name-doctor"], "doctor">;
+
+interface FieldsInput<Key extends string> {
+  value: Partial<Record<Key, string>>;
+  onValue: (value: Partial<Record<Key, string>>) => void;
+}
+
+type Field = keyof Profile | keyof DoctorProfile;
+
+function Fields({ mostBytes, value, onValue }: FieldsInput<Field> & { mostBytes: Partial<Record<Field, number>> }) {
+  return (
+    <>
+      <p class="hint">{say("one_language")}</p>
+      {(Object.keys(mostBytes) as Field[]).map((key) => (
+        <TextField
+          key={key}
+          label={say(key)}
+          mostBytes={mostBytes[key]}
+          value={value[key] ?? ""}
+          onValue={(text) => onValue({ ...value, [key]: text.trimStart() })}
+        />
+      ))}
+    </>
+  );
+}
+
+// For any form whose operation takes a doctor's name: `invite`, `hire` and `name-doctor`.
+export function DoctorProfileFields(input: FieldsInput<keyof DoctorProfile>) {
+  return <Fields mostBytes={{ "full-name": 96, "full-name-zh": 96, speciality: 96, "speciality-zh": 96 }} {...input} />;
+}
+
+export function DoctorProfileButton({ doctor }: { doctor: string }) {
+  const [draft, setDraft] = useState<DoctorProfile>();
+  const { name, speciality } = listedDoctor(doctor) ?? {};
+  const edit = () =>
+    setDraft({ "full-name": name?.en, "full-name-zh": name?.zh, speciality: speciality?.en, "speciality-zh": speciality?.zh });
+  const close = () => setDraft(undefined);
+  return (
+    <>
+      <Button onPress={edit}>{say("edit_doctor")}</Button>
+      {draft && (
+        <Dialog title={doctorName(doctor)} onClose={close}>
+          <Form send={say("publish")} onSend={() => call("name-doctor", { doctor, ...draft }).then(close)}>
+            <DoctorProfileFields value={draft} onValue={setDraft} />
+          </Form>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+export function HospitalProfileCard() {
+  const [draft, setDraft] = useState<Profile>();
+  const own = listedHospital(directory.identity);
+  if (!own) return null;
+  const { hospital, name, address, telephone } = own;
+  const isNamed = name.en || name.zh;
+  const edit = () => setDraft({ name: name.en, "name-zh": name.zh, address: address.en, "address-zh": address.zh, telephone });
+  const close = () => setDraft(undefined);
+  return (
+    <Card title={say("profile")} tone={isNamed ? undefined : "warning"} actions={<Button onPress={edit}>{say("edit_profile")}</Button>}>
+      <p dir="auto">{isNamed ? hospitalName(hospital) : say("profile_missing", { name: hospitalName(hospital) })}</p>
+      <HospitalContact hospital={hospital} />
+      {draft && (
+        <Dialog title={say("profile")} onClose={close}>
+          <Form send={say("publish")} onSend={() => call("profile", draft).then(close)}>
+            <p>{say("profile_why")}</p>
+            <Fields
+              mostBytes={{ name: 128, "name-zh": 128, address: 256, "address-zh": 256, telephone: 32 }}
+              value={draft}
+              onValue={setDraft}
+            />
+          </Form>
+        </Dialog>
+      )}
+    </Card>
+  );
+}

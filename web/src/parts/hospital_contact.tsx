@@ -1,0 +1,14 @@
+// A hospital's address and telephone, as far as it has published them.
+import { hospitalAddress, hospitalTelephone } from "../names.ts";
+
+export function HospitalContact({ hospital }: { hospital: string }) {
+  const [address, telephone] = [hospitalAddress(hospital), hospitalTelephone(hospital)];
+  if (!address && !telephone) return null;
+  return (
+    <p class="quiet">
+      <bdi>{address}</bdi>
+      {address && telephone && " · "}
+      {telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone.replaceAll(" ", "\u00a0")}</a>}
+    </p>
+  );
+}

@@ -1,0 +1,30 @@
+// Rewords a message of the program for a page. The program writes for a terminal, too, so its messages have identities,
+// paths and commands in them.
+import { doctorName, hospitalName, listedDoctor, listedHospital, memberName } from "./names.ts";
+import { say } from "./words/common.ts";
+
+const clauses = /.*?(?:[.:;]\s+|[。：；\n]\s*|$)/gs;
+const forTerminal = /\bcaduceus [a-z]|\B--[a-z]|^(?!\d+:)\S+:\d{2,5}(?::\s|：)/;
+const repeatedSubject = /^([^:：]+)[:：] ?(?=\1)/;
+// A path, or a word that may be an identity, a record's number or a hash.
+const terms =
+  /(^|[\s(（：“"])(?:\.{0,2}\/[\w.@+-]*\w){2,}|(?:(hospital|doctor|patient|pn-med):)?(\w(?:[\w.-]*\w)?(?:#\d+)?)(?::(\d+\.\d+))?/g;
+
+function inPlainWords(term: string, before: string | undefined, role: string | undefined, id: string, place?: string): string {
+  if (before !== undefined) return `${before}“${term.split("/").pop()}”`;
+  if (role === "hospital") return hospitalName(id);
+  if (role) return role === "doctor" ? doctorName(id) : say("the_patient");
+  if (place && /^[a-z]/.test(id)) return say("numbered_at", { place, hospital: hospitalName(id) });
+  if (id === "SUP" || id === "MED") return say(id === "SUP" ? "shared_log" : "record_register");
+  if (/^(?=.*[a-f])[0-9a-f]{8,}$/.test(id)) return "…";
+  // An identity of letters alone, such as "central", reads well as it is, and may be an ordinary word here.
+  return /[^a-z]/.test(id) && (listedHospital(id) || listedDoctor(id)) ? memberName(id) : term;
+}
+
+// Returns the message with names for identities, and without its clauses about commands and network addresses.
+export function plainWords(message: string): string {
+  const all = message.match(clauses) ?? [];
+  const kept = all.filter((clause) => !forTerminal.test(clause));
+  const text = kept.length === all.length ? message : kept.join("").replace(/[\s:;：；]+$/, "");
+  return text.replace(terms, inPlainWords).replace(repeatedSubject, "");
+}
