@@ -5,6 +5,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 caduceus_library(words
   HEADERS words/chart_phrases.h words/columns.h words/consent_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
+          words/console_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
           words/directory_phrases.h
   SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
@@ -75,10 +76,13 @@ caduceus_library(doctor_client
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h
+          hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
+          hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
+          hospital/hospital_log.cpp hospital/invitation_lists.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp
@@ -91,6 +95,7 @@ caduceus_test(client
           doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
           doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
+          hospital/csv_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp

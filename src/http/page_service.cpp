@@ -169,6 +169,7 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
     if (!is_json(request.header("content-type"))) return refused(415, Phrase::page_wants_type, {"application/json"});
     return most_input;
   }
+  if (!settings_.may_change()) return refused(403, Phrase::staff_role_forbids);
   // A form would wrap the file.
   const std::string_view type = request.header("content-type");
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
@@ -213,6 +214,8 @@ HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
     const Identity& who = settings_.who;
     json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
     if (settings_.is_in_house) me["house"] = true;
+    if (!settings_.person.empty()) me["person"] = settings_.person;
+    if (!settings_.may_change()) me["read_only"] = true;
     return json_response(me);
   }
   if (request.path == "/api/v1/openapi.json") return json_response(openapi(served_.api, release_version()));
@@ -248,6 +251,8 @@ void PageService::run_operation(HttpRequest& request, const Answer& answer) {
       std::ranges::find_if(all, [&](const ApiOperation& one) { return before + one.command.description().name == request.path; });
   if (found == all.end()) return answer(problem(404, say(language, Phrase::page_unknown_request, {request.path})));
   const ServedOperation& operation = served_.operations[static_cast<std::size_t>(found - all.begin())];
+  const bool is_for_all = !operation.is_change || std::ranges::count(settings_.always_allowed, found->command.description().name) > 0;
+  if (!is_for_all && !settings_.may_change()) return answer(problem(403, say(language, Phrase::staff_role_forbids)));
   const Command command;
   const Run run = operation.begin(command);
   const auto filled = fill_input(command, request.body, language, files_);

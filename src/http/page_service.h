@@ -81,6 +81,11 @@ struct PageSettings {
   std::string face;  // a folder of web/src; empty: the party's own
   std::chrono::milliseconds every{5'000};  // from one round to the next
   bool is_in_house = false;  // who has the pages signed in, and can sign out
+  std::string person;  // who signed in, if several people work under one identity
+  // Is asked at every request, and waits for nothing. While it says no, uploads are refused, and so is every operation
+  // that writes and is not among `always_allowed`.
+  std::function<bool()> may_change = [] { return true; };
+  std::vector<std::string> always_allowed;
   // Both are called on threads that work.
   std::function<void(const Result<Report>&)> on_round;
   std::function<void(const std::string&)> on_progress;

@@ -60,24 +60,24 @@ async function signsIn(person, name, words = passphrase) {
 }
 async function signsOut(person) {
   await person.press('Sign out');
-  await person.sees('Sign in at h4');
+  await person.sees('Sign in to the staff portal');
 }
 
 async function aClerk() {
   const ann = await comes();
-  await ann.sees('Sign in at h4');
+  await ann.sees('Sign in to the staff portal');
   await ann.look();
   await signsIn(ann, 'ann', 'something else');
   await ann.sees('the name or the passphrase is not right');
   await ann.look();
   await signsIn(ann, 'Ann');
-  await ann.sees('What would you like to do?');
+  await ann.sees('No emergency is waiting for review.');
   await ann.look();
   const inAnotherTab = await ann.page.context().newPage();
   await inAnotherTab.goto(`${net.address}/#/doctors`);
   await inAnotherTab.locator('main').getByText('Works here, with a licence until').first().waitFor();
   await signsOut(ann);
-  await inAnotherTab.getByText('Sign in at h4').waitFor();
+  await inAnotherTab.getByText('Sign in to the staff portal').waitFor();
 }
 
 async function aNewcomer() {

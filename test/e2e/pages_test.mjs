@@ -48,7 +48,7 @@ const pagesOf = (her) => ({
   [doctor]: [['patients'], ['patients', her], ['patients', her, 'chart'], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
   [desk]: [
     ['today'], ['patients'], ['patients', her], ['patients', 'invite'], ['patients', 'readmit', her], ['doctors'], ['doctors', 'invite'], ['records'], ['log'],
-    ['today', 'members'],
+    ['today', 'members'], ['emergencies'],
   ],
 });
 

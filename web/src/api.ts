@@ -17,6 +17,8 @@ export interface Me {
   name: string;
   version: string;
   house?: boolean; // he signed in, and can sign out
+  person?: string; // who signed in to the admin console
+  read_only?: boolean; // their role only reads and reviews
 }
 
 // The operations of a party by name: what goes in, and what comes out.

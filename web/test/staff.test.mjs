@@ -15,8 +15,9 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join } = await load("doctor/reading.tsx");
 const { found, keywordsOf, unreadForSummary } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
-const { nameIn, whoIsMeant, withNames } = await load("desk/people.ts");
-const { daysOf } = await load("desk/log.tsx");
+const { nameIn, whoIsMeant } = await load("desk/people.ts");
+const { instantsOf, monthOf } = await load("desk/period.ts");
+const { headlineOf } = await load("desk/health.tsx");
 const { doctorsName } = await load("desk/admission.tsx");
 
 test("a card begins with its owner, as the protocol writes him", async () => {
@@ -156,25 +157,25 @@ test("a patient is meant by parts of her name and her day of birth, or by how he
   assert.deepEqual(meant("  "), []);
 });
 
-test("who has no name here has a number", () => {
+test("a patient without a name is not shown by number", () => {
   assert.equal(nameIn(people, ann.patient), "Ann Lee");
-  assert.equal(nameIn(people, nameless.patient), "Patient 01234567");
-  assert.equal(nameIn(people, "patient:ffffffffffffffffffff#1"), "Patient ffffffff");
+  assert.equal(nameIn(people, nameless.patient), "Name not on file");
+  assert.equal(nameIn(people, "patient:ffffffffffffffffffff#1"), "Name not on file");
 });
 
-test("a sentence has names in the place of numbers, as they are written", () => {
-  const sentence = "dr-lee.h1 read 1.1 of aa00e5ce11a4b0c95f3e and 0123456789abcdef0123";
-  assert.equal(withNames(sentence, people), "dr-lee.h1 read 1.1 of Anna $& Nowak and 0123456789abcdef0123");
+test("a warning's headline has no command or path", () => {
+  assert.equal(headlineOf("Only 9.9 GiB are free. Run caduceus hospital backup."), "Only 9.9 GiB are free.");
+  assert.match(headlineOf("The last backup is in /srv/backup. Look why."), /IT department/);
 });
 
-test("entries are together by local day, in their order", () => {
-  const at = (...when) => ({ time: new Date(...when).getTime() });
-  const entries = [at(2026, 10, 30, 23, 59), at(2026, 10, 30, 0, 1), at(2026, 10, 29, 12), at(2025, 10, 29, 12)];
-  assert.deepEqual(
-    daysOf(entries).map((day) => day.length),
-    [2, 1, 1],
-  );
-  assert.deepEqual(daysOf([]), []);
+test("a period has whole local days, also when the clocks change", (context) => {
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  context.after(() => Object.assign(process.env, { TZ: zone }));
+  process.env.TZ = "Europe/Berlin";
+  assert.deepEqual(monthOf(new Date("2026-12-31T23:30Z")), { from: "2027-01-01", to: "2027-01-31" });
+  assert.deepEqual(monthOf(new Date("2028-03-31T12:00Z"), 1), { from: "2028-02-01", to: "2028-02-29" });
+  const instants = Object.values(instantsOf({ from: "2026-10-25", to: "2026-10-25" })).map((one) => new Date(Number(one)).toISOString());
+  assert.deepEqual(instants, ["2026-10-24T22:00:00.000Z", "2026-10-25T22:59:59.999Z"]);
 });
 
 test("a doctor's name has the characters that an identity can have", () => {

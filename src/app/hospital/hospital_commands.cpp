@@ -114,7 +114,7 @@ Result<void> run_invite(const InviteOptions& options) {
   TRY_VOID(options.input.check(folder, speaker));
   TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
   TRY(const MemberSecrets hospital, MemberFolder(options.directory).open(words));
-  TRY(const Report report, invite(folder, hospital, options.input, speaker));
+  TRY(const Report report, untyped(invite(folder, hospital, options.input, speaker)));
   return show_report(options.json, report);
 }
 

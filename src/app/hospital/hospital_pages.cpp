@@ -9,9 +9,11 @@
 #include "app/terminal.h"
 #include "client/doctor/access_tokens.h"
 #include "client/doctor/doctor_folder.h"
+#include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_status.h"
 #include "client/hospital/kept_licences.h"
+#include "core/base/shown_text.h"
 #include "core/crypto/keystore.h"
 #include "explorer/chain_view.h"
 #include "host/net/address.h"
@@ -25,16 +27,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::size_t longest_staff_name = 128;  // bytes
+
 // Counts what the desk's pages show: another number is news.
 Result<Report> look_around(Desk& desk) {
   TRY(const auto list, desk.ask<roles::DisputeList>(roles::AskDisputes{}));
   const auto open = std::ranges::count(list.disputes.items, false, &roles::OpenDispute::is_answered);
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
-  return Report{{"disputes", "", list.disputes.items.size()},
-                {"open", "", std::uint64_t(open)},
-                {"patients", "", node.patients},
-                {"records", "", node.records},
-                {"unpublished", "", node.unpublished},
+  TRY(const auto revision, ConsoleClient(desk).ask<std::uint64_t>(roles::AskRevision{}));
+  return Report{{"revision", "", revision},        {"disputes", "", list.disputes.items.size()},
+                {"open", "", std::uint64_t(open)}, {"patients", "", node.patients},
+                {"records", "", node.records},     {"unpublished", "", node.unpublished},
                 {"accesses", "", node.log.number}};
 }
 
@@ -44,8 +47,7 @@ Pages<Desk> desk_pages() {
   pages.operations = desk_operations();
   // These are for the hospital's operator alone.
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
-  pages.changes = {"hire",    "renew",  "revoke", "reinstate", "reset-pin", "erase",     "answer",
-                   "readmit", "invite", "admit",  "expel",     "rotate",    "take-over", "identifiers"};
+  pages.changes = {"hire", "renew", "revoke", "reinstate", "reset-pin"};
   pages.round = look_around;
   return pages;
 }
@@ -72,6 +74,11 @@ HousePerson clerk(const ClerkFolder& own, const fs::path& hospital, const std::s
     PageSettings settings;
     settings.folder = own.path;
     settings.who = desk->self();
+    settings.person = own.person();
+    desk->sign_in(settings.person);
+    // A session loses rights at once, and never gains any.
+    settings.may_change = [own, at_first = own.may_change()] { return at_first && own.may_change(); };
+    settings.always_allowed = {"review"};
     return serve_session(std::move(desk), desk_pages(), std::move(settings), server);
   };
   return {own.path, own.keystore, open, [own](const SecretBytes& /*before*/, const SecretBytes& words) { return own.save(words); }};
@@ -148,13 +155,17 @@ Result<HttpPlace> house_place(const PagesOptions& options, Language language) {
 
 struct ClerkOptions : LanguageOption {
   std::filesystem::path directory;
-  std::string name;
+  std::string name, role, full_name;
   bool leaves = false, json = false;
   PassphraseOptions passphrase;
 
   void declare(const Command& command) {
     command.add_option("--dir", directory, "the hospital's folder").required();
     command.add_option("--name", name, "by which the clerk signs in, of a-z 0-9 . -").required();
+    command
+        .add_option("--role", role, "clerk, or privacy-officer, who only reads and reviews; an existing account keeps its role by default")
+        .one_of({"clerk", "privacy-officer"});
+    command.add_option("--full-name", full_name, "the person's name, as their reviews show it");
     command.add_flag("--remove", leaves, "the clerk cannot sign in any more");
     passphrase.declare_new(command);
     declare_language(command);
@@ -186,11 +197,15 @@ Result<void> run_clerk(const ClerkOptions& options) {
   if (!std::filesystem::exists(options.directory / "member.keystore")) {
     return options.fail(Phrase::no_hospital_node, {options.directory.string()});
   }
+  if (options.full_name.size() > longest_staff_name) return options.fail(Phrase::staff_name_long, {std::to_string(longest_staff_name)});
   TRY(const SecretBytes words, options.passphrase.read(options.say(Phrase::clerks_passphrase), options.say(Phrase::the_same_again)));
   if (is_too_short(words)) return options.fail(Phrase::house_passphrase_short, {std::to_string(shortest_passphrase)});
+  if (!options.role.empty()) TRY_VOID(folder.set_role(options.role == "privacy-officer"));
+  if (!options.full_name.empty()) TRY_VOID(folder.set_full_name(options.full_name));
   TRY_VOID(folder.save(words));
   TRY_VOID(save_security_keys(folder.path, {}));  // whoever has a new passphrase begins anew
-  show(options.json, {{"clerk", "", options.name}, {"signs_in", "", true}, {"", "", options.say(Phrase::clerk_signs_in, {options.name})}});
+  const Phrase signs_in = folder.may_change() ? Phrase::clerk_signs_in : Phrase::officer_signs_in;
+  show(options.json, {{"clerk", "", options.name}, {"signs_in", "", true}, {"", "", options.say(signs_in, {options.name})}});
   return {};
 }
 
@@ -286,6 +301,31 @@ Result<void> ClerkFolder::save(const SecretBytes& passphrase) const {
   SystemRandom random;
   TRY_VOID(make_folder(path));
   return write_durably(keystore, seal_keystore({}, passphrase, {}, random), IfExists::replace);
+}
+
+Result<void> ClerkFolder::set_role(bool is_privacy_officer) const {
+  TRY_VOID(make_folder(path));
+  if (is_privacy_officer) return write_durably(path / "privacy-officer", ByteView(), IfExists::replace);
+  std::error_code error;
+  fs::remove(path / "privacy-officer", error);
+  if (error) return failure(path.string() + ": " + error.message());
+  return sync_folder(path);
+}
+
+Result<void> ClerkFolder::set_full_name(const std::string& full_name) const {
+  TRY_VOID(make_folder(path));
+  return write_durably(path / "full-name", as_bytes(full_name), IfExists::replace);
+}
+
+bool ClerkFolder::may_change() const {
+  std::error_code error;
+  return !fs::exists(path / "privacy-officer", error) && !error && fs::exists(keystore, error);
+}
+
+std::string ClerkFolder::person() const {
+  const auto stored = read_whole(path / "full-name", longest_staff_name);
+  const std::string full_name = stored ? shown_text(as_text(stored->expose()), longest_staff_name) : "", account = path.filename().string();
+  return full_name.empty() ? account : full_name + " (" + account + ")";
 }
 
 // Adds `caduceus hospital clerk` and `lost-key`: who signs in to the pages in the house.

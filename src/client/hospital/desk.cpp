@@ -103,6 +103,9 @@ std::vector<Operation<Desk>> desk_operations() {
   table.push_back(invite_operation());
   add_hospital_status(of_node);
   add_access_log(of_node);
+  add_log_search(of_node);
+  add_emergency_review(of_node);
+  add_invitation_lists(of_node);
   add_pins(of_node);
   add_invitations(of_node);
   add_record_search(of_node);

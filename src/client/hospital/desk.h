@@ -28,6 +28,9 @@ class Desk final : public Session {
   [[nodiscard]] const Identity& self() const { return member_.known.identity; }
   [[nodiscard]] DirectoryCache& directory() { return directory_; }
   [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
+  // Names the person who is signed in at the staff portal. It is empty for commands and for a console opened by its link.
+  [[nodiscard]] const std::string& signed_in() const { return signed_in_; }
+  void sign_in(std::string person) { signed_in_ = std::move(person); }
 
   // Fails before `hospital init`. desk_operations() says it for every operation that asks the node.
   [[nodiscard]] Result<void> check_node() const;
@@ -51,6 +54,7 @@ class Desk final : public Session {
   HospitalFolder folder_;
   MemberSecrets member_;
   DirectoryCache directory_{folder_.path(), member_.known.authority.parameters.signing};
+  std::string signed_in_;
   sup::Genesis genesis_;
   Network network_;
   std::optional<SupReader> sup_;  // a desk with a node has it
@@ -79,7 +83,10 @@ template <std::size_t Min, std::size_t Max>
 void add_hiring(std::vector<Operation<Desk>>& table);           // hire: it needs no node, nor does the next one
 void add_doctors(std::vector<Operation<Desk>>& table);          // doctors, revoke, reinstate
 void add_hospital_status(std::vector<Operation<Desk>>& table);  // status
-void add_access_log(std::vector<Operation<Desk>>& table);       // audit, log
+void add_access_log(std::vector<Operation<Desk>>& table);       // audit
+void add_log_search(std::vector<Operation<Desk>>& table);
+void add_emergency_review(std::vector<Operation<Desk>>& table);
+void add_invitation_lists(std::vector<Operation<Desk>>& table);
 void add_pins(std::vector<Operation<Desk>>& table);             // reset-pin
 void add_record_search(std::vector<Operation<Desk>>& table);    // records, patients, erase
 void add_disputes(std::vector<Operation<Desk>>& table);         // disputes, answer

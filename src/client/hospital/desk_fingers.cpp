@@ -13,19 +13,26 @@ struct FingerCodeInput {
   void declare(const Command& command) { scan.declare(command).required(); }
 };
 
-Result<Report> make_finger_code(Desk& desk, const FingerCodeInput& input) {
+struct DeskFingerCode {
+  std::string code;
+  CADUCEUS_KEYS(DeskFingerCode, code);
+};
+
+Result<Reported<DeskFingerCode>> make_finger_code(Desk& desk, const FingerCodeInput& input) {
   TRY(const threshold::Scan scan, input.scan.read(desk, finger::Use::enrol));
   if (scan.lock.kind != threshold::ScanKind::finger) return desk.fail(Phrase::touch_not_a_picture);
   const std::string code(as_text(roles::finger_code(scan).expose()));
   desk.tell(desk.say(Phrase::finger_code_made));
-  return Report{{"code", "", code}}.say(code);
+  Reported report(DeskFingerCode{code});
+  report.say(code);
+  return report;
 }
 
 }  // namespace
 
 void add_fingers(std::vector<Operation<Desk>>& table) {
   table.push_back(touch_operation<Desk>("hospital finger touch --dir h1 --picture touch.png"));
-  table.push_back(operation("finger code", "turn four touches into the code with which a patient enrols the finger",
+  table.push_back(operation(Effect::reads, "finger code", "turn four touches into the code with which a patient enrols the finger",
                             "hospital finger code --dir h1 --scan touches --finger right-index", make_finger_code));
 }
 

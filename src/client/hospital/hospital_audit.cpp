@@ -1,16 +1,11 @@
-// Checks a hospital's access log, and shows it: `hospital log` says who was given what of whom, when, and by what right.
 #include "client/hospital/hospital_audit.h"
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
 #include "client/hospital/lost_periods.h"
-#include "client/hospital/record_search.h"
-#include "client/scan/lock_words.h"
 #include "client/words/refusals.h"
-#include "core/base/shown_text.h"
 #include "core/roles/lookup.h"
 
 namespace caduceus {
@@ -124,115 +119,32 @@ class Audit {
   std::map<Bytes32, std::uint32_t> uses_;  // of a policy, of a tx_ur
 };
 
-struct LogInput {
-  std::uint64_t after = 0;
-  std::optional<std::uint64_t> newest;
-  bool to_patients = false;
-
-  void declare(const Command& command) {
-    command.add_option("--after", after, "entries after this number");
-    command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
-    command.add_flag("--to-patients", to_patients, "list the records that were sent to their own patients instead");
-  }
+struct LostPeriodRow {
+  Time from, until;
+  CADUCEUS_KEYS(LostPeriodRow, from, until);
+};
+struct LogCheck {
+  bool ok = false;
+  std::uint64_t entries = 0, consented = 0, emergencies = 0, handed_over = 0;
+  std::vector<LostPeriodRow> lost;
+  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, lost);
 };
 
-std::vector<std::string> places_of(const roles::LogEntry& entry) {
-  if (const auto* const handed = std::get_if<roles::HandedOver>(&entry.request)) return {place_name(handed->place)};
-  if (const auto* const sent = std::get_if<roles::SentToPatient>(&entry.request)) return {place_name(sent->place)};
-  const auto* const consented = std::get_if<GrantRequest>(&entry.request);
-  const auto& places = consented != nullptr ? consented->records.items : std::get<EmergencyRequest>(entry.request).scope.records.items;
-  std::vector<std::string> records;
-  records.reserve(places.size());
-  for (const RecordPlace& place : places) records.push_back(place_name(place));
-  return records;
-}
-
-std::string sentence_of(const Desk& desk, const roles::LogEntry& entry) {
-  const std::string patient = plain_name(entry.patient);
-  std::string records;
-  for (const std::string& place : places_of(entry)) records += (records.empty() ? "" : ", ") + place;
-  const auto asked = roles::request_of(entry.request);
-  if (std::holds_alternative<roles::SentToPatient>(entry.request)) return desk.say(Phrase::desk_sent_to_patient, {patient, records});
-  if (!asked) return desk.say(Phrase::desk_handed_over, {patient, records});
-  const std::string doctor = plain_name(roles::doctor_of(*asked));
-  if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
-    return desk.say(Phrase::desk_with_consent, {doctor, patient, records, one_line(consented->policy.purpose.value)});
-  }
-  if (roles::is_lookup(std::get<EmergencyRequest>(entry.request).scope))
-    return desk.say(entry.patient.role == Role::patient ? Phrase::desk_looked_up : Phrase::desk_found_nobody, {doctor, patient});
-  const bool is_opening = std::get<EmergencyRequest>(entry.request).kind == EmergencyKind::open;
-  const threshold::LockName lock = threshold::lock_in(std::get<EmergencyRequest>(entry.request).scope.nonce);
-  if (is_opening && lock.kind != threshold::ScanKind::file)
-    return desk.say(Phrase::desk_opened, {doctor, patient}) + " (" + locks_in_words(desk.language(), {&lock, 1}) + ")";
-  return is_opening ? desk.say(Phrase::desk_opened, {doctor, patient}) : desk.say(Phrase::desk_read, {doctor, patient, records});
-}
-
-nlohmann::json to_json(const roles::LogEntry& entry, const std::string& sentence) {
-  const auto asked = roles::request_of(entry.request);
-  nlohmann::json json{{"number", entry.number},
-                      {"time", entry.time.value()},
-                      {"patient", to_string(entry.patient)},
-                      {"doctor", asked ? to_string(roles::doctor_of(*asked)) : ""},
-                      {"records", places_of(entry)},
-                      {"sentence", sentence}};
-  if (const auto* consented = std::get_if<GrantRequest>(&entry.request)) {
-    json["kind"] = "consented";
-    json["purpose"] = consented->policy.purpose.value;
-    json["grant"] = to_hex(consented->policy.id);
-  } else if (const auto* handed = std::get_if<roles::HandedOver>(&entry.request)) {
-    json["kind"] = "handed_over";
-    json["htxm"] = to_hex(handed->htxm);
-  } else if (const auto* sent = std::get_if<roles::SentToPatient>(&entry.request)) {
-    json["kind"] = "sent_to_patient";
-    json["htxm"] = to_hex(sent->htxm);
-  } else {
-    const auto& emergency = std::get<EmergencyRequest>(entry.request);
-    json["kind"] = emergency.kind == EmergencyKind::open ? "opened" : "read";
-    if (roles::is_lookup(emergency.scope)) json["kind"] = "looked_up";
-    json["htxu"] = to_hex(emergency.htxu);
-  }
-  return json;
-}
-
-Result<Report> audit(Desk& desk, const NoInput& /*input*/) {
+Result<Reported<LogCheck>> audit(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto entries, whole_log(desk, 0));
   TRY(const Audited audited, audit_log(desk, entries));
   TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));
-  nlohmann::json lost = nlohmann::json::array();
+  Reported report(LogCheck{true, entries.size(), audited.consented, audited.emergencies, audited.handed_over, {}});
   std::string when;
   for (const LostPeriod& one : periods) {
-    lost.push_back({{"from", one.from.value()}, {"until", one.until.value()}});
+    report.output.lost.push_back({one.from, one.until});
     when += (when.empty() ? "" : "; ") + to_text(one.from) + " – " + to_text(one.until);
   }
-  return Report{{"ok", "", true},
-                {"lost", "", std::move(lost)},
-                {"", "", periods.empty() ? desk.say(Phrase::log_is_well) : desk.say(Phrase::log_has_gaps, {when})},
-                {"entries", desk.say(Phrase::entries_of_log), entries.size()},
-                {"consented", desk.say(Phrase::given_with_consent), audited.consented},
-                {"emergencies", desk.say(Phrase::given_in_emergency), audited.emergencies},
-                {"handed_over", audited.handed_over == 0 ? "" : desk.say(Phrase::given_to_successor), audited.handed_over}};
-}
-
-Result<Report> log(Desk& desk, const LogInput& input) {
-  std::uint64_t after = input.after;
-  if (input.newest && !input.to_patients) {
-    TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
-    after = std::max(after, node.log.number - std::min(node.log.number, *input.newest));
-  }
-  TRY(auto entries, input.to_patients ? whole_log(desk, after, roles::LogChain::to_patients) : whole_log(desk, after));
-  if (input.to_patients && after == 0) TRY_VOID(check_chains(entries, desk.language()));
-  if (input.newest) std::ranges::reverse(entries);
-  if (input.newest && entries.size() > *input.newest) entries.resize(*input.newest);
-  nlohmann::json all = nlohmann::json::array();
-  std::vector<std::vector<std::string>> rows;
-  for (const roles::LogEntry& entry : entries) {
-    const std::string sentence = sentence_of(desk, entry);
-    all.push_back(to_json(entry, sentence));
-    rows.push_back({std::to_string(entry.number), to_text(entry.time), sentence});
-  }
-  Report report{{"entries", "", std::move(all)}};
-  report.say_in_columns(rows);
-  if (rows.empty()) report.say(desk.say(Phrase::desk_no_log));
+  report.say(periods.empty() ? desk.say(Phrase::log_is_well) : desk.say(Phrase::log_has_gaps, {when}));
+  report.say(desk.say(Phrase::entries_of_log), entries.size());
+  report.say(desk.say(Phrase::given_with_consent), audited.consented);
+  report.say(desk.say(Phrase::given_in_emergency), audited.emergencies);
+  if (audited.handed_over > 0) report.say(desk.say(Phrase::given_to_successor), audited.handed_over);
   return report;
 }
 
@@ -256,8 +168,7 @@ Result<Audited> audit_log(Desk& desk, const std::vector<roles::LogEntry>& entrie
 }
 
 void add_access_log(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("audit", "check its access log, against SUP too", "hospital audit --dir h1", audit));
-  table.push_back(operation("log", "its access log: who was given what, and by what right", "hospital log --dir h1", log));
+  table.push_back(operation(Effect::reads, "audit", "check its access log, against SUP too", "hospital audit --dir h1", audit));
 }
 
 }  // namespace caduceus

@@ -143,7 +143,13 @@ Time time_of_departure(const CommitteeChain& committees, const Identity& hospita
 }
 
 // Wherever it stops, the same call goes on.
-Result<Report> close_hospital(Desk& desk, const CloseInput& input) {
+struct HospitalClosure {
+  std::string successor;
+  std::uint64_t records = 0, patients = 0;
+  CADUCEUS_KEYS(HospitalClosure, successor, records, patients);
+};
+
+Result<Reported<HospitalClosure>> close_hospital(Desk& desk, const CloseInput& input) {
   TRY(CommitteeChain committees, newest_committees(desk));
   TRY(const Identity successor, member_named(desk, committees, input.successor));
   const SeatChange* const gone = committees.departure_of(desk.self());
@@ -158,26 +164,34 @@ Result<Report> close_hospital(Desk& desk, const CloseInput& input) {
   TRY_VOID(wait_for_med(desk));
   TRY_VOID(handover.send_records(true));
   TRY_VOID(handover.tell_patients(time_of_departure(committees, desk.self())));
-  Report report{{"successor", "", successor.name.value}, {"records", "", handover.records()}, {"patients", "", handover.patients()}};
-  return report.say(
+  Reported report(HospitalClosure{successor.name.value, handover.records(), handover.patients()});
+  report.say(
       desk.say(Phrase::closing_done, {successor.name.value, std::to_string(handover.records()), std::to_string(handover.patients())}));
+  return report;
 }
 
-Result<Report> take_over(Desk& desk, const TakeOverInput& input) {
+struct AgreedTakeOver {
+  std::string hospital;
+  bool agreed = false;
+  CADUCEUS_KEYS(AgreedTakeOver, hospital, agreed);
+};
+
+Result<Reported<AgreedTakeOver>> take_over(Desk& desk, const TakeOverInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   TRY(const Identity hospital, member_named(desk, committees, input.hospital));
   if (hospital == desk.self()) return desk.fail(Phrase::closing_not_oneself);
   TRY_VOID(desk.ask<roles::Done>(roles::TakeOver{hospital}));
-  Report report{{"hospital", "", hospital.name.value}, {"agreed", "", true}};
-  return report.say(desk.say(Phrase::closing_agreed, {hospital.name.value, desk.self().name.value}));
+  Reported report(AgreedTakeOver{hospital.name.value, true});
+  report.say(desk.say(Phrase::closing_agreed, {hospital.name.value, desk.self().name.value}));
+  return report;
 }
 
 }  // namespace
 
 void add_closing(std::vector<Operation<Desk>>& table) {
-  table.push_back(
-      operation("take-over", "agree to keep the records of a member that closes", "hospital take-over --dir h1 --hospital h4", take_over));
-  table.push_back(operation("close", "hand all records over to a successor, tell each patient, and leave the consortium",
+  table.push_back(operation(Effect::writes, "take-over", "agree to keep the records of a member that closes",
+                            "hospital take-over --dir h1 --hospital h4", take_over));
+  table.push_back(operation(Effect::writes, "close", "hand all records over to a successor, tell each patient, and leave the consortium",
                             "hospital close --dir h4 --successor h1 --for-good", close_hospital));
 }
 

@@ -1,7 +1,6 @@
 // caduceus hospital disputes, answer: what patients say against emergency requests that the hospital backed, and its
 // answers (docs/protocol.md §7).
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
 #include "client/hospital/record_search.h"
@@ -32,24 +31,57 @@ std::string sentence_of(const Desk& desk, const roles::OpenDispute& dispute, con
                   {plain_name(context->doctor), plain_name(context->patient)});
 }
 
-nlohmann::json to_json(const Desk& desk, const roles::OpenDispute& dispute, const Context* context) {
-  nlohmann::json json{{"dispute", to_hex(dispute.dispute)},
-                      {"htxu", to_hex(dispute.htxu)},
-                      {"words", dispute.words.value},
-                      {"answered", dispute.is_answered},
-                      {"sentence", sentence_of(desk, dispute, context)}};
-  if (context == nullptr) return json;
-  nlohmann::json records = nlohmann::json::array();
-  for (const auto& one : context->records.items) records.push_back({{"record", name_of(one)}, {"title", one.title.value}});
-  json["patient"] = to_string(context->patient);
-  json["doctor"] = to_string(context->doctor);
-  json["time"] = context->time.value();
-  json["kind"] = context->is_opening ? "opened" : "read";
-  json["records"] = std::move(records);
-  return json;
+struct DisputedRecordRow {
+  std::string record, title;
+  CADUCEUS_KEYS(DisputedRecordRow, record, title);
+};
+struct DisputedAccess {
+  std::string patient, doctor;
+  Time time;
+  OneOf<"read", "opened"> kind;
+  std::vector<DisputedRecordRow> records;
+  CADUCEUS_KEYS(DisputedAccess, patient, doctor, time, kind, records);
+};
+struct HospitalDisputeRow {
+  std::string dispute, htxu, words;
+  bool answered = false;
+  std::string sentence;
+  std::optional<Time> raised;
+  Omittable<Flattened<DisputedAccess>> access;
+  CADUCEUS_KEYS(HospitalDisputeRow, dispute, htxu, words, answered, sentence, raised, access);
+};
+struct HospitalDisputes {
+  std::vector<HospitalDisputeRow> disputes;
+  CADUCEUS_KEYS(HospitalDisputes, disputes);
+};
+
+HospitalDisputeRow dispute_row(const Desk& desk, const roles::OpenDispute& dispute, const Context* context) {
+  HospitalDisputeRow row{
+      to_hex(dispute.dispute), to_hex(dispute.htxu), dispute.words.value, dispute.is_answered, sentence_of(desk, dispute, context), {}, {}};
+  if (context == nullptr) return row;
+  DisputedAccess access{to_string(context->patient), to_string(context->doctor), context->time, {}, {}};
+  if (context->is_opening) access.kind = "opened";
+  for (const auto& one : context->records.items) access.records.push_back({name_of(one), one.title.value});
+  row.access.emplace(std::move(access));
+  return row;
 }
 
-void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Context* context, Report& report) {
+// Reads from SUP when each unanswered dispute was raised.
+Result<std::map<TransactionHash, Time>> times_raised(Desk& desk, const roles::DisputeList& list) {
+  std::vector<sup::AskProof> questions;
+  for (const roles::OpenDispute& one : list.disputes.items) {
+    if (!one.is_answered) questions.push_back({sup::SnapshotTrie::state, {sup::StateKey::dispute(one.dispute)}});
+  }
+  std::map<TransactionHash, Time> times;
+  if (questions.empty()) return times;
+  TRY(const std::vector<Proven> answers, desk.sup().client().prove(questions, Height(0)));
+  for (const Proven& one : answers) {
+    if (const auto record = decode<sup::DisputeRecord>(one.value.value_or(Bytes()))) times[hash_of(record->terms)] = record->committed.time;
+  }
+  return times;
+}
+
+void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Context* context, std::optional<Time> raised, Report& report) {
   const std::string id = to_hex(dispute.dispute).substr(0, 8);
   report.say(desk.say(Phrase::desk_dispute, {id}));
   const auto say = [&](const std::string& line) { report.say("  " + line); };
@@ -62,26 +94,36 @@ void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Cont
   }
   if (!records.empty()) say(desk.say(Phrase::desk_dispute_records, {records}));
   say(desk.say(Phrase::desk_dispute_words, {one_line(dispute.words.value)}));
+  if (raised) say(desk.say(Phrase::dispute_raised, {to_text(*raised)}));
   say(desk.say(dispute.is_answered ? Phrase::desk_dispute_answered : Phrase::desk_dispute_open, {id}));
   report.say("");
 }
 
-Result<Report> disputes(Desk& desk, const NoInput& /*input*/) {
+Result<Reported<HospitalDisputes>> disputes(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto list, desk.ask<roles::DisputeList>(roles::AskDisputes{}));
   const auto& contexts = list.contexts.value;
   const bool has_contexts = contexts && contexts->items.size() == list.disputes.items.size();
-  nlohmann::json all = nlohmann::json::array();
-  Report report;
+  Reported<HospitalDisputes> report;
+  const auto raised = times_raised(desk, list);
+  if (!raised) report.troubles.push_back(desk.say(raised.error()));
   for (std::size_t i = 0; i < list.disputes.items.size(); ++i) {
     const Context* const context = has_contexts ? &contexts->items[i] : nullptr;
-    all.push_back(to_json(desk, list.disputes.items[i], context));
-    say_dispute(desk, list.disputes.items[i], context, report);
+    const roles::OpenDispute& dispute = list.disputes.items[i];
+    HospitalDisputeRow& row = report.output.disputes.emplace_back(dispute_row(desk, dispute, context));
+    if (raised && raised->contains(dispute.dispute)) row.raised = raised->at(dispute.dispute);
+    say_dispute(desk, dispute, context, row.raised, report);
   }
-  if (all.empty()) report.say(desk.say(Phrase::desk_no_disputes));
-  return report.add({"disputes", "", std::move(all)});
+  if (list.disputes.items.empty()) report.say(desk.say(Phrase::desk_no_disputes));
+  return report;
 }
 
-Result<Report> answer(Desk& desk, const AnswerInput& input) {
+struct AnsweredDispute {
+  std::string dispute;
+  bool answered = false, first_answer_stands = false;
+  CADUCEUS_KEYS(AnsweredDispute, dispute, answered, first_answer_stands);
+};
+
+Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
   using Words = Text<1, 4096>;
   TRY(Words words, (words_in<1, 4096>(desk, "--words", input.words)));
   TRY(const auto list, desk.ask<roles::DisputeList>(roles::AskDisputes{}));
@@ -92,18 +134,17 @@ Result<Report> answer(Desk& desk, const AnswerInput& input) {
   if (!dispute) return desk.fail(Phrase::desk_no_dispute, {trimmed_id(input.dispute)});
   const bool was_answered = std::ranges::find(list.disputes.items, *dispute, &roles::OpenDispute::dispute)->is_answered;
   if (!was_answered) TRY_VOID(desk.ask<roles::Done>(roles::AnswerDispute{*dispute, std::move(words)}));
-  return Report{{"dispute", "", to_hex(*dispute)},
-                {"answered", "", true},
-                {"first_answer_stands", "", was_answered},
-                {"", "", desk.say(was_answered ? Phrase::desk_answer_stands : Phrase::desk_answer_taken)}};
+  Reported report(AnsweredDispute{to_hex(*dispute), true, was_answered});
+  report.say(desk.say(was_answered ? Phrase::desk_answer_stands : Phrase::desk_answer_taken));
+  return report;
 }
 
 }  // namespace
 
 void add_disputes(std::vector<Operation<Desk>>& table) {
-  table.push_back(
-      operation("disputes", "what patients dispute of emergency requests that it backed", "hospital disputes --dir h1", disputes));
-  table.push_back(operation("answer", "answer a dispute, on SUP",
+  table.push_back(operation(Effect::reads, "disputes", "what patients dispute of emergency requests that it backed",
+                            "hospital disputes --dir h1", disputes));
+  table.push_back(operation(Effect::writes, "answer", "answer a dispute, on SUP",
                             "hospital answer --dir h1 --dispute 5f3a91c2 --words \"she was unconscious\"", answer));
 }
 

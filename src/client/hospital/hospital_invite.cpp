@@ -2,7 +2,6 @@
 // (docs/protocol.md §4, "Re-admission"), and `name-patient` changes the name that an invitation gave her at this desk.
 #include "client/hospital/hospital_invite.h"
 
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "client/consortium/enrolling.h"
@@ -98,18 +97,45 @@ Result<GivenToken> get_token(const std::optional<InNetwork>& known, const Member
   return GivenToken{std::move(made), known->records};
 }
 
-// Tells the node as whom the desk knows the patient. A node that does not run leaves its tables to others.
+// Makes a step in the tables of a node that does not run. Failure: `silence`, if the node has the tables after all.
+Result<void> step_without_node(const HospitalFolder& folder, const MemberSecrets& hospital, const Failure& silence,
+                               const std::function<Checked<void>(roles::WriteSet&)>& change) {
+  const auto store = store::open_rocks_store(folder.records(), RecordContext::columns);
+  if (!store) return tl::unexpected(silence);
+  SystemRandom random;
+  SealedTables tables(**store, RecordContext::tables_column, hospital.table_key(), random);
+  roles::WriteSet step(tables);
+  if (const auto changed = change(step); !changed) return tl::unexpected(Failure::of(changed.error()));
+  return tables.write(step);
+}
+
+// Tells the node as whom the desk knows the patient.
 Result<void> keep_name(const HospitalFolder& folder, const InNetwork& known, const MemberSecrets& hospital,
                        const roles::NamePatient& order) {
   const auto told = RecordsClient(known.network, hospital.credentials()).ask<roles::Done>(hospital.known.identity, order);
   if (told) return {};
-  const auto store = store::open_rocks_store(folder.records(), RecordContext::columns);
-  if (!store) return tl::unexpected(told.error());
-  SystemRandom random;
-  SealedTables tables(**store, RecordContext::tables_column, hospital.table_key(), random);
-  roles::WriteSet step(tables);
-  if (const auto named = roles::name_patient(step, order, wall_clock()); !named) return tl::unexpected(Failure::of(named.error()));
-  return tables.write(step);
+  return step_without_node(folder, hospital, told.error(),
+                           [&](roles::WriteSet& step) { return roles::name_patient(step, order, wall_clock()); });
+}
+
+// Adds the invitation to the unused ones, and warns of the newcomer's namesakes.
+Result<void> list_invitation(const HospitalFolder& folder, const InNetwork& known, const MemberSecrets& hospital,
+                             const roles::NamePatient& newcomer, const Speaker& speaker, Reported<MadeInvitation>& report) {
+  const Identity& self = hospital.known.identity;
+  RecordsClient node(known.network, hospital.credentials());
+  const Result<bool> reached = node.has_protocol_3(self);
+  const auto from_disk = [&](const roles::ConsoleQuestion& question) -> Result<roles::ConsoleAnswer> {
+    roles::ConsoleAnswer given;
+    TRY_VOID(step_without_node(folder, hospital, reached.error(), [&](roles::WriteSet& step) {
+      given = roles::answer_console(step, self, {}, question, wall_clock());
+      return Checked<void>();
+    }));
+    return given;
+  };
+  const ConsoleClient console = reached ? ConsoleClient(node, self) : ConsoleClient(from_disk);
+  TRY_VOID(console.ask<roles::Done>(roles::PendingInvitation{newcomer.patient, report.output.expires}));
+  TRY(report.output.namesakes, warn_of_namesakes(console, newcomer, speaker, report));
+  return {};
 }
 
 // Gives a doctor the licence for his first device.
@@ -124,16 +150,21 @@ Result<InvitedLicence> give_licence(const std::filesystem::path& folder, const M
   return InvitedLicence{issued->licence.issued, issued->licence.expires, issued->signature.challenge, issued->signature.response};
 }
 
-Report report_of(const InviteInput& input, const Identity& newcomer, Time expires, const std::string& text, const Speaker& speaker) {
-  Report report{{"token", "", input.out.string()}, {"identity", "", to_string(newcomer)}, {"expires", "", expires}};
-  if (text.empty()) return report.say(speaker.say(Phrase::desk_invited, {to_string(newcomer), to_text(expires), input.out.string()}));
+Reported<MadeInvitation> report_of(const InviteInput& input, const Identity& newcomer, Time expires, const std::string& text,
+                                   const Speaker& speaker) {
+  Reported report(MadeInvitation{input.out.string(), to_string(newcomer), expires, {}, {}, {}});
+  if (text.empty()) {
+    report.say(speaker.say(Phrase::desk_invited, {to_string(newcomer), to_text(expires), input.out.string()}));
+    return report;
+  }
   const std::string& person = input.person.known_as.value;
   const std::string who = person.empty() ? to_string(newcomer) : one_line(person) + " (" + to_string(newcomer) + ")";
-  report.add({"invitation", "", text});
+  report.output.invitation = text;
   report.say(speaker.say(Phrase::invited_until, {who, to_text(expires)})).say("").say(text).say("");
   if (!input.out.empty()) report.say(speaker.say(Phrase::invited_by_file, {input.out.string()}));
   report.say(speaker.say(Phrase::invited_once));
-  return report.say(speaker.say(Phrase::invited_runs, {input.role}));
+  report.say(speaker.say(Phrase::invited_runs, {input.role}));
+  return report;
 }
 
 struct NameInput {
@@ -152,17 +183,21 @@ std::string in_words(const Session& session, const roles::PatientName& name) {
   return name.born.value.empty() ? known_as : session.say(Phrase::known_as_born, {known_as, one_line(name.born.value)});
 }
 
-Result<Report> name_patient(Desk& desk, const NameInput& input) {
+struct RegisteredPatientName {
+  std::string patient, known_as, born;
+  CADUCEUS_KEYS(RegisteredPatientName, patient, known_as, born);
+};
+
+Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput& input) {
   const auto patient = patient_in(input.patient);
   if (!patient) return desk.fail(Phrase::desk_bad_patient, {input.patient});
   if (const auto is_good = roles::check(input.name, wall_clock()); !is_good) {
     return desk.refused(Phrase::the_patients_name, is_good.error());
   }
   TRY_VOID(desk.ask<roles::Done>(roles::NamePatient{*patient, input.name}));
-  return Report{{"patient", "", to_string(*patient)},
-                {"known_as", "", input.name.known_as.value},
-                {"born", "", input.name.born.value},
-                {"", "", desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)})}};
+  Reported report(RegisteredPatientName{to_string(*patient), input.name.known_as.value, input.name.born.value});
+  report.say(desk.say(Phrase::known_as, {to_string(*patient), in_words(desk, input.name)}));
+  return report;
 }
 
 struct ReadmitInput {
@@ -193,7 +228,13 @@ Result<Identity> known_patient(Desk& desk, const std::string& text) {
   return desk.fail(Phrase::desk_several_patients, {text});
 }
 
-Result<Report> readmit(Desk& desk, const ReadmitInput& input) {
+struct ReadmittedPatient {
+  std::string patient, before;
+  bool readmitted = false;
+  CADUCEUS_KEYS(ReadmittedPatient, patient, before, readmitted);
+};
+
+Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& input) {
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason)));
   const auto named = patient_in(input.patient);
@@ -203,11 +244,12 @@ Result<Report> readmit(Desk& desk, const ReadmitInput& input) {
   TRY(const Identity before, known_patient(desk, is_new ? input.before : input.patient));
   const Identity patient = is_new ? *named : before;
   TRY_VOID(desk.ask<roles::Done>(roles::Readmit{patient, before, std::move(reason)}));
-  Report report{{"patient", "", to_string(patient)}, {"before", "", to_string(before)}, {"readmitted", "", true}};
-  return report.say(desk.say(Phrase::desk_readmitted, {plain_name(patient)}))
+  Reported report(ReadmittedPatient{to_string(patient), to_string(before), true});
+  report.say(desk.say(Phrase::desk_readmitted, {plain_name(patient)}))
       .say("  caduceus patient visit --dir FOLDER --hospital " + desk.self().name.value)
       .say("  caduceus patient sync --dir FOLDER")
       .say(desk.say(Phrase::desk_then));
+  return report;
 }
 
 }  // namespace
@@ -244,7 +286,8 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   return is_good ? Result<void>() : speaker.refuse(Phrase::the_patients_name, is_good.error());
 }
 
-Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input, const Speaker& speaker) {
+Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
+                                        const Speaker& speaker) {
   const Identity& self = hospital.known.identity;
   TRY_VOID(input.check(folder, speaker));
   TRY(const auto known, find_network(folder, self));
@@ -267,25 +310,28 @@ Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospita
   }
   const std::string text = invitation_text(invitation);
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, as_bytes(text + "\n"), IfExists::fail));
-  Report report = report_of(input, given.identity, given.expires, text, speaker);
+  auto report = report_of(input, given.identity, given.expires, text, speaker);
   if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, speaker.language(), report.troubles);
   if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
     const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign
-    report.add({"link", "", link}).say(speaker.say(Phrase::door_invites, {link}));
+    report.output.link = link;
+    report.say(speaker.say(Phrase::door_invites, {link}));
   }
+  const auto listed = list_invitation(folder, *known, hospital, {given.identity, input.person}, speaker, report);
+  if (!listed) report.troubles.push_back(speaker.say(Phrase::unused_not_listed, {speaker.say(listed.error())}));
   return report;
 }
 
 namespace {
 
-Result<Report> invite_at_desk(Desk& desk, const InviteInput& input) {
+Result<Reported<MadeInvitation>> invite_at_desk(Desk& desk, const InviteInput& input) {
   return invite(desk.folder(), desk.member(), input, Speaker(desk.language()));
 }
 
 }  // namespace
 
 Operation<Desk> invite_operation() {
-  return operation("invite", "invite a patient or a doctor: one text to hand over",
+  return operation(Effect::writes, "invite", "invite a patient or a doctor: one text to hand over",
                    "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk);
 }
 
@@ -303,13 +349,13 @@ Result<NamesOfPatients> all_patient_names(Desk& desk) {
 }
 
 void add_invitations(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("name-patient", "say as whom this hospital knows a patient",
+  table.push_back(operation(Effect::writes, "name-patient", "say as whom this hospital knows a patient",
                             "hospital name-patient --dir h1 --patient d077e5ce11a4b0c95f3e --known-as \"Ann Lee\" --born 1950-03-02",
                             name_patient));
 }
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("readmit", "let a patient in again who lost her keys, and stands at the desk",
+  table.push_back(operation(Effect::writes, "readmit", "let a patient in again who lost her keys, and stands at the desk",
                             "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
 }
 

@@ -4,6 +4,7 @@
 #include "client/consortium/speaker.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_directory.h"
+#include "client/hospital/invitation_lists.h"
 #include "client/hospital/record_search.h"
 #include "client/operation/operation.h"
 
@@ -24,13 +25,21 @@ struct InviteInput {
   [[nodiscard]] Result<void> check(const HospitalFolder& folder, const Speaker& speaker) const;
 };
 
+struct MadeInvitation {
+  std::string token, identity;
+  Time expires;
+  Omittable<std::string> invitation, link;
+  std::vector<NamesakeRow> namesakes;
+  CADUCEUS_KEYS(MadeInvitation, token, identity, expires, invitation, link, namesakes);
+};
+
 // Gets an enrolment token from the authority, or after the hand-over from the hospital's own node, which gives miners and
 // new hospitals theirs, too. A doctor gets his licence with it, whose copy is kept among the others; a
 // patient's name is kept in the node's tables, whether the node runs or not. A hospital that is in no network yet gives
 // the token alone, for caduceus enrol. Errors: as the authority or the node refuses it; --out is there already; a name that cannot be
 // kept.
-[[nodiscard]] Result<Report> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
-                                    const Speaker& speaker);
+[[nodiscard]] Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
+                                                      const Speaker& speaker);
 
 // The same as an operation for the desk's page. The command line has add_hospital_invite(), which works where the
 // hospital is in no network yet.

@@ -1,7 +1,6 @@
 // caduceus hospital members, apply, admit, expel, rotate: who belongs to the consortium, and by which key
 // (docs/protocol.md §14).
 // caduceus hospital shares: which hospitals hold the master secrets (docs/protocol.md §12).
-#include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
 #include "client/hospital/peer_versions.h"
@@ -57,6 +56,36 @@ struct RotateInput {
   }
 };
 
+using SeatActionName = OneOf<"join", "rotate", "leave", "expel">;
+struct MemberChangeRow {
+  std::uint64_t epoch = 0;
+  SeatActionName action;
+  std::string hospital;
+  Time time;
+  std::uint64_t height = 0;
+  std::string sentence;
+  CADUCEUS_KEYS(MemberChangeRow, epoch, action, hospital, time, height, sentence);
+};
+struct MemberMotionRow {
+  SeatActionName action;
+  std::string hospital;
+  std::vector<std::string> approvers;
+  std::string sentence;
+  CADUCEUS_KEYS(MemberMotionRow, action, hospital, approvers, sentence);
+};
+struct ConsortiumMembers {
+  std::uint64_t epoch = 0, quorum = 0, faults = 0, level = 0;
+  std::vector<std::string> members;
+  std::map<std::string, std::optional<std::string>> versions;
+  std::string self;
+  bool votes = false;
+  std::string warning;
+  std::optional<Time> rotates;
+  std::vector<MemberChangeRow> changes;
+  std::vector<MemberMotionRow> motions;
+  CADUCEUS_KEYS(ConsortiumMembers, epoch, quorum, faults, level, members, versions, self, votes, warning, rotates, changes, motions);
+};
+
 // Returns what operators compare over the phone: 128 bits of an application's hash, in groups of four digits.
 std::string join_fingerprint(const SeatChange& join) { return in_groups(to_hex(sha256(encode(join))).substr(0, 32)); }
 
@@ -93,48 +122,43 @@ std::string in_words(const Desk& desk, const sup::Motion& motion, std::size_t ne
                   {name, ShownValue(names_of(motion.approvers)).text(), std::to_string(needed)});
 }
 
-void add_changes(const Desk& desk, const CommitteeChain& committees, Report& report) {
+void add_changes(const Desk& desk, const CommitteeChain& committees, Reported<ConsortiumMembers>& report) {
   constexpr std::array said{Phrase::seat_joined, Phrase::seat_rotated, Phrase::seat_left, Phrase::seat_expelled};
-  nlohmann::json changes = nlohmann::json::array();
   for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
     const Closing& closing = committees.at(epoch).began->closing;
     const SeatChange& change = closing.change;
     const std::string successor = change.successor ? change.successor->name.value : "";
     const std::string sentence = desk.say(said.at(static_cast<std::size_t>(change.action)), {change.hospital.name.value, successor});
-    changes.push_back({{"epoch", epoch},
-                       {"action", name(change.action)},
-                       {"hospital", change.hospital.name.value},
-                       {"time", closing.time.value()},
-                       {"height", closing.height.value()},
-                       {"sentence", sentence}});
+    report.output.changes.push_back(
+        {epoch, change.action, change.hospital.name.value, closing.time, closing.height.value(), sentence});
     report.say(to_text(closing.time) + "  " + sentence);
   }
-  report.add({"changes", "", std::move(changes)});
 }
 
-void add_own_seat(const Desk& desk, const CommitteeChain& committees, Report& report) {
+void add_own_seat(const Desk& desk, const CommitteeChain& committees, Reported<ConsortiumMembers>& report) {
   const std::vector<HeldKey> keys = ConsensusKeys(desk.folder().path(), desk.member()).all();
   const auto warning = seat_warning(desk, committees);
   const HeldKey* const coming = coming_key(keys, committees, desk.self());
   const std::optional<Time> rotates = coming != nullptr && !warning ? coming->rotates : std::nullopt;
-  report.add({"self", "", desk.self().name.value}).add({"votes", "", !warning}).add({"warning", "", warning.value_or("")});
-  report.add({"rotates", rotates ? desk.say(Phrase::seat_rotates) : "", rotates});
+  report.output.self = desk.self().name.value;
+  report.output.votes = !warning;
+  report.output.warning = warning.value_or("");
+  report.output.rotates = rotates;
+  if (rotates) report.say(desk.say(Phrase::seat_rotates), rotates);
   if (warning) report.say("! " + *warning);
 }
 
-void add_versions(const Desk& desk, const CommitteeChain& committees, Report& report) {
+void add_versions(const Desk& desk, const CommitteeChain& committees, Reported<ConsortiumMembers>& report) {
   const auto found = peer_versions(desk, committees);
-  nlohmann::json versions = nlohmann::json::object();
   for (std::size_t place = 0; place < found.size(); ++place) {
     const std::string& hospital = committees.newest().seats[place].hospital.name.value;
     const std::optional<std::string>& version = found[place];
-    versions[hospital] = version ? nlohmann::json(*version) : nlohmann::json();
-    report.add({"", desk.say(Phrase::seat_version, {hospital}), version.value_or(desk.say(Phrase::seat_version_unknown))});
+    report.output.versions[hospital] = version;
+    report.say(desk.say(Phrase::seat_version, {hospital}), version.value_or(desk.say(Phrase::seat_version_unknown)));
   }
-  report.add({"versions", "", std::move(versions)});
 }
 
-Result<Report> members(Desk& desk, const NoInput& /*input*/) {
+Result<Reported<ConsortiumMembers>> members(Desk& desk, const NoInput& /*input*/) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   const Roster& roster = committees.newest();
   TRY(const std::vector<sup::Motion> motions, open_motions(desk, roster));
@@ -142,31 +166,37 @@ Result<Report> members(Desk& desk, const NoInput& /*input*/) {
   names.reserve(roster.seats.size());
   for (const Seat& seat : roster.seats) names.push_back(seat.hospital.name.value);
   const std::size_t needed = roster.committee->quorum();
-  Report report{{"epoch", desk.say(Phrase::seat_epoch), roster.epoch()},
-                {"members", desk.say(Phrase::seat_members), names},
-                {"quorum", desk.say(Phrase::seat_quorum), needed},
-                {"faults", desk.say(Phrase::hospitals_that_may_lie), roster.committee->faults()}};
+  Reported<ConsortiumMembers> report;
+  ConsortiumMembers& output = report.output;
+  output.epoch = roster.epoch();
+  output.members = names;
+  output.quorum = needed;
+  output.faults = roster.committee->faults();
+  report.say(desk.say(Phrase::seat_epoch), output.epoch).say(desk.say(Phrase::seat_members), names);
+  report.say(desk.say(Phrase::seat_quorum), needed).say(desk.say(Phrase::hospitals_that_may_lie), output.faults);
   add_versions(desk, committees, report);
   TRY(const auto stored, desk.sup().read<sup::Level>(sup::StateKey::level()));
   const sup::Level level = stored.value.value_or(sup::base_level);
-  report.add({"level", desk.say(Phrase::protocol_level), level});
+  output.level = level;
+  report.say(desk.say(Phrase::protocol_level), level);
   if (level < sup::newest_level) report.say(desk.say(Phrase::level_waits, {std::to_string(sup::newest_level)}));
   add_own_seat(desk, committees, report);
   add_changes(desk, committees, report);
-  nlohmann::json list = nlohmann::json::array();
   for (const sup::Motion& one : motions) {
     const std::string sentence = in_words(desk, one, needed);
-    list.push_back({{"action", name(one.change.action)},
-                    {"hospital", one.change.hospital.name.value},
-                    {"approvers", names_of(one.approvers)},
-                    {"sentence", sentence}});
+    output.motions.push_back({one.change.action, one.change.hospital.name.value, names_of(one.approvers), sentence});
     report.say(sentence);
   }
-  return report.add({"motions", "", std::move(list)});
+  return report;
 }
 
+struct MemberApplication {
+  std::string file, fingerprint;
+  CADUCEUS_KEYS(MemberApplication, file, fingerprint);
+};
+
 // A hospital that has lost the key of its seat applies as a newcomer does, with a new one.
-Result<Report> apply(Desk& desk, const ApplyInput& input) {
+Result<Reported<MemberApplication>> apply(Desk& desk, const ApplyInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   if (committees.departure_of(desk.self()) != nullptr) return desk.fail(Phrase::seat_gone);
   const ConsensusKeys own(desk.folder().path(), desk.member());
@@ -180,9 +210,10 @@ Result<Report> apply(Desk& desk, const ApplyInput& input) {
                         SeatAddresses{{ports.sup}, {ports.med}, {ports.records}}};
   if (const auto fits = decode<SeatChange>(encode(join)); !fits) return desk.refused(Phrase::seat_application, fits.error());
   TRY_VOID(write_durably(input.out, encode(join), IfExists::replace));
-  Report report{{"file", desk.say(Phrase::seat_application), input.out.string()},
-                {"fingerprint", desk.say(Phrase::seat_fingerprint), join_fingerprint(join)}};
-  return report.say(desk.say(Phrase::seat_applied, {std::to_string(committees.newest().committee->quorum())}));
+  Reported report(MemberApplication{input.out.string(), join_fingerprint(join)});
+  report.say(desk.say(Phrase::seat_application), report.output.file).say(desk.say(Phrase::seat_fingerprint), report.output.fingerprint);
+  report.say(desk.say(Phrase::seat_applied, {std::to_string(committees.newest().committee->quorum())}));
+  return report;
 }
 
 // Finds the join that the operator means: by its fingerprint, or to withdraw it, the one that this hospital approves of.
@@ -208,7 +239,7 @@ Result<SeatChange> join_meant(Desk& desk, const Roster& roster, const AdmitInput
 }
 
 // Says the hospital's word, and how the motion stands after it.
-Result<Report> approve(Desk& desk, const CommitteeChain& before, const SeatChange& change, bool withdraws) {
+Result<Reported<MemberVote>> approve(Desk& desk, const CommitteeChain& before, const SeatChange& change, bool withdraws) {
   TRY_VOID(say_on_sup(desk, before, change, withdraws));
   TRY(const CommitteeChain after, newest_committees(desk));
   TRY(const std::vector<sup::Motion> motions, open_motions(desk, after.newest()));
@@ -217,16 +248,16 @@ Result<Report> approve(Desk& desk, const CommitteeChain& before, const SeatChang
   const std::size_t needed = after.newest().committee->quorum();
   const std::string& name = change.hospital.name.value;
   if (is_done) TRY_VOID(wait_for_epoch(desk, [&](const CommitteeChain& now) { return now.epoch() > before.epoch(); }));
-  Report report{{"hospital", "", name},
-                {"approvers", "", motion == motions.end() ? std::vector<std::string>() : names_of(motion->approvers)},
-                {"quorum", "", needed},
-                {"done", "", is_done}};
-  if (withdraws) return report.say(desk.say(Phrase::seat_withdrawn, {name}));
-  return report.say(is_done ? desk.say(change.unseats() ? Phrase::seat_expelled : Phrase::seat_joined, {name})
-                            : in_words(desk, *motion, needed));
+  Reported report(MemberVote{name, motion == motions.end() ? std::vector<std::string>() : names_of(motion->approvers), needed, is_done});
+  if (is_done) {
+    report.say(desk.say(change.unseats() ? Phrase::seat_expelled : Phrase::seat_joined, {name}));
+  } else {
+    report.say(withdraws ? desk.say(Phrase::seat_withdrawn, {name}) : in_words(desk, *motion, needed));
+  }
+  return report;
 }
 
-Result<Report> admit(Desk& desk, const AdmitInput& input) {
+Result<Reported<MemberVote>> admit(Desk& desk, const AdmitInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   // After the hand-over a hospital is admitted twice: to its keys, and to its seat.
   if (!input.hospital.empty() && !input.fingerprint.empty() && !input.withdraws) {
@@ -241,14 +272,20 @@ Result<Report> admit(Desk& desk, const AdmitInput& input) {
   return approve(desk, committees, join, input.withdraws);
 }
 
-Result<Report> expel(Desk& desk, const ExpelInput& input) {
+Result<Reported<MemberVote>> expel(Desk& desk, const ExpelInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   TRY(const Identity hospital, member_named(desk, committees, input.hospital));
   return approve(desk, committees, {SeatAction::expel, hospital}, input.withdraws);
 }
 
+struct MemberKeyRotation {
+  std::optional<Time> rotates;
+  bool done = false;
+  CADUCEUS_KEYS(MemberKeyRotation, rotates, done);
+};
+
 // The node rotates, since it alone knows that it can vote by the new key at once.
-Result<Report> rotate(Desk& desk, const RotateInput& input) {
+Result<Reported<MemberKeyRotation>> rotate(Desk& desk, const RotateInput& input) {
   const Time now = wall_clock();
   const std::optional<Time> day = input.day.empty() ? now : day_in(input.day);
   if (!day || *day < now) return desk.fail(Phrase::seat_bad_day, {input.day});
@@ -258,18 +295,30 @@ Result<Report> rotate(Desk& desk, const RotateInput& input) {
   const Time since = before.newest().seats[*before.newest().place_of(desk.self())].since;
   const Time when = std::max(*day, since == Time() ? since : since + desk.genesis().seat_rules().rotation_pause);
   TRY(const HeldKey key, own.add(input.cancels ? std::nullopt : std::optional(when), now));
-  Report report{{"rotates", "", key.rotates}};
-  if (input.cancels) return report.add({"done", "", false}).say(desk.say(Phrase::seat_called_off));
-  if (when > now) return report.add({"done", "", false}).say(desk.say(Phrase::seat_planned, {to_text(when)}));
+  Reported report(MemberKeyRotation{key.rotates, false});
+  if (input.cancels || when > now) {
+    report.say(input.cancels ? desk.say(Phrase::seat_called_off) : desk.say(Phrase::seat_planned, {to_text(when)}));
+    return report;
+  }
   desk.tell(desk.say(Phrase::seat_rotating));
   TRY(const auto after,
       wait_for_epoch(desk, [&](const CommitteeChain& all) { return seated_key({&key, 1}, all.newest(), desk.self()) != nullptr; }));
-  report.add({"done", "", after.has_value()});
+  report.output.done = after.has_value();
   if (!after) report.missing = desk.say(Phrase::seat_node_silent);
-  return after ? report.say(desk.say(Phrase::seat_has_rotated)) : report;
+  if (after) report.say(desk.say(Phrase::seat_has_rotated));
+  return report;
 }
 
-Result<Report> shares(Desk& desk, const NoInput& /*input*/) {
+struct MasterShares {
+  bool handed_over = false;
+  std::vector<std::string> holders, lacking;
+  std::string phase;
+  std::uint64_t threshold = 0, round = 0;
+  bool current = false;
+  CADUCEUS_KEYS(MasterShares, handed_over, holders, lacking, phase, threshold, round, current);
+};
+
+Result<Reported<MasterShares>> shares(Desk& desk, const NoInput& /*input*/) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   TRY(const auto round, desk.sup().read<sup::CustodyRound>(sup::StateKey::custody_round()));
   TRY(const auto custody, read_custody(desk.sup()));
@@ -277,15 +326,16 @@ Result<Report> shares(Desk& desk, const NoInput& /*input*/) {
   std::vector<std::string> holders, lacking;
   for (const Seat& seat : committees.newest().seats)
     (custody && custody->has_confirmed(seat.hospital) ? holders : lacking).push_back(seat.hospital.name.value);
-  const auto label = [&](Phrase phrase) { return custody ? desk.say(phrase) : ""; };
-  Report report{{"handed_over", "", custody.has_value()},
-                {"holders", label(Phrase::shares_holders), holders},
-                {"threshold", label(Phrase::shares_threshold), custody ? custody->threshold() : 0},
-                {"round", label(Phrase::shares_round), custody ? custody->round : 0},
-                {"lacking", "", lacking},
-                {"current", "", custody && custody->epoch == committees.epoch()},
-                {"phase", "", std::string(name(is_dealing ? round.value->phase : sup::RoundPhase::over))}};
-  if (custody) report.say(desk.say(Phrase::shares_held, {std::to_string(custody->threshold()), std::to_string(holders.size())}));
+  Reported report(
+      MasterShares{custody.has_value(), holders, lacking, std::string(name(is_dealing ? round.value->phase : sup::RoundPhase::over))});
+  if (custody) {
+    report.output.threshold = custody->threshold();
+    report.output.round = custody->round;
+    report.output.current = custody->epoch == committees.epoch();
+    report.say(desk.say(Phrase::shares_holders), holders).say(desk.say(Phrase::shares_threshold), report.output.threshold);
+    report.say(desk.say(Phrase::shares_round), report.output.round);
+    report.say(desk.say(Phrase::shares_held, {std::to_string(custody->threshold()), std::to_string(holders.size())}));
+  }
   if (!custody && !is_dealing) report.say(desk.say(Phrase::shares_with_authority));
   if (custody && !lacking.empty()) report.say("! " + desk.say(Phrase::shares_lacking, {ShownValue(lacking).text()}));
   if (is_dealing) report.say(desk.say(Phrase::shares_dealing, {to_text(round.value->ends)}));
@@ -295,20 +345,21 @@ Result<Report> shares(Desk& desk, const NoInput& /*input*/) {
 }  // namespace
 
 void add_members(std::vector<Operation<Desk>>& table) {
-  table.push_back(
-      operation("members", "who belongs to the consortium, who is about to, and what has changed", "hospital members --dir h1", members));
-  table.push_back(operation("apply", "ask for a seat in the consortium, or for a lost key of it to be replaced",
+  table.push_back(operation(Effect::reads, "members", "who belongs to the consortium, who is about to, and what has changed",
+                            "hospital members --dir h1", members));
+  table.push_back(operation(Effect::writes, "apply", "ask for a seat in the consortium, or for a lost key of it to be replaced",
                             "hospital apply --dir h5 --out h5.application", apply));
-  table.push_back(operation("admit", "approve of a hospital that has applied; it joins when a quorum has",
+  table.push_back(operation(Effect::writes, "admit", "approve of a hospital that has applied; it joins when a quorum has",
                             "hospital admit --dir h1 --application h5.application --fingerprint \"3fa2 90bc …\"", admit));
-  table.push_back(operation("expel", "approve of shutting a member out for good; it is when a quorum has",
+  table.push_back(operation(Effect::writes, "expel", "approve of shutting a member out for good; it is when a quorum has",
                             "hospital expel --dir h1 --hospital h4", expel));
-  table.push_back(operation("rotate", "replace the key by which this hospital votes, now or on a day",
+  table.push_back(operation(Effect::writes, "rotate", "replace the key by which this hospital votes, now or on a day",
                             "hospital rotate --dir h1 --on 2027-01-31", rotate));
 }
 
 void add_shares(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("shares", "which hospitals hold the master secrets together", "hospital shares --dir h1", shares));
+  table.push_back(
+      operation(Effect::reads, "shares", "which hospitals hold the master secrets together", "hospital shares --dir h1", shares));
 }
 
 }  // namespace caduceus

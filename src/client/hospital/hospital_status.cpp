@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <fstream>
-#include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
 #include "client/hospital/peer_progress.h"
@@ -77,16 +76,22 @@ std::optional<std::string> backup(const HospitalState& state, Language language)
 }
 
 // Doctors whose last licence ends within a month, the first to end before the others.
-std::optional<std::string> licences(const HospitalState& state, Language language) {
-  std::vector<std::pair<Time, std::string>> ending;
+std::vector<std::pair<Time, Identity>> ending_licences(const HospitalState& state) {
+  std::vector<std::pair<Time, Identity>> ending;
   for (const auto& [doctor, licences] : state.licences.doctors) {
     const Time ends = last_of(licences).licence.expires;
-    if (ends > state.now && ends <= state.now + ends_soon) ending.emplace_back(ends, plain_name(doctor));
+    if (ends > state.now && ends <= state.now + ends_soon) ending.emplace_back(ends, doctor);
   }
-  if (ending.empty()) return std::nullopt;
   std::ranges::sort(ending);
+  return ending;
+}
+
+std::optional<std::string> licences(const HospitalState& state, Language language) {
+  const auto ending = ending_licences(state);
+  if (ending.empty()) return std::nullopt;
   std::string names;
-  for (const auto& [ends, name] : ending) names += (names.empty() ? "" : ", ") + name + " (" + to_text(ends).substr(0, 10) + ")";
+  for (const auto& [ends, doctor] : ending)
+    names += (names.empty() ? "" : ", ") + plain_name(doctor) + " (" + to_text(ends).substr(0, 10) + ")";
   return say(language, Phrase::warn_licences, {names});
 }
 
@@ -122,30 +127,86 @@ Result<std::vector<Contradiction>> contradictions_by(const Desk& desk, Height ne
       desk.language());
 }
 
+struct ContradictionRow {
+  std::string hospital;
+  std::uint64_t view = 0;
+  CADUCEUS_KEYS(ContradictionRow, hospital, view);
+};
+struct EndingLicenceRow {
+  std::string doctor;
+  Time expires;
+  CADUCEUS_KEYS(EndingLicenceRow, doctor, expires);
+};
+struct HospitalNodeFigures {
+  std::uint64_t patients = 0, records = 0, bytes = 0, unpublished = 0, letters = 0, log = 0, sup = 0, med = 0, med_final = 0;
+  Time sup_time, publishes_again, votes_again;
+  bool another_votes = false;
+  CADUCEUS_KEYS(HospitalNodeFigures, patients, records, bytes, unpublished, letters, log, sup, med, med_final, sup_time, publishes_again,
+                votes_again, another_votes);
+};
+struct HospitalStatus {
+  std::string identity;
+  Flattened<HospitalNodeFigures> node;
+  bool needs_resume = false;
+  std::uint64_t clock_jump = 0;
+  std::string blobs;
+  std::optional<Time> last_backup, certificate_expires;
+  Omittable<std::string> next_licence;
+  Omittable<Time> next_licence_expires;
+  std::vector<EndingLicenceRow> ending_licences;
+  std::vector<std::string> warnings;
+  std::optional<std::string> licence_warning;  // the one among the warnings that says the same as ending_licences
+  std::optional<std::vector<ContradictionRow>> contradictions;
+  CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, last_backup, certificate_expires, next_licence,
+                next_licence_expires, ending_licences, warnings, licence_warning, contradictions);
+};
+
 // Adds who contradicted himself. In JSON it is null when that is unknown: the other figures are of use nevertheless.
-void add_contradictions(const Desk& desk, const Result<std::vector<Contradiction>>& found, Report& report) {
+void add_contradictions(const Desk& desk, const Result<std::vector<Contradiction>>& found, Reported<HospitalStatus>& report) {
   if (!found) {
-    report.add({"contradictions", "", nullptr});
     report.troubles.push_back(desk.say(Phrase::contradictions_unknown, {desk.say(found.error())}));
     return;
   }
-  nlohmann::json list = nlohmann::json::array();
+  auto& list = report.output.contradictions.emplace();
   for (const Contradiction& one : *found) {
-    list.push_back({{"hospital", one.hospital}, {"view", one.view.value()}});
+    list.push_back({one.hospital, one.view.value()});
     report.say(desk.say(Phrase::has_contradicted, {one.hospital, std::to_string(one.view.value())}));
   }
-  report.add({"contradictions", "", std::move(list)});
 }
 
-// Adds a time for which a restored hospital waits. People do not read that it waits for nothing.
-void add_wait(const Desk& desk, const std::string& key, Phrase label, Time until, Report& report) {
-  report.add({key, until == Time{} ? "" : desk.say(label), until});
+void add_node_figures(const Desk& desk, const roles::RecordStatus& node, Reported<HospitalStatus>& report) {
+  report.output.node =
+      HospitalNodeFigures{node.patients,        node.records,     node.bytes,          node.unpublished,       node.letters,
+                          node.log.number,      node.sup.value(), node.med.value(),    node.med_final.value(), node.sup_time,
+                          node.publishes_again, node.votes_again, node.is_another_seen};
+  const auto line = [&](Phrase label, ShownValue value) { report.say(desk.say(label), std::move(value)); };
+  line(Phrase::patients_here, node.patients);
+  line(Phrase::records_here, node.records);
+  line(Phrase::bytes_of_these, node.bytes);
+  line(Phrase::not_final_yet, node.unpublished);
+  line(Phrase::letters_that_wait, node.letters);
+  line(Phrase::entries_of_log, node.log.number);
+  line(Phrase::newest_sblock, node.sup.value());
+  line(Phrase::its_time, node.sup_time);
+  line(Phrase::newest_mblock, node.med.value());
+  line(Phrase::newest_final_mblock, node.med_final.value());
+  if (node.publishes_again != Time{}) line(Phrase::publishes_again, node.publishes_again);
+  if (node.votes_again != Time{}) line(Phrase::votes_again, node.votes_again);
 }
 
-Result<Report> status(Desk& desk, const NoInput& /*input*/) {
+void add_licence_ends(const Desk& desk, const HospitalState& state, Reported<HospitalStatus>& report) {
+  for (const auto& [ends, doctor] : ending_licences(state)) report.output.ending_licences.push_back({to_string(doctor), ends});
+  report.output.licence_warning = licences(state, desk.language());
+  const auto licence = next_to_end(state.licences, state.now);
+  if (!licence) return;
+  report.output.next_licence = to_string(licence->doctor);
+  report.output.next_licence_expires = licence->expires;
+  report.say(desk.say(Phrase::next_licence), plain_name(licence->doctor)).say(desk.say(Phrase::next_licence_ends), licence->expires);
+}
+
+Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config(desk.language()));
-  const auto label = [&](Phrase phrase) { return desk.say(phrase); };
   HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), BackupDisks(desk.folder().path()).last()};
   std::error_code unknown;
   if (const auto space = std::filesystem::space(desk.folder().path(), unknown); !unknown) state.free_bytes = space.available;
@@ -161,32 +222,20 @@ Result<Report> status(Desk& desk, const NoInput& /*input*/) {
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
 
-  Report report{{"identity", label(Phrase::hospital), to_string(desk.self())},
-                {"patients", label(Phrase::patients_here), node.patients},
-                {"records", label(Phrase::records_here), node.records},
-                {"bytes", label(Phrase::bytes_of_these), node.bytes},
-                {"unpublished", label(Phrase::not_final_yet), node.unpublished},
-                {"letters", label(Phrase::letters_that_wait), node.letters},
-                {"log", label(Phrase::entries_of_log), node.log.number},
-                {"sup", label(Phrase::newest_sblock), node.sup.value()},
-                {"sup_time", label(Phrase::its_time), node.sup_time},
-                {"med", label(Phrase::newest_mblock), node.med.value()},
-                {"med_final", label(Phrase::newest_final_mblock), node.med_final.value()}};
-  add_wait(desk, "publishes_again", Phrase::publishes_again, node.publishes_again, report);
-  add_wait(desk, "votes_again", Phrase::votes_again, node.votes_again, report);
-  report.add({"needs_resume", "", state.needs_resume});
-  report.add({"clock_jump", "", state.clock_jump});
-  report.add({"another_votes", "", node.is_another_seen});
-  report.add({"blobs", label(Phrase::bytes_are_in), to_string(config.blobs, desk.folder().blobs())});
-  const std::optional<Time> made = state.backup ? state.backup->made : std::nullopt;
-  report.add({"last_backup", made ? label(Phrase::newest_backup) : "", made});
-  if (const auto licence = next_to_end(state.licences, state.now)) {
-    report.add({"next_licence", "", to_string(licence->doctor)});
-    report.add({"", label(Phrase::next_licence), plain_name(licence->doctor)});
-    report.add({"next_licence_expires", label(Phrase::next_licence_ends), licence->expires});
-  }
-  report.add({"certificate_expires", "", state.certificate_expires});
-  report.add({"warnings", "", warnings});
+  Reported<HospitalStatus> report;
+  HospitalStatus& output = report.output;
+  output.identity = to_string(desk.self());
+  output.needs_resume = state.needs_resume;
+  output.clock_jump = state.clock_jump;
+  output.blobs = to_string(config.blobs, desk.folder().blobs());
+  if (state.backup) output.last_backup = state.backup->made;
+  output.certificate_expires = state.certificate_expires;
+  output.warnings = warnings;
+  report.say(desk.say(Phrase::hospital), output.identity);
+  add_node_figures(desk, node, report);
+  report.say(desk.say(Phrase::bytes_are_in), output.blobs);
+  if (output.last_backup) report.say(desk.say(Phrase::newest_backup), output.last_backup);
+  add_licence_ends(desk, state, report);
   for (const std::string& one : warnings) report.say("! " + one);
   add_contradictions(desk, contradictions_by(desk, node.sup), report);
   return report;
@@ -261,8 +310,8 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
 }
 
 void add_hospital_status(std::vector<Operation<Desk>>& table) {
-  table.push_back(
-      operation("status", "what its node keeps, where it is on both chains, and what needs attention", "hospital status --dir h1", status));
+  table.push_back(operation(Effect::reads, "status", "what its node keeps, where it is on both chains, and what needs attention",
+                            "hospital status --dir h1", status));
 }
 
 }  // namespace caduceus

@@ -15,7 +15,12 @@ struct SystemsInput {
   }
 };
 
-Result<Report> identifier_systems(Desk& desk, const SystemsInput& input) {
+struct HospitalIdentifierSystems {
+  std::vector<std::string> systems;
+  CADUCEUS_KEYS(HospitalIdentifierSystems, systems);
+};
+
+Result<Reported<HospitalIdentifierSystems>> identifier_systems(Desk& desk, const SystemsInput& input) {
   roles::NameSystems order;
   for (const std::string& given : input.systems) {
     const std::string uri = one_line(given);
@@ -25,17 +30,17 @@ Result<Report> identifier_systems(Desk& desk, const SystemsInput& input) {
   }
   if (input.is_cleared || !input.systems.empty()) TRY_VOID(desk.ask<roles::Done>(order));
   TRY(const roles::Register known, desk.ask<roles::Register>(roles::AskRegister{}));
-  std::vector<std::string> systems;
-  Report report;
+  Reported<HospitalIdentifierSystems> report;
+  std::vector<std::string>& systems = report.output.systems;
   for (const auto& one : known.systems.items) report.say(systems.emplace_back(one.value));
   if (systems.empty()) report.say(desk.say(Phrase::systems_none));
-  return report.add({"systems", "", systems});
+  return report;
 }
 
 }  // namespace
 
 void add_identifier_systems(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("identifiers", "show or name the identifier systems that tell this hospital's patients apart",
+  table.push_back(operation(Effect::writes, "identifiers", "show or name the identifier systems that tell this hospital's patients apart",
                             "hospital identifiers --dir h1 --system urn:example:mrn", identifier_systems));
 }
 

@@ -6,7 +6,6 @@
 #include <cctype>
 #include <charconv>
 #include <chrono>
-#include <nlohmann/json.hpp>
 
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
@@ -59,7 +58,20 @@ struct EraseInput {
 
 std::string day_of(Time time) { return to_text(time).substr(0, 10); }
 
-Result<Report> records(Desk& desk, const RecordsInput& input) {
+struct HospitalRecordRow {
+  std::string place, htxm, patient, doctor;
+  Time written;
+  std::string title;
+  std::uint64_t size = 0;
+  bool erased = false;
+  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased);
+};
+struct HospitalRecords {
+  std::vector<HospitalRecordRow> records;
+  CADUCEUS_KEYS(HospitalRecords, records);
+};
+
+Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input) {
   RecordFilter search = input.search;
   if (!input.since.empty()) {
     const auto day = day_in(input.since);
@@ -69,47 +81,51 @@ Result<Report> records(Desk& desk, const RecordsInput& input) {
   TRY(auto found, all_records(desk));
   std::erase_if(found, [&](const ListedRecord& one) { return !search.finds(one); });
   if (input.newest) keep_newest(found, *input.newest);
-  nlohmann::json all = nlohmann::json::array();
+  Reported<HospitalRecords> report;
   std::vector<std::vector<std::string>> rows;
   for (const ListedRecord& one : found) {
-    all.push_back({{"place", place_name(one.place)},
-                   {"htxm", to_hex(one.htxm)},
-                   {"patient", to_string(one.patient)},
-                   {"doctor", to_string(one.doctor)},
-                   {"written", one.written.value()},
-                   {"title", one.title.value},
-                   {"size", one.size},
-                   {"erased", one.is_erased}});
+    report.output.records.push_back({place_name(one.place), to_hex(one.htxm), to_string(one.patient), to_string(one.doctor), one.written,
+                                     one.title.value, one.size, one.is_erased});
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
                     plain_name(one.doctor), desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
   }
-  Report report{{"records", "", std::move(all)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(desk.say(Phrase::desk_no_records));
   return report;
 }
 
-Result<Report> patients(Desk& desk, const NoInput& /*input*/) {
+struct HospitalPatientRow {
+  std::string patient;
+  std::uint64_t records = 0;
+  std::optional<Time> last;
+  std::optional<std::string> known_as;
+  Omittable<std::string> born;
+  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born);
+};
+struct HospitalPatients {
+  std::vector<HospitalPatientRow> patients;
+  CADUCEUS_KEYS(HospitalPatients, patients);
+};
+
+Result<Reported<HospitalPatients>> patients(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto records, all_records(desk));
   TRY(const NamesOfPatients names, all_patient_names(desk));
-  nlohmann::json all = nlohmann::json::array();
+  Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;
   for (const KnownPatient& one : patients_in(records, names)) {
-    nlohmann::json json{{"patient", to_string(one.patient)}, {"records", one.records}, {"last", nullptr}, {"known_as", nullptr}};
+    HospitalPatientRow row{to_string(one.patient), one.records, one.last, {}, {}};
     std::string known_as, has = desk.say(Phrase::desk_none_yet);
     if (one.last) {
-      json["last"] = one.last->value();
       has = desk.say(Phrase::desk_patients_records, {std::to_string(one.records), day_of(*one.last)});
     }
     if (const auto name = names.find(one.patient); name != names.end()) {
       known_as = one_line(name->second.known_as.value);
-      json["known_as"] = name->second.known_as.value;
-      if (!name->second.born.value.empty()) json["born"] = name->second.born.value;
+      row.known_as = name->second.known_as.value;
+      if (!name->second.born.value.empty()) row.born = name->second.born.value;
     }
-    all.push_back(std::move(json));
+    report.output.patients.push_back(std::move(row));
     rows.push_back({plain_name(one.patient), known_as, has});
   }
-  Report report{{"patients", "", std::move(all)}};
   report.say_in_columns(rows);
   if (rows.empty()) report.say(desk.say(Phrase::desk_no_patients));
   return report;
@@ -138,7 +154,15 @@ Result<TransactionHash> chosen_record(Desk& desk, const EraseInput& input) {
   return found.front();
 }
 
-Result<Report> erase(Desk& desk, const EraseInput& input) {
+struct HospitalErasure {
+  std::string record;
+  bool erased = false;
+  Time time;
+  std::string reason;
+  CADUCEUS_KEYS(HospitalErasure, record, erased, time, reason);
+};
+
+Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
@@ -147,12 +171,10 @@ Result<Report> erase(Desk& desk, const EraseInput& input) {
   if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind)) return desk.fail(Phrase::erasure_unconfirmed);
   if (!std::holds_alternative<roles::ErasureReceipt>(response)) return RecordsClient::unexpected(desk.self(), response);
   const auto& receipt = std::get<roles::ErasureReceipt>(response);
-  return Report{{"record", desk.say(Phrase::the_record), to_hex(receipt.htxm)},
-                {"erased", "", true},
-                {"time", desk.say(Phrase::erased_at), receipt.time},
-                {"reason", "", receipt.reason.value},
-                {"", desk.say(Phrase::erased_because), one_line(receipt.reason.value)},
-                {"", "", desk.say(Phrase::erased_for_good)}};
+  Reported report(HospitalErasure{to_hex(receipt.htxm), true, receipt.time, receipt.reason.value});
+  report.say(desk.say(Phrase::the_record), report.output.record).say(desk.say(Phrase::erased_at), receipt.time);
+  report.say(desk.say(Phrase::erased_because), one_line(receipt.reason.value)).say(desk.say(Phrase::erased_for_good));
+  return report;
 }
 
 }  // namespace
@@ -236,11 +258,11 @@ std::vector<KnownPatient> patients_in(std::span<const ListedRecord> records, con
 }
 
 void add_record_search(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation("records", "find records by patient, doctor, day or title",
+  table.push_back(operation(Effect::reads, "records", "find records by patient, doctor, day or title",
                             "hospital records --dir h1 --doctor dr-lee --since 2026-12-01", records));
-  table.push_back(
-      operation("patients", "the patients who are known here, and what the hospital has of each", "hospital patients --dir h1", patients));
-  table.push_back(operation("erase", "destroy a record's key and salt",
+  table.push_back(operation(Effect::reads, "patients", "the patients who are known here, and what the hospital has of each",
+                            "hospital patients --dir h1", patients));
+  table.push_back(operation(Effect::writes, "erase", "destroy a record's key and salt",
                             "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"order of a court\"", erase));
 }
 

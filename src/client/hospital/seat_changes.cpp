@@ -76,8 +76,8 @@ Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::func
   return std::nullopt;
 }
 
-Result<std::optional<Report>> admit_to_keys(Desk& desk, const CommitteeChain& committees, const std::string& name,
-                                            const std::string& fingerprint) {
+Result<std::optional<Reported<MemberVote>>> admit_to_keys(Desk& desk, const CommitteeChain& committees, const std::string& name,
+                                                          const std::string& fingerprint) {
   const Identity hospital{Role::hospital, {name}, 1};
   if (!decode<Identity>(encode(hospital))) return std::nullopt;
   TRY(auto record, admission_on_sup(desk, hospital, Height(0)));
@@ -94,9 +94,10 @@ Result<std::optional<Report>> admit_to_keys(Desk& desk, const CommitteeChain& co
   std::vector<std::string> approvers;
   for (const Identity& one : record->admitters.items) approvers.push_back(one.name.value);
   const std::size_t needed = committees.newest().committee->quorum();
-  Report report{{"hospital", "", name}, {"approvers", "", approvers}, {"quorum", "", needed}, {"done", "", record->is_made}};
-  return report.say(record->is_made ? desk.say(Phrase::seat_gets_keys, {name})
-                                    : desk.say(Phrase::seat_join_stands, {name, ShownValue(approvers).text(), std::to_string(needed)}));
+  Reported report(MemberVote{name, approvers, needed, record->is_made});
+  report.say(record->is_made ? desk.say(Phrase::seat_gets_keys, {name})
+                             : desk.say(Phrase::seat_join_stands, {name, ShownValue(approvers).text(), std::to_string(needed)}));
+  return report;
 }
 
 }  // namespace caduceus

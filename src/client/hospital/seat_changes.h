@@ -18,11 +18,19 @@ namespace caduceus {
 // Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
 [[nodiscard]] Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there);
 
+struct MemberVote {
+  std::string hospital;
+  std::vector<std::string> approvers;
+  std::uint64_t quorum = 0;
+  bool done = false;
+  CADUCEUS_KEYS(MemberVote, hospital, approvers, quorum, done);
+};
+
 // Gives a member's word that the holders may issue keys to a new hospital (docs/protocol.md §12, "Admissions").
 // Admits the hospital of this name to its keys, and says how it stands then. Returns nothing if it has not begun to enrol,
 // or has its keys and the fingerprint is of something else. Errors: it waits under another fingerprint; this hospital
 // lacks a seat or the key of that; its node does not run; SUP refuses.
-[[nodiscard]] Result<std::optional<Report>> admit_to_keys(Desk& desk, const CommitteeChain& committees, const std::string& name,
-                                                          const std::string& fingerprint);
+[[nodiscard]] Result<std::optional<Reported<MemberVote>>> admit_to_keys(Desk& desk, const CommitteeChain& committees,
+                                                                        const std::string& name, const std::string& fingerprint);
 
 }  // namespace caduceus

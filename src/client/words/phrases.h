@@ -7,6 +7,7 @@
 
 #include "client/words/chart_phrases.h"
 #include "client/words/consent_phrases.h"
+#include "client/words/console_phrases.h"
 #include "client/words/continuity_phrases.h"
 #include "client/words/directory_phrases.h"
 #include "client/words/doctor_phrases.h"
@@ -58,6 +59,7 @@ namespace caduceus {
   CADUCEUS_CHAIN_PHRASES(X)      \
   CADUCEUS_CHART_PHRASES(X)      \
   CADUCEUS_CONSENT_PHRASES(X)    \
+  CADUCEUS_CONSOLE_PHRASES(X)    \
   CADUCEUS_CONTINUITY_PHRASES(X) \
   CADUCEUS_OFFICE_PHRASES(X)     \
   CADUCEUS_DESK_PHRASES(X)       \

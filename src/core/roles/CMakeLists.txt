@@ -8,11 +8,13 @@ caduceus_library(roles
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_directories.h
+          hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_directories.cpp
+          hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
@@ -40,6 +42,7 @@ caduceus_test(roles
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
           hospital/hospital_directories_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
+          hospital/console_service_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp

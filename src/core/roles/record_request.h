@@ -252,6 +252,16 @@ struct HolderAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// The hospital's own: a ConsoleQuestion (hospital/console_service.h). Answered by ConsoleAnswer once what it changed is on disk.
+struct AskConsole {
+  Blob<1, 4096> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
+struct ConsoleAnswer {
+  std::optional<Blob<0, 5'000'000>> message;  // none: the node is still indexing; ask again
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
+};
+
 // Binds the caller's name to one TLS key (docs/protocol.md R28). Answered by Done once that is on disk.
 struct BindKey {
   Blob<1, 4096> certificate;  // a member's own (core/door/x509.h), for the key of this connection
@@ -264,7 +274,7 @@ using RecordRequest =
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
-                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories>;
+                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -384,7 +394,7 @@ struct RecordList {
 using RecordResponse =
     std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
                  RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
-                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories>;
+                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories, ConsoleAnswer>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

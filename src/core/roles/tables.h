@@ -64,6 +64,16 @@ class WriteSet {
   void for_each_from(const Table<K, V>& table, ByteView prefix, ByteView first, const auto& visit) const {
     for_each_bytes(table.id, prefix, first, [&](ByteView key, ByteView value) { return visit(decoded<K>(key), decoded<V>(value)); });
   }
+  // Says whether any key begins with this prefix, without decoding a value.
+  template <class K, class V>
+  [[nodiscard]] bool has_under(const Table<K, V>& table, ByteView prefix) const {
+    bool is_found = false;
+    for_each_bytes(table.id, prefix, prefix, [&](ByteView /*key*/, ByteView /*value*/) {
+      is_found = true;
+      return false;
+    });
+    return is_found;
+  }
 
   // What is to be written, in the order of tables and keys; no value: the entry goes.
   using Writes = std::map<std::pair<TableId, Bytes>, std::optional<SecretBytes>>;

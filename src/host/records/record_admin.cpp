@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "core/roles/hospital/console_service.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -73,6 +74,18 @@ void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
   }
   list.is_all = number >= end;
   context_.answer(call, list);
+}
+
+void RecordAdmin::on(RecordCall call, const roles::AskConsole& ask) {
+  const auto question = decode<roles::ConsoleQuestion>(ask.question.value);
+  if (!question) return context_.refuse(call, question.error());
+  const sup::SupState& state = context_.chains().sup();
+  const roles::ConsoleChain chain{[&](Height since, const roles::ConsoleChain::Visit& visit) { state.for_each_emergency(since, visit); },
+                                  [&](const TransactionHash& htxu) { return state.emergency(htxu); },
+                                  [&](const Identity& who) { return state.account(who).has_value(); }};
+  roles::WriteSet step = context_.step();
+  roles::ConsoleAnswer answer = roles::answer_console(step, context_.self(), chain, *question, context_.now());
+  context_.write(step, [this, call, answer = std::move(answer)] { context_.answer(call, answer); });
 }
 
 void RecordAdmin::on(RecordCall call, const roles::AskAccesses& ask) {

@@ -19,6 +19,7 @@ class RecordAdmin {
   void on(RecordCall call, const roles::AskRecordStatus& ask);
   void on(RecordCall call, const roles::MakeCheckpoint& make);
   void on(RecordCall call, const roles::AskLog& ask);
+  void on(RecordCall call, const roles::AskConsole& ask);
   void on(RecordCall call, const roles::AskAccesses& ask);
   void on(RecordCall call, const roles::AskRecordList& ask);
   void on(RecordCall call, const roles::EraseRecord& erase);

@@ -251,6 +251,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](const roles::AskRecordStatus& one) { admin_.on(std::move(call), one); },
                  [&](const roles::AskLog& one) { admin_.on(std::move(call), one); },
+                 [&](const roles::AskConsole& one) { admin_.on(std::move(call), one); },
                  [&](const roles::AskAccesses& one) { admin_.on(std::move(call), one); },
                  [&](const roles::EraseRecord& one) { admin_.on(std::move(call), one); },
                  [&](const roles::MakeCheckpoint& one) { admin_.on(std::move(call), one); },

@@ -82,7 +82,7 @@ export function recover(net, before, { code, address }) {
 async function invitePatient(net, clerk) {
   await clerk.follow('Patients');
   await clerk.follow('Invite a patient');
-  await clerk.fill('Her name', markup);
+  await clerk.fill("Patient's name", markup);
   await clerk.fill('Born', '1980-03-02');
   await clerk.look();
   await clerk.press('Make the invitation');
@@ -111,7 +111,7 @@ async function inviteDoctor(net, clerk) {
 
 async function findRecord(clerk) {
   await clerk.follow('Records');
-  await clerk.fill('Doctor', 'dr-okafor');
+  await clerk.field('Doctor').selectOption('doctor:dr-okafor.h4#1');
   await clerk.fill('Word in the title', formula);
   await clerk.press('Find');
   await clerk.sees('1 record');

@@ -28,7 +28,7 @@ export async function invitation(net, { phone, wrong }) {
   await clerk.page.goto(net.linkOf('h1'));
   await clerk.follow('Patients');
   await clerk.follow('Invite a patient');
-  await clerk.fill('Her name', 'Rosa Marin');
+  await clerk.fill("Patient's name", 'Rosa Marin');
   await clerk.press('Make the invitation');
   await clerk.sees('nothing to install');
   const { photo, text } = await photograph(clerk.page.locator('.invitation .qr'));

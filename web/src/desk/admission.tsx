@@ -1,32 +1,56 @@
 // Lets people in: a patient or a doctor by an invitation, and a patient again who lost everything.
 import { useState } from "preact/hooks";
+import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
 import { cardInFile, cardInText, plainName, type ShownCard } from "../doctor/identity.ts";
 import { formatTime } from "../format.ts";
-import { Button, Choice, FileField, Form, Guard, Icon, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
+import { Button, Choice, Details, Dialog, FileField, Form, Guard, Icon, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
 import { ScanButton } from "../parts/scan_button.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say, tell } from "../words/desk.ts";
-import { call, type Invitation } from "./operations.ts";
-import { nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { PatientCell } from "./cells.tsx";
+import { call } from "./operations.ts";
+import { nameAndBirth, nameIn, usePeople, whoIsMeant } from "./people.ts";
 import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
 
 export function InvitePatient() {
   const [invitation, setInvitation] = useState<Invitation>();
   const [name, setName] = useState("");
   const [born, setBorn] = useState("");
+  const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
   const invite = async () => {
     const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined });
+    setNamesakes([]);
     setInvitation(report);
+  };
+  const check = async () => {
+    const found = born ? (await call("namesakes", { "known-as": name.trim(), born })).report.namesakes : [];
+    return found.length > 0 ? setNamesakes(found) : invite();
   };
   if (invitation) return <HandOver of={invitation} name={name} role="patient" next={() => setInvitation(undefined)} />;
   return (
     <Page title={say("invite_patient")} up={["patients"]} lead={say("invite_patient_why")}>
-      <Form send={say("make_invitation")} onSend={invite}>
+      <Form send={say("make_invitation")} onSend={check}>
         <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
         <TextField label={say("born")} type="date" required={false} value={born} onValue={setBorn} />
       </Form>
+      {namesakes.length > 0 && <Namesakes of={namesakes} invite={invite} close={() => setNamesakes([])} />}
     </Page>
+  );
+}
+
+function Namesakes({ of, invite, close }: { of: readonly NamesakeRow[]; invite: () => Promise<void>; close: () => void }) {
+  const people = usePeople();
+  return (
+    <Dialog title={say("namesake")} onClose={close}>
+      <Notice tone="warning">{say("namesake_why")}</Notice>
+      {of.map((one) => (
+        <PatientCell key={one.patient} patient={one.patient} people={people} />
+      ))}
+      <div class="actions">
+        <Button onPress={invite}>{say("invite_anyway")}</Button>
+      </div>
+    </Dialog>
   );
 }
 
@@ -64,23 +88,26 @@ interface HandOverInput {
 // An invitation is one thing to hand over, as a picture to scan, a file or a text.
 function HandOver({ of, name, role, next }: HandOverInput) {
   const [isCopied, setCopied] = useState(false);
+  const text = of.invitation ?? "";
   const file = `${plainName(of.identity)}.invitation`;
   const copy = async () => {
-    await navigator.clipboard.writeText(of.link ?? of.invitation);
+    await navigator.clipboard.writeText(of.link ?? text);
     setCopied(true);
   };
   return (
     <Page title={say("invitation_for", { name })} lead={say("works_once", { time: formatTime(of.expires) })}>
       <div class="invitation">
         <Guard instead={<Notice>{say("no_qr")}</Notice>}>
-          <Qr text={of.link ?? of.invitation} />
+          <Qr text={of.link ?? text} />
         </Guard>
         <div>
           {of.link && <p>{say("opens_on_phone")}</p>}
-          <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
+          <Details summary={say("on_a_computer")}>
+            <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
+          </Details>
           {role === "doctor" && <p>{say("opens_in_house")}</p>}
           <div class="actions">
-            <Button kind="main" icon="download" onPress={() => save(new Blob([of.invitation], { type: "text/plain" }), file)}>
+            <Button kind="main" icon="download" onPress={() => save(new Blob([text], { type: "text/plain" }), file)}>
               {say("save_file")}
             </Button>
             <Button onPress={copy}>{say(isCopied ? "copied" : "copy")}</Button>
@@ -123,7 +150,7 @@ export function WhoLostAll() {
         keyOf={(one) => one.patient}
         each={(one) => (
           <a class="row" href={addressOf("patients", "readmit", one.patient)}>
-            <strong dir="auto">{nameIn(people, one.patient)}</strong>
+            <strong dir="auto">{nameAndBirth(people, one.patient)}</strong>
             <span class="quiet">{say("count", { n: one.records })}</span>
           </a>
         )}

@@ -1,77 +1,85 @@
-// The access log by day: who was given what of whom, and by what right.
+// The audit log: who was given what of whom, and by what right. The node filters the whole log.
 import { useState } from "preact/hooks";
-import { formatClock, formatDate, formatTime } from "../format.ts";
-import { Button, Empty, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import type { AuditLogRow, LogCheck } from "../api_types.ts";
+import { formatTime } from "../format.ts";
+import { Button, Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
-import { say } from "../words/desk.ts";
+import { save } from "../save.ts";
+import { say } from "../words/audit.ts";
+import { say as sayDesk } from "../words/desk.ts";
+import { DoctorCell, PatientCell, RecordsCell, TimeCell } from "./cells.tsx";
+import { Filters, inputOf, noFilter } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
-import { usePeople, withNames } from "./people.ts";
+import { type People, usePeople } from "./people.ts";
+import { Badge, Table } from "./table.tsx";
 
 const step = 100;
+const kinds = ["by_others", "consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"] as const;
 
-export function Log() {
+export function Log({ patient = "" }: { patient?: string }) {
   const [most, setMost] = useKept("entries", step);
-  const [text, setText] = useKept("log text", "");
-  const { report, ...rest } = useReport("log", { newest: most });
+  const [filter, setFilter] = useKept("filter", { ...noFilter, patient });
+  const [kind, setKind] = useKept<(typeof kinds)[number]>("kind", "by_others");
+  const [checked, setChecked] = useState<LogCheck>();
+  const input = { ...inputOf(filter), kind: kind === "by_others" ? undefined : kind };
+  const { report, ...rest } = useReport("log", { ...input, newest: most });
   const people = usePeople();
-  const entries = (report?.entries ?? []).map((one) => ({ ...one, sentence: withNames(one.sentence, people) }));
-  const wanted = text.trim().toLowerCase();
-  const days = daysOf(entries.filter((one) => one.sentence.toLowerCase().includes(wanted)));
+  const exportAll = async () => {
+    const { csv = "" } = (await call("log", { ...input, csv: true })).report;
+    save(new Blob([csv], { type: "text/csv" }), "audit-log.csv");
+  };
+  const actions = (
+    <>
+      <Button icon="download" onPress={exportAll}>
+        {say("export")}
+      </Button>
+      <Button icon="good" onPress={async () => setChecked((await call("audit", {})).report)}>
+        {sayDesk("audit")}
+      </Button>
+    </>
+  );
   return (
-    <Page title={say("log")} lead={say("log_why")}>
+    <Page title={sayDesk("log")} lead={sayDesk("log_why")} actions={actions}>
+      {checked && <Checked of={checked} />}
+      <Filters value={filter} onValue={setFilter} people={people}>
+        <Select label={say("kind")} value={kind} options={kinds.map((one) => ({ value: one, label: say(one) }))} onValue={setKind} />
+      </Filters>
       <Troubles of={rest} />
-      <Audit />
-      <TextField label={say("find_in_log")} type="search" value={text} onValue={setText} />
       {!report && !rest.error && <Loading />}
-      {report?.entries.length === 0 && <Empty title={say("no_entries")} />}
-      {entries.length > 0 && days.length === 0 && <p>{say("none_in_log", { n: entries.length })}</p>}
-      {days.map((day) => (
-        <section key={day[0]!.number}>
-          <h2>{formatDate(day[0]!.time)}</h2>
-          <dl class="day">
-            {day.map((one) => (
-              <>
-                <dt>{formatClock(one.time)}</dt>
-                <dd dir="auto">{one.sentence}</dd>
-              </>
-            ))}
-          </dl>
-        </section>
-      ))}
-      {entries.length === most && <Button onPress={() => setMost(most + step * 5)}>{say("older_entries")}</Button>}
+      {report && <Entries of={report.entries} people={people} />}
+      {report?.entries.length === most && <Button onPress={() => setMost(most + step * 5)}>{sayDesk("older_entries")}</Button>}
     </Page>
   );
 }
 
-// Whether the log holds, against what all hospitals know together.
-function Audit() {
-  const [found, setFound] = useState("");
-  const [lost, setLost] = useState<string[]>([]);
-  const audit = async () => {
-    const { lost: periods, ...counts } = (await call("audit", {})).report;
-    setFound(say("log_holds", counts));
-    setLost(periods.map((one) => `${formatTime(one.from)} – ${formatTime(one.until)}`));
-  };
+function Entries({ of, people }: { of: readonly AuditLogRow[]; people: People }) {
+  const patientOf = ({ patient }: AuditLogRow) =>
+    patient.startsWith("patient:") ? <PatientCell patient={patient} people={people} /> : <span class="quiet">{say("nobody_found")}</span>;
   return (
-    <div class="actions">
-      <Button icon="good" onPress={audit}>
-        {say("audit")}
-      </Button>
-      {found && <Notice tone="good">{found}</Notice>}
-      {lost.length > 0 && <Notice tone="warning">{say("log_lost", { periods: lost.join("; ") })}</Notice>}
-    </div>
+    <Table
+      name={sayDesk("log")}
+      of={of}
+      keyOf={(one) => one.number}
+      step={Infinity}
+      empty={say("no_match")}
+      columns={[
+        [say("time"), (one) => <TimeCell of={one.time} />, "short"],
+        [say("kind"), (one) => <Badge tone={one.htxu ? "warning" : undefined}>{say(one.kind)}</Badge>],
+        [sayDesk("doctor"), (one) => <DoctorCell of={one} />],
+        [sayDesk("patient"), patientOf],
+        [sayDesk("reason"), (one) => <bdi>{one.purpose ?? one.reason}</bdi>],
+        [sayDesk("records"), (one) => <RecordsCell of={one.record_details ?? []} />],
+      ]}
+    />
   );
 }
 
-// Groups what happened by the day on which it did, in local time. The order stays.
-export function daysOf<Entry extends { time: number }>(entries: readonly Entry[]): Entry[][] {
-  const days: Entry[][] = [];
-  let last = "";
-  for (const entry of entries) {
-    const day = new Date(entry.time).toDateString();
-    if (day !== last) days.push([]);
-    days.at(-1)!.push(entry);
-    last = day;
-  }
-  return days;
+function Checked({ of }: { of: LogCheck }) {
+  const periods = of.lost.map((one) => `${formatTime(one.from)} – ${formatTime(one.until)}`).join("; ");
+  return (
+    <>
+      <Notice tone="good">{sayDesk("log_holds", of)}</Notice>
+      {periods && <Notice tone="warning">{sayDesk("log_lost", { periods })}</Notice>}
+    </>
+  );
 }

@@ -1,10 +1,14 @@
-// What a clerk at a hospital's desk sees.
+// The admin console, for a hospital's clerks and privacy officers.
 import "./style.css";
-import { plainName } from "../doctor/identity.ts";
-import { Shell, start } from "../parts/index.ts";
+import type { ComponentChildren } from "preact";
+import { hospitalName } from "../names.ts";
+import { Loading, Page, Shell, start } from "../parts/index.ts";
+import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
+import { useAccount } from "./account.ts";
 import { InviteDoctor, InvitePatient, Readmit, WhoLostAll } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
+import { Emergencies } from "./emergencies.tsx";
 import { TakeFinger } from "./finger.tsx";
 import { Log } from "./log.tsx";
 import { Members } from "./members.tsx";
@@ -13,29 +17,45 @@ import { PatientPage, Patients } from "./patients.tsx";
 import { Records } from "./records.tsx";
 import { Today } from "./today.tsx";
 
+function ForClerks({ children }: { children: ComponentChildren }) {
+  const account = useAccount();
+  if (!account) return <Loading />;
+  return account.read_only ? <Page title={say("not_your_role")} lead={say("not_your_role_why")} up={["today"]} /> : children;
+}
+
+const forClerks = (page: ComponentChildren) => <ForClerks>{page}</ForClerks>;
+
 const ofToday = ([what]: readonly string[]) => (what === "members" ? <Members /> : <Today />);
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
-  if (what === "invite") return <InvitePatient />;
-  if (what === "finger") return <TakeFinger />;
+  if (what === "invite") return forClerks(<InvitePatient />);
+  if (what === "finger") return forClerks(<TakeFinger />);
   if (what !== "readmit") return <PatientPage patient={what} />;
-  return patient ? <Readmit patient={patient} /> : <WhoLostAll />;
+  return forClerks(patient ? <Readmit patient={patient} /> : <WhoLostAll />);
 }
 
 function Desk() {
-  const { report: status } = useReport("status", {});
+  const account = useAccount();
+  const toReview = useReport("emergencies", { open: true }).report?.emergencies.length ?? 0;
   const { report } = useReport("disputes", {});
-  const open = report?.disputes.filter((one) => !one.answered).length;
+  const open = report?.disputes.filter((one) => !one.answered).length ?? 0;
+  const who = account && (
+    <>
+      <bdi>{account.person ?? hospitalName(account.identity)}</bdi>
+      {account.read_only && <span class="hint">{say("privacy_officer")}</span>}
+    </>
+  );
   return (
     <Shell
-      who={status && plainName(status.identity)}
+      who={who}
       places={[
-        { path: "today", label: say("today"), icon: "hospital", waiting: open, page: ofToday },
+        { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview, page: ofToday },
+        { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", page: () => <Emergencies /> },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
-        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? <InviteDoctor /> : <Doctors />) },
+        { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? forClerks(<InviteDoctor />) : <Doctors />) },
         { path: "records", label: say("records"), icon: "records", page: () => <Records /> },
-        { path: "log", label: say("log"), icon: "eye", page: () => <Log /> },
+        { path: "log", label: say("log"), icon: "eye", page: ([patient]) => <Log patient={patient} /> },
       ]}
     />
   );

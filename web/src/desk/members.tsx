@@ -2,7 +2,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Answer, upload } from "../api.ts";
+import type { ConsortiumMembers as Membership, MemberMotionRow as Motion } from "../api_types.ts";
 import { formatDate, formatList, formatTime } from "../format.ts";
+import { hospitalName } from "../names.ts";
 import {
   Button,
   Card,
@@ -21,17 +23,22 @@ import {
   Troubles,
 } from "../parts/index.ts";
 import { say } from "../words/members.ts";
-import { call, type Membership, type Motion, useReport } from "./operations.ts";
+import { useMayChange } from "./account.ts";
+import { OperatorWarning } from "./health.tsx";
+import { call, useReport } from "./operations.ts";
 
 interface Part {
   of: Membership;
   ask: (decision: Decision) => void;
 }
 
+const naming = (hospital: string) => ({ hospital: hospitalName(hospital) });
+
 const between = 10_000; // ms from one look to the next: what other hospitals decide is no news of this one
 
 export function Members() {
   const { report, again, ...rest } = useReport("members", {});
+  const mayChange = useMayChange();
   const [decision, setDecision] = useState<Decision>();
   const [said, setSaid] = useState<Said>();
   const [looks, setLooks] = useState(0);
@@ -55,15 +62,19 @@ export function Members() {
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
       {said && <Troubles of={said} />}
-      {said && said.lines.length > 0 && <Notice tone="good">{said.lines.join(" ")}</Notice>}
+      {said && said.lines.length > 0 && (
+        <Notice tone="good">
+          <Details summary={say("saved")}>{said.lines.join(" ")}</Details>
+        </Notice>
+      )}
       {report && (
         <>
-          {report.warning && <Notice tone="warning">{report.warning}</Notice>}
+          {report.warning && <OperatorWarning of={report.warning} />}
           {report.motions.map((one) => (
             <MotionCard key={`${one.action} ${one.hospital} ${one.approvers}`} motion={one} of={report} ask={ask} />
           ))}
           <Seats of={report} ask={ask} />
-          {report.votes && <OwnKey of={report} ask={ask} />}
+          {mayChange && report.votes && <OwnKey of={report} ask={ask} />}
           {report.changes.length > 0 && (
             <Details summary={say("changes", { n: report.changes.length })}>
               <Facts of={[...report.changes].reverse().map((one) => [formatTime(one.time), one.sentence])} />
@@ -77,6 +88,7 @@ export function Members() {
 }
 
 function MotionCard({ motion: { action, hospital, approvers }, of, ask }: Part & { motion: Motion }) {
+  const mayChange = useMayChange();
   const missing = of.quorum - approvers.length;
   const isOurs = approvers.includes(of.self);
   const isJoin = action === "join";
@@ -86,10 +98,10 @@ function MotionCard({ motion: { action, hospital, approvers }, of, ask }: Part &
     </Button>
   );
   const withdraw = <Button onPress={() => ask({ kind: "withdraw", action, hospital })}>{say("withdraw")}</Button>;
-  const title = say(!isJoin ? "to_be_expelled" : of.members.includes(hospital) ? "wants_key" : "wants_to_join", { hospital });
+  const title = say(!isJoin ? "to_be_expelled" : of.members.includes(hospital) ? "wants_key" : "wants_to_join", naming(hospital));
   return (
-    <Card title={title} tone={isJoin ? undefined : "warning"} actions={of.votes && (isOurs ? withdraw : approve)}>
-      <p>{say("approved_by", { approvers: formatList(approvers) })}</p>
+    <Card title={title} tone={isJoin ? undefined : "warning"} actions={mayChange && of.votes && (isOurs ? withdraw : approve)}>
+      <p>{say("approved_by", { approvers: formatList(approvers.map((one) => hospitalName(one))) })}</p>
       <p>{missing > 0 ? say("missing", { n: missing }) : say(isJoin ? "waits_for_node" : "waits_for_word")}</p>
     </Card>
   );
@@ -99,9 +111,9 @@ function MotionCard({ motion: { action, hospital, approvers }, of, ask }: Part &
 function since(hospital: string, { changes }: Membership): string {
   const own = changes.filter((one) => one.hospital === hospital);
   const [first, last] = [own[0], own.at(-1)];
-  const member = first?.action === "join" ? say("admitted", { date: formatDate(first.time), epoch: first.epoch }) : say("founder");
+  const member = first?.action === "join" ? say("admitted", { date: formatDate(first.time) }) : say("founder");
   if (!last || (last === first && last.action === "join")) return member;
-  return say("with_new_key", { member, date: formatDate(last.time), epoch: last.epoch });
+  return say("with_new_key", { member, date: formatDate(last.time) });
 }
 
 function describe(hospital: string, of: Membership): string {
@@ -110,6 +122,7 @@ function describe(hospital: string, of: Membership): string {
 }
 
 function Seats({ of, ask }: Part) {
+  const mayChange = useMayChange();
   const actions = (
     <>
       <Button onPress={() => ask({ kind: "admit" })}>{say("admit")}</Button>
@@ -120,8 +133,8 @@ function Seats({ of, ask }: Part) {
     </>
   );
   return (
-    <Card title={say("hospitals")} actions={of.votes && actions}>
-      <Facts of={of.members.map((one) => [one === of.self ? say("this_one", { hospital: one }) : one, describe(one, of)])} />
+    <Card title={say("hospitals")} actions={mayChange && of.votes && actions}>
+      <Facts of={of.members.map((one) => [one === of.self ? say("this_one", naming(one)) : hospitalName(one), describe(one, of)])} />
     </Card>
   );
 }
@@ -169,7 +182,7 @@ function Decide({ what, of, close }: { what: Decision; of: Membership; close: Cl
       const { action, hospital } = what;
       const work = () => call(action === "join" ? "admit" : "expel", { hospital, withdraw: true });
       return (
-        <Question title={say("withdraw_title", { hospital })} send={say("withdraw")} work={work} close={close}>
+        <Question title={say("withdraw_title", naming(hospital))} send={say("withdraw")} work={work} close={close}>
           <p>{say("withdraw_why")}</p>
         </Question>
       );
@@ -202,7 +215,7 @@ function Admit({ hospital, close }: { hospital: string | undefined; close: Close
   const [fingerprint, setFingerprint] = useState("");
   const admit = async () => call("admit", file ? { application: await upload(file), fingerprint } : { hospital, fingerprint });
   return (
-    <Question title={hospital ? say("admit_title", { hospital }) : say("admit")} send={say("approve")} work={admit} close={close}>
+    <Question title={hospital ? say("admit_title", naming(hospital)) : say("admit")} send={say("approve")} work={admit} close={close}>
       <p>{say("admit_why")}</p>
       {!hospital && <FileField label={say("application")} hint={say("application_hint")} required onFiles={([one]) => setFile(one)} />}
       <TextField label={say("fingerprint")} hint={say("fingerprint_hint")} required isSecret value={fingerprint} onValue={setFingerprint} />
@@ -212,7 +225,7 @@ function Admit({ hospital, close }: { hospital: string | undefined; close: Close
 
 // Nobody is chosen beforehand.
 function OtherMember({ of, value, onValue }: { of: Membership; value: string; onValue: (hospital: string) => void }) {
-  const others = of.members.filter((one) => one !== of.self).map((one) => ({ value: one, label: one }));
+  const others = of.members.filter((one) => one !== of.self).map((one) => ({ value: one, label: hospitalName(one) }));
   return <Select label={say("which")} required value={value} options={[{ value: "", label: say("choose") }, ...others]} onValue={onValue} />;
 }
 
@@ -226,13 +239,13 @@ function Expel({ named, of, close }: { named: string | undefined; of: Membership
     return call("expel", { hospital });
   };
   return (
-    <Question title={named ? say("expel_title", { hospital }) : say("expel")} send={say("expel_now")} kind="danger" work={expel} close={close}>
+    <Question title={named ? say("expel_title", naming(hospital)) : say("expel")} send={say("expel_now")} kind="danger" work={expel} close={close}>
       <p>{say("expel_why")}</p>
       {!named && <OtherMember of={of} value={hospital} onValue={setHospital} />}
       {hospital && (
         <>
-          <Notice tone="warning">{missing > 0 ? say("expelled_later", { hospital, n: missing }) : say("expelled_at_once", { hospital })}</Notice>
-          <Tick label={say("is_decided", { hospital })} isTicked={ticked === hospital} onTick={(is) => setTicked(is ? hospital : "")} />
+          <Notice tone="warning">{missing > 0 ? say("expelled_later", { ...naming(hospital), n: missing }) : say("expelled_at_once", naming(hospital))}</Notice>
+          <Tick label={say("is_decided", naming(hospital))} isTicked={ticked === hospital} onTick={(is) => setTicked(is ? hospital : "")} />
         </>
       )}
     </Question>

@@ -1,78 +1,102 @@
 // Patients of the hospital, and what it keeps of each.
+import { useState } from "preact/hooks";
+import type { HospitalPatientRow } from "../api_types.ts";
 import { formatDate, formatDay } from "../format.ts";
-import { Empty, Facts, List, Loading, Page, TextField, Troubles } from "../parts/index.ts";
-import { plainName, shortId } from "../doctor/identity.ts";
+import { Button, Details, Dialog, Facts, Form, Loading, Page, TextField, Troubles } from "../parts/index.ts";
+import { plainName } from "../doctor/identity.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
-import { type Patient, useReport } from "./operations.ts";
+import { useMayChange } from "./account.ts";
+import { call, useReport } from "./operations.ts";
 import { nameIn, usePeople, whoIsMeant } from "./people.ts";
 import { FoundRecords } from "./records.tsx";
+import { Table } from "./table.tsx";
 
 export function Patients() {
   const { report, ...rest } = useReport("patients", {});
   const people = usePeople();
+  const mayChange = useMayChange();
   const [text, setText] = useKept("patient", "");
   const found = (text.trim() ? whoIsMeant(people, text) : [...people.values()]).sort((a, b) =>
     nameIn(people, a.patient).localeCompare(nameIn(people, b.patient)),
   );
+  const actions = (
+    <>
+      <a class="button main" href={addressOf("patients", "invite")}>
+        {say("invite_patient")}
+      </a>
+      <a class="button" href={addressOf("patients", "finger")}>
+        {say("take_finger")}
+      </a>
+      <a class="button" href={addressOf("patients", "readmit")}>
+        {say("lost_all")}
+      </a>
+    </>
+  );
   return (
-    <Page
-      title={say("patients")}
-      actions={
-        <>
-          <a class="button main" href={addressOf("patients", "invite")}>
-            {say("invite_patient")}
-          </a>
-          <a class="button" href={addressOf("patients", "finger")}>
-            {say("take_finger")}
-          </a>
-        </>
-      }
-    >
+    <Page title={say("patients")} actions={mayChange && actions}>
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
-      {report?.patients.length === 0 && <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>}
-      {report && report.patients.length > 0 && (
-        <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
+      <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
+      {report && (
+        <Table
+          name={say("patients")}
+          of={found}
+          keyOf={(one) => one.patient}
+          empty={say(text ? "none_found" : "no_patients")}
+          columns={[
+            [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{nameIn(people, one.patient)}</a>],
+            [say("born"), (one) => one.born && formatDay(one.born)],
+            [say("records"), (one) => one.records],
+            [say("last_visit"), (one) => one.last && formatDate(one.last)],
+          ]}
+        />
       )}
-      {text && found.length === 0 && <p>{say("none_found")}</p>}
-      <List of={found} keyOf={(one) => one.patient} each={(one) => <PatientRow of={one} name={nameIn(people, one.patient)} />} />
     </Page>
-  );
-}
-
-function PatientRow({ of, name }: { of: Patient; name: string }) {
-  const about = [
-    of.born && say("born_on", { date: formatDay(of.born) }),
-    of.known_as && shortId(of.patient),
-    say("count", { n: of.records }),
-  ];
-  return (
-    <a class="row" href={addressOf("patients", of.patient)}>
-      <strong dir="auto">{name}</strong>
-      <span class="quiet">{about.filter(Boolean).join(" · ")}</span>
-    </a>
   );
 }
 
 export function PatientPage({ patient }: { patient: string }) {
   const people = usePeople();
+  const mayChange = useMayChange();
   const known = people.get(patient);
+  const [isNaming, setNaming] = useState(false);
   return (
     <Page title={nameIn(people, patient)} up={["patients"]}>
       <Facts
         of={[
           [say("born"), known?.born && formatDay(known.born)],
-          [say("number"), plainName(patient)],
           [say("last_visit"), known?.last && formatDate(known.last)],
         ]}
       />
+      <Details summary={say("number")}>{plainName(patient)}</Details>
       <div class="actions">
-        <a class="button" href={addressOf("patients", "readmit", patient)}>
-          {say("readmit")}
+        <a class="button" href={addressOf("log", patient)}>
+          {say("patients_log")}
         </a>
+        {mayChange && known && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
+        {mayChange && (
+          <a class="button" href={addressOf("patients", "readmit", patient)}>
+            {say("readmit")}
+          </a>
+        )}
       </div>
+      {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
       <FoundRecords search={{ patient }} people={people} />
     </Page>
+  );
+}
+
+function EditName({ of, close }: { of: HospitalPatientRow; close: () => void }) {
+  const [name, setName] = useState(of.known_as ?? "");
+  const [born, setBorn] = useState(of.born ?? "");
+  const send = () => call("name-patient", { patient: of.patient, "known-as": name.trim(), born: born || undefined }).then(close);
+  return (
+    <Dialog title={say("edit_name")} onClose={close}>
+      <Form send={say("save")} onSend={send}>
+        <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
+        <TextField label={say("born")} type="date" required={false} value={born} onValue={setBorn} />
+      </Form>
+    </Dialog>
   );
 }

@@ -1,8 +1,9 @@
 // Patients as the desk knows them. Their numbers are drawn at random: no list of numbers would tell of whom it speaks.
-import { plainName, shortId } from "../doctor/identity.ts";
+import type { HospitalPatientRow as Patient } from "../api_types.ts";
+import { plainName } from "../doctor/identity.ts";
 import { formatDay } from "../format.ts";
 import { say } from "../words/desk.ts";
-import { type Patient, useReport } from "./operations.ts";
+import { useReport } from "./operations.ts";
 
 export type People = ReadonlyMap<string, Patient>;
 
@@ -12,14 +13,12 @@ export function usePeople(): People {
 }
 
 export function nameIn(people: People, patient: string): string {
-  return people.get(patient)?.known_as || say("unnamed_patient", { id: shortId(patient) });
+  return people.get(patient)?.known_as || say("unnamed_patient");
 }
 
-// Returns a sentence of the program with people's names in the place of their numbers.
-export function withNames(sentence: string, people: People): string {
-  return [...people.values()]
-    .filter((one) => one.known_as)
-    .reduce((text, one) => text.replaceAll(plainName(one.patient), () => one.known_as!), sentence);
+export function nameAndBirth(people: People, patient: string): string {
+  const born = people.get(patient)?.born;
+  return born ? `${nameIn(people, patient)} ${formatDay(born)}` : nameIn(people, patient);
 }
 
 // Returns who may be meant by parts of a name and of the day of birth, in any order, or by the beginning of a number.

@@ -1,13 +1,18 @@
 // Finds a record as people name it: by patient, doctor, day or title. One is erased on order, and then for good.
 import { useState } from "preact/hooks";
+import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
 import { formatDate, formatSize, formatTime } from "../format.ts";
-import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
-import { Button, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { doctorName } from "../names.ts";
+import { Button, Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/desk.ts";
-import { call, type KeptRecord, useReport } from "./operations.ts";
-import { nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
+import { useMayChange } from "./account.ts";
+import { PatientCell } from "./cells.tsx";
+import { DoctorSelect } from "./filters.tsx";
+import { call, useReport } from "./operations.ts";
+import { nameAndBirth, nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
+import { Badge, Table } from "./table.tsx";
 
 interface Search {
   patient?: string;
@@ -18,6 +23,7 @@ interface Search {
 
 export function Records() {
   const people = usePeople();
+  const doctors = useReport("doctors", {}).report?.doctors.map((one) => one.doctor) ?? [];
   const [typed, setTyped] = useKept<Search>("typed", {});
   const [search, setSearch] = useKept<Search>("search", {});
   const set = (part: Search) => setTyped({ ...typed, ...part });
@@ -26,9 +32,9 @@ export function Records() {
   return (
     <Page title={say("records")}>
       <Form send={say("find")} onSend={() => setSearch(typed)}>
-        <div class="search">
+        <div class="filters">
           <TextField label={say("patient")} type="search" value={typed.patient ?? ""} onValue={(value) => set({ patient: value })} />
-          <TextField label={say("doctor")} type="search" value={typed.doctor ?? ""} onValue={(value) => set({ doctor: value })} />
+          <DoctorSelect among={doctors} value={typed.doctor ?? ""} onValue={(value) => set({ doctor: value })} />
           <TextField label={say("in_title")} type="search" value={typed.title ?? ""} onValue={(value) => set({ title: value })} />
           <TextField label={say("since")} type="date" value={typed.since ?? ""} onValue={(value) => set({ since: value })} />
         </div>
@@ -41,7 +47,7 @@ export function Records() {
             keyOf={(one) => one.patient}
             each={(one) => (
               <a class="row" href={addressOf("patients", one.patient)}>
-                <strong dir="auto">{nameIn(people, one.patient)}</strong>
+                <strong dir="auto">{nameAndBirth(people, one.patient)}</strong>
                 <span class="quiet">{say("count", { n: one.records })}</span>
               </a>
             )}
@@ -67,13 +73,7 @@ export function FoundRecords({ search, people }: { search: Search; people: Peopl
     <section>
       <h2>{say(Object.keys(given).length > 0 ? "found_records" : "newest_records", { n: report.records.length })}</h2>
       <Troubles of={rest} />
-      <ul class="list">
-        {report.records.map((one) => (
-          <li key={one.htxm}>
-            <RecordRow of={one} people={people} erase={() => setDoomed(one)} />
-          </li>
-        ))}
-      </ul>
+      <RecordTable of={report.records} people={people} erase={setDoomed} />
       {!isAll && <Button onPress={() => setMost(most + step * 4)}>{say("older_records")}</Button>}
       {doomed && (
         <Erase
@@ -93,22 +93,30 @@ function titleOf(record: KeptRecord): string {
   return titled(record.title).title || say("untitled");
 }
 
-function RecordRow({ of, people, erase }: { of: KeptRecord; people: People; erase: () => void }) {
-  const about = [of.place, formatDate(of.written), plainName(of.doctor), formatSize(of.size)].join(" · ");
+function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people: People; erase: (record: KeptRecord) => void }) {
+  const mayChange = useMayChange();
+  const eraser = (one: KeptRecord) =>
+    !one.erased && (
+      <button type="button" class="plain" aria-label={say("erase_this", { title: titleOf(one) })} onClick={() => erase(one)}>
+        {say("erase")}
+      </button>
+    );
   return (
-    <div class="row">
-      <span>
-        <strong dir="auto">{of.erased ? say("erased") : titleOf(of)}</strong>
-        <span class="hint">
-          <bdi>{nameIn(people, of.patient)}</bdi> · {about}
-        </span>
-      </span>
-      {!of.erased && (
-        <button type="button" class="plain" aria-label={say("erase_this", { title: titleOf(of) })} onClick={erase}>
-          {say("erase")}
-        </button>
-      )}
-    </div>
+    <Table
+      name={say("records")}
+      of={of}
+      keyOf={(one) => one.htxm}
+      step={Infinity}
+      empty={say("no_records")}
+      columns={[
+        [say("title"), (one) => (one.erased ? <Badge>{say("erased")}</Badge> : <bdi>{one.title || say("untitled")}</bdi>)],
+        [say("patient"), (one) => <PatientCell patient={one.patient} people={people} />],
+        [say("doctor"), (one) => <bdi>{doctorName(one.doctor)}</bdi>],
+        [say("written"), (one) => formatDate(one.written), "short"],
+        [say("size"), (one) => !one.erased && formatSize(one.size), "short"],
+        mayChange && [say("action"), eraser, "action"],
+      ]}
+    />
   );
 }
 
@@ -128,11 +136,12 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
         of={[
           [say("title"), titleOf(record)],
           [say("patient"), nameIn(people, record.patient)],
-          [say("doctor"), plainName(record.doctor)],
+          [say("doctor"), doctorName(record.doctor)],
           [say("written"), formatTime(record.written)],
           [say("reason"), isAsked && reason],
         ]}
       />
+      <Details summary={say("record_number")}>{record.place}</Details>
       {isAsked ? (
         <Form send={say("erase_now")} kind="danger" onSend={erase}>
           <Notice tone="bad">{say("erase_for_good")}</Notice>

@@ -27,7 +27,7 @@ function SignIn({ house, onNew }: { house: House; onNew: () => void }) {
     return <Touch key={question.question} question={question} again={send} other={other} />;
   }
   return (
-    <Page title={say("sign_in_at", { house: house.house })}>
+    <Page title={say("sign_in_at")}>
       {house.ended && <Notice tone="warning">{house.ended}</Notice>}
       <Form send={say("sign_in")} onSend={send}>
         <TextField label={say("name")} hint={say("name_hint")} required autocomplete="username" value={name} onValue={setName} />

@@ -3,9 +3,9 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   sign_in: ["Sign in", "登录"],
-  sign_in_at: ["Sign in at {house}", "登录 {house}"],
+  sign_in_at: ["Sign in to the staff portal", "登录员工门户"],
   name: ["Your name here", "登录名"],
-  name_hint: ["As your hospital wrote it, for example dr-lee.h1", "以医院登记的为准，例如 dr-lee.h1"],
+  name_hint: ["The account name that your hospital gave you", "医院分配给您的账户名"],
   passphrase: ["Your passphrase", "口令"],
 
   touch: ["Now your security key", "请使用安全密钥"],

@@ -75,6 +75,7 @@ Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now) {
   if (order.patient.role != Role::patient) return reject(Reject::patient_name);
   TRY_VOID(check(order.name, now));
   step.put(names_of_patients, order.patient, order.name);
+  step.put(patients_by_birth, {order.name.born, order.patient}, Byte{0});
   return {};
 }
 

@@ -1,0 +1,31 @@
+// What `hospital log` and `hospital emergencies` have in common: their filter, and how they name records and reasons.
+#pragma once
+
+#include "client/operation/operation.h"
+#include "core/roles/hospital/audit_index.h"
+
+namespace caduceus {
+
+struct AuditFilterInput {
+  std::string from, to, doctor, patient;
+
+  void declare(const Command& command);
+  [[nodiscard]] bool is_empty() const { return (from + to + doctor + patient).empty(); }
+  // Days are those of this machine's time zone; a page gives instants, for the days of its own. Errors: a day or a name
+  // is none; the period ends before it begins.
+  [[nodiscard]] Result<roles::AuditFilter> read(const Session& session) const;
+};
+
+using AuditKindName = OneOf<"consented", "looked_up", "opened", "read", "handed_over", "sent_to_patient">;
+
+struct AuditedRecordRow {
+  std::string place, title;
+  bool erased = false;
+  CADUCEUS_KEYS(AuditedRecordRow, place, title, erased);
+};
+[[nodiscard]] std::vector<AuditedRecordRow> audited_record_rows(const roles::AuditedRecords& records);
+
+// Returns an empty text if the reason is not known.
+[[nodiscard]] std::string audited_reason(const Session& session, std::optional<std::uint16_t> code);
+
+}  // namespace caduceus

@@ -1,0 +1,205 @@
+// caduceus hospital log, logged-doctors: who was given what of whom, when, and by what right.
+#include <ctime>
+
+#include "client/hospital/audit_lists.h"
+#include "client/hospital/console_client.h"
+#include "client/hospital/csv.h"
+#include "client/hospital/hospital_audit.h"
+#include "client/hospital/hospital_invite.h"
+#include "client/scan/lock_words.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+using roles::AuditEntry;
+using roles::AuditKind;
+
+struct LogInput {
+  std::uint64_t after = 0;
+  std::optional<std::uint64_t> newest;
+  bool to_patients = false, is_csv = false;
+  AuditFilterInput filter;
+  std::string kind;
+
+  void declare(const Command& command) {
+    command.add_option("--after", after, "entries after this number");
+    command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
+    const Option sent = command.add_flag("--to-patients", to_patients, "list the records that were sent to their own patients instead");
+    filter.declare(command);
+    command.add_option("--kind", kind, "only this kind of access; emergency stands for looked_up, opened and read")
+        .one_of({"consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"})
+        .excludes(sent);
+    command.add_flag("--csv", is_csv, "print CSV for a spreadsheet");
+  }
+};
+
+struct AuditLogRow {
+  std::uint64_t number = 0;
+  Time time;
+  AuditKindName kind;
+  std::string patient, doctor, doctor_hospital, reason, sentence;
+  std::vector<std::string> records;
+  Omittable<std::vector<AuditedRecordRow>> record_details;
+  Omittable<std::string> purpose, grant, htxm, htxu;
+  CADUCEUS_KEYS(AuditLogRow, number, time, kind, patient, doctor, doctor_hospital, reason, sentence, records, record_details, purpose,
+                grant, htxm, htxu);
+};
+struct AuditLog {
+  std::vector<AuditLogRow> entries;
+  Omittable<std::string> csv;  // in place of the entries
+  CADUCEUS_KEYS(AuditLog, entries, csv);
+};
+struct LoggedDoctors {
+  std::vector<std::string> doctors;
+  CADUCEUS_KEYS(LoggedDoctors, doctors);
+};
+
+// Reads the hash chain itself, as nodes of every release allow. That gives neither titles nor reasons.
+Result<std::vector<AuditEntry>> entries_of_chain(Desk& desk, const LogInput& input) {
+  TRY(const auto logged, input.to_patients ? whole_log(desk, input.after, roles::LogChain::to_patients) : whole_log(desk, input.after));
+  if (input.to_patients && input.after == 0) TRY_VOID(check_chains(logged, desk.language()));
+  std::vector<AuditEntry> entries;
+  std::ranges::transform(logged, std::back_inserter(entries), roles::audit_entry);
+  return entries;
+}
+
+Result<std::vector<AuditEntry>> entries_of_index(Desk& desk, const LogInput& input) {
+  roles::SearchLog search;
+  TRY(search.filter, input.filter.read(desk));
+  if (input.to_patients || input.kind == "sent_to_patient") search.chain = roles::LogChain::to_patients;
+  for (std::size_t i = 0; i < AuditKindName::choices.size(); ++i) {
+    const auto kind = static_cast<AuditKind>(i);
+    if (input.kind == AuditKindName(kind).text() || (input.kind == "emergency" && is_emergency(kind))) search.kinds.items.push_back(kind);
+  }
+  search.most = input.newest.value_or(search.most);
+  TRY(auto entries, ConsoleClient(desk).list(search, search.most));
+  std::erase_if(entries, [&](const AuditEntry& one) { return one.number <= input.after; });
+  std::ranges::sort(entries, {}, &AuditEntry::number);
+  return entries;
+}
+
+std::string logged_sentence(const Desk& desk, const AuditEntry& entry) {
+  const std::string patient = plain_name(entry.patient), doctor = entry.licence ? plain_name(entry.licence->doctor) : "";
+  std::string records;
+  for (const roles::AuditedRecord& one : entry.records.items) {
+    records += (records.empty() ? "" : ", ") + place_name(one.place) + (one.is_erased ? " " + desk.say(Phrase::audit_erased) : "");
+  }
+  switch (entry.kind) {
+    case AuditKind::sent_to_patient: return desk.say(Phrase::desk_sent_to_patient, {patient, records});
+    case AuditKind::handed_over: return desk.say(Phrase::desk_handed_over, {patient, records});
+    case AuditKind::consented: return desk.say(Phrase::desk_with_consent, {doctor, patient, records, one_line(entry.purpose.value)});
+    case AuditKind::read: return desk.say(Phrase::desk_read, {doctor, patient, records});
+    case AuditKind::looked_up:
+      return desk.say(entry.patient.role == Role::patient ? Phrase::desk_looked_up : Phrase::desk_found_nobody, {doctor, patient});
+    case AuditKind::opened: break;
+  }
+  const threshold::LockName lock = threshold::lock_in(entry.nonce);
+  const std::string by = lock.kind == threshold::ScanKind::file ? "" : " (" + locks_in_words(desk.language(), {&lock, 1}) + ")";
+  return desk.say(Phrase::desk_opened, {doctor, patient}) + by;
+}
+
+AuditLogRow log_row(const Desk& desk, const AuditEntry& entry) {
+  AuditLogRow row;
+  row.number = entry.number;
+  row.time = entry.time;
+  row.kind = entry.kind;
+  row.patient = to_string(entry.patient);
+  if (entry.licence) {
+    row.doctor = to_string(entry.licence->doctor);
+    row.doctor_hospital = to_string(entry.licence->hospital);
+  }
+  row.reason = audited_reason(desk, entry.reason);
+  row.sentence = logged_sentence(desk, entry);
+  for (const roles::AuditedRecord& one : entry.records.items) row.records.push_back(place_name(one.place));
+  const std::string right = to_hex(entry.right.value);
+  if (entry.kind == AuditKind::consented) {
+    row.purpose = entry.purpose.value;
+    row.grant = right;
+  } else {
+    (is_emergency(entry.kind) ? row.htxu : row.htxm) = right;
+  }
+  return row;
+}
+
+// Returns "2026-12-01 20:15:00 +0800".
+std::string local_time_text(Time time) {
+  const auto seconds = static_cast<std::time_t>(time.value() / 1000);
+  std::tm local{};
+  if (localtime_r(&seconds, &local) == nullptr) return to_text(time);
+  std::array<char, 64> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%F %T %z", &local)};
+}
+
+std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, const roles::PatientName& patient) {
+  std::string records;
+  for (const roles::AuditedRecord& one : entry.records.items) {
+    records += (records.empty() ? "" : "\n") + desk.self().name.value + ":" + place_name(one.place) + " ";
+    records += one.is_erased ? desk.say(Phrase::audit_erased) : one.title.value;
+  }
+  const auto& licence = entry.licence;
+  return {std::to_string(entry.number),
+          local_time_text(entry.time),
+          std::string(AuditKindName(entry.kind).text()),
+          licence ? spreadsheet_text(desk.display_name(licence->doctor)) : "",
+          licence ? spreadsheet_text(desk.display_name(licence->hospital)) : "",
+          spreadsheet_text(patient.known_as.value),
+          patient.born.value,
+          spreadsheet_text(entry.purpose.value + audited_reason(desk, entry.reason)),
+          spreadsheet_text(records),
+          licence ? to_string(licence->doctor) : "",
+          entry.patient.role == Role::patient ? to_string(entry.patient) : ""};
+}
+
+Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>& entries) {
+  TRY(NamesOfPatients names, all_patient_names(desk));
+  std::vector<std::vector<std::string>> rows{{""}};
+  for (const char letter : desk.say(Phrase::audit_columns)) letter == '|' ? rows[0].push_back({}) : rows[0].back().push_back(letter);
+  for (const AuditEntry& entry : entries) rows.push_back(csv_cells(desk, entry, names[entry.patient]));
+  const std::string csv = to_csv(rows);
+  Reported report(AuditLog{{}, csv});
+  report.say(csv.substr(0, csv.size() - 1));  // a line gets its last byte when it is printed
+  return report;
+}
+
+Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
+  TRY(const bool has_index, desk.records().has_protocol_3(desk.self()));
+  const bool needs_index = !input.filter.is_empty() || !input.kind.empty() || input.is_csv;
+  const bool uses_index = needs_index || (has_index && input.after == 0 && !input.to_patients);
+  TRY(auto entries, uses_index ? entries_of_index(desk, input) : entries_of_chain(desk, input));
+  if (input.newest) std::ranges::reverse(entries);
+  if (input.newest && entries.size() > *input.newest) entries.resize(*input.newest);
+  if (input.is_csv) return export_log(desk, entries);
+  Reported<AuditLog> report;
+  std::vector<std::vector<std::string>> lines;
+  for (const AuditEntry& entry : entries) {
+    AuditLogRow& row = report.output.entries.emplace_back(log_row(desk, entry));
+    if (uses_index) row.record_details = audited_record_rows(entry.records);
+    lines.push_back({std::to_string(entry.number), to_text(entry.time), row.sentence});
+  }
+  report.say_in_columns(lines);
+  if (lines.empty()) report.say(desk.say(needs_index ? Phrase::audit_no_match : Phrase::desk_no_log));
+  return report;
+}
+
+Result<Reported<LoggedDoctors>> logged_doctors(Desk& desk, const NoInput& /*input*/) {
+  TRY(const auto all, ConsoleClient(desk).list(roles::ListAuditedDoctors()));
+  Reported<LoggedDoctors> report;
+  for (const Identity& doctor : all) {
+    report.output.doctors.push_back(to_string(doctor));
+    report.say(doctor.name.value, desk.display_name(doctor));
+  }
+  if (all.empty()) report.say(desk.say(Phrase::desk_no_log));
+  return report;
+}
+
+}  // namespace
+
+void add_log_search(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation(Effect::reads, "log", "its access log: who was given what, and by what right",
+                            "hospital log --dir h1 --from 2026-12-01 --kind emergency --csv", show_log));
+  table.push_back(operation(Effect::reads, "logged-doctors", "list the doctors, of any hospital, in the access log and the emergencies",
+                            "hospital logged-doctors --dir h1", logged_doctors));
+}
+
+}  // namespace caduceus

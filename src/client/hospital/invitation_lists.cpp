@@ -1,0 +1,83 @@
+#include "client/hospital/invitation_lists.h"
+
+#include "client/hospital/record_search.h"
+#include "core/base/shown_text.h"
+#include "host/runtime/system.h"
+
+namespace caduceus {
+namespace {
+
+struct NamesakesInput {
+  roles::PatientName name;
+
+  void declare(const Command& command) {
+    command.add_option("--known-as", name.known_as.value, "the name to look for; case, accents and word order do not count").required();
+    command.add_option("--born", name.born.value, "the birth date to look for: 1950-03-02").required();
+  }
+};
+
+struct HospitalNamesakes {
+  std::vector<NamesakeRow> namesakes;
+  CADUCEUS_KEYS(HospitalNamesakes, namesakes);
+};
+struct UnusedInvitationRow {
+  std::string identity;
+  std::string known_as;  // a patient's, if the invitation gave one
+  Time expires;
+  bool expired = false;
+  CADUCEUS_KEYS(UnusedInvitationRow, identity, known_as, expires, expired);
+};
+struct UnusedInvitations {
+  std::vector<UnusedInvitationRow> invitations;  // the newest first
+  CADUCEUS_KEYS(UnusedInvitations, invitations);
+};
+
+Result<Reported<HospitalNamesakes>> show_namesakes(Desk& desk, const NamesakesInput& input) {
+  if (const auto valid = roles::check(input.name, wall_clock()); !valid) return desk.refused(Phrase::the_patients_name, valid.error());
+  Reported<HospitalNamesakes> report;
+  TRY(report.output.namesakes, warn_of_namesakes(ConsoleClient(desk), {{}, input.name}, Speaker(desk.language()), report));
+  if (report.output.namesakes.empty()) report.say(desk.say(Phrase::namesake_none));
+  return report;
+}
+
+Result<Reported<UnusedInvitations>> show_invitations(Desk& desk, const NoInput& /*input*/) {
+  TRY(auto pending, ConsoleClient(desk).list(roles::ListInvitations()));
+  std::ranges::sort(pending, std::greater(), &roles::PendingInvitation::expires);
+  Reported<UnusedInvitations> report;
+  std::vector<std::vector<std::string>> lines;
+  for (const roles::PendingInvitation& one : pending) {
+    const UnusedInvitationRow row{to_string(one.newcomer), one.name ? one.name->known_as.value : "", one.expires,
+                                  one.expires <= wall_clock()};
+    report.output.invitations.push_back(row);
+    lines.push_back({row.identity, one_line(row.known_as),
+                     desk.say(row.expired ? Phrase::unused_expired : Phrase::unused_until, {to_text(row.expires)})});
+  }
+  report.say_in_columns(lines);
+  if (lines.empty()) report.say(desk.say(Phrase::unused_none));
+  return report;
+}
+
+}  // namespace
+
+Result<std::vector<NamesakeRow>> warn_of_namesakes(const ConsoleClient& node, const roles::NamePatient& newcomer, const Speaker& speaker,
+                                                   Report& report) {
+  std::vector<NamesakeRow> rows;
+  if (newcomer.name.born.value.empty()) return rows;
+  TRY(const auto found, node.list(roles::ListNamesakes{newcomer.name}));
+  for (const roles::NamePatient& one : found) {
+    if (one.patient == newcomer.patient) continue;
+    rows.push_back({to_string(one.patient), one.name.known_as.value, one.name.born.value});
+    report.say("! " +
+               speaker.say(Phrase::namesake_found, {one_line(one.name.known_as.value), one.name.born.value, plain_name(one.patient)}));
+  }
+  return rows;
+}
+
+void add_invitation_lists(std::vector<Operation<Desk>>& table) {
+  table.push_back(operation(Effect::reads, "invitations", "list the invitations of patients and doctors that were not used",
+                            "hospital invitations --dir h1", show_invitations));
+  table.push_back(operation(Effect::reads, "namesakes", "find registered patients with the same name and birth date",
+                            "hospital namesakes --dir h1 --known-as \"Ann Lee\" --born 1950-03-02", show_namesakes));
+}
+
+}  // namespace caduceus

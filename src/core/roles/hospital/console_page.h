@@ -1,0 +1,43 @@
+// Cuts the admin console's lists into pages, since the node's event loop makes them.
+#pragma once
+
+#include "core/roles/tables.h"
+
+namespace caduceus::roles {
+
+// A page ends once this many rows were read for it.
+constexpr std::size_t console_page_rows = 1024;
+
+// The key at which a list goes on. It is empty in the first request, and after the last page.
+using ConsoleCursor = Blob<0, 256>;
+
+template <class Row>
+struct ConsolePage {
+  List<Row, console_page_rows> rows;
+  ConsoleCursor next;
+
+  static auto fields(auto& self, auto visit) { return visit(self.rows, self.next); }
+};
+
+// Returns the cursor if it is a key under the prefix, and otherwise `first`.
+[[nodiscard]] inline Bytes resume_at(const Bytes& prefix, const Bytes& first, const ConsoleCursor& cursor) {
+  return !cursor.value.empty() && as_text(cursor.value).starts_with(as_text(prefix)) ? cursor.value : first;
+}
+
+// Reads one page of the rows under a prefix, and sets `next` if there are more.
+template <class K, class V>
+[[nodiscard]] std::vector<std::pair<K, V>> read_page(const WriteSet& step, const Table<K, V>& table, const Bytes& prefix,
+                                                     const ConsoleCursor& cursor, ConsoleCursor& next) {
+  std::vector<std::pair<K, V>> rows;
+  step.for_each_from(table, prefix, resume_at(prefix, prefix, cursor), [&](K key, V value) {
+    if (rows.size() == console_page_rows) {
+      next.value = encode(key);
+      return false;
+    }
+    rows.emplace_back(std::move(key), std::move(value));
+    return true;
+  });
+  return rows;
+}
+
+}  // namespace caduceus::roles

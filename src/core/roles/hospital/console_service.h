@@ -1,0 +1,59 @@
+// Answers the questions inside an AskConsole (docs/formats.md, "The admin console"). The indexes that they need are
+// brought up to date first, a bounded amount for each request, so data of any earlier release is covered.
+#pragma once
+
+#include "core/roles/hospital/emergency_review.h"
+#include "core/roles/record_request.h"
+
+namespace caduceus::roles {
+
+// Remembers an invitation until it is used, or until 30 days after it has expired. Answered by Done.
+struct PendingInvitation {
+  Identity newcomer;
+  Time expires;
+  std::optional<PatientName> name{};  // only in answers
+
+  static auto fields(auto& self, auto visit) { return visit(self.newcomer, self.expires, self.name); }
+};
+
+struct ListInvitations {
+  using Row = PendingInvitation;
+
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+};
+
+// Asks for the registered patients who have this birth date, and a name that may be the same person's.
+struct ListNamesakes {
+  using Row = NamePatient;
+
+  PatientName name;
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.cursor); }
+};
+
+// Answered by a u64 that changes with every emergency request, review and invitation.
+struct AskRevision {
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+};
+
+// A question that has a Row is answered by a ConsolePage of those.
+using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
+                                     ListNamesakes, AskRevision>;
+
+// Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
+struct ConsoleChain {
+  using Visit = std::function<bool(const TransactionHash&, const sup::EmergencyRecord&)>;
+
+  std::function<void(Height since, const Visit&)> for_each_emergency;
+  std::function<std::optional<sup::EmergencyRecord>(const TransactionHash&)> emergency;
+  std::function<bool(const Identity&)> has_account;
+};
+
+// The answer is empty while an index is still behind: the caller writes the step and asks again.
+[[nodiscard]] ConsoleAnswer answer_console(WriteSet& step, const Identity& hospital, const ConsoleChain& chain,
+                                           const ConsoleQuestion& question, Time now);
+
+}  // namespace caduceus::roles

@@ -1,0 +1,88 @@
+// What patients say was not right in an emergency, how long they have waited, and the hospital's answer.
+import { useState } from "preact/hooks";
+import type { HospitalDisputeRow } from "../api_types.ts";
+import { formatAge, formatDate, formatTime } from "../format.ts";
+import { doctorName } from "../names.ts";
+import { Button, Details, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
+import { say } from "../words/desk.ts";
+import { useMayChange } from "./account.ts";
+import { PatientCell, RecordsCell } from "./cells.tsx";
+import { call } from "./operations.ts";
+import { nameIn, type People } from "./people.ts";
+import { type Column, Table } from "./table.tsx";
+
+export function Disputes({ of, people }: { of: readonly HospitalDisputeRow[]; people: People }) {
+  const mayChange = useMayChange();
+  const [chosen, setChosen] = useState<HospitalDisputeRow>();
+  const open = of.filter((one) => !one.answered).sort((a, b) => (a.raised ?? 0) - (b.raised ?? 0));
+  const answered = of.filter((one) => one.answered);
+  const mayAnswer = (one: HospitalDisputeRow) => mayChange && !one.answered;
+  const age = ({ raised }: HospitalDisputeRow) =>
+    raised && (
+      <>
+        {formatAge(raised)} <span class="hint">{formatDate(raised)}</span>
+      </>
+    );
+  const columns: Column<HospitalDisputeRow>[] = [
+    [say("patient"), (one) => one.patient && <PatientCell patient={one.patient} people={people} />],
+    [say("doctor"), (one) => one.doctor && <bdi>{doctorName(one.doctor)}</bdi>],
+    [say("patient_says"), (one) => <bdi class="cut">{one.words}</bdi>],
+    [say("action"), (one) => <Button onPress={() => setChosen(one)}>{say(mayAnswer(one) ? "answer" : "view")}</Button>, "action"],
+  ];
+  const table = { keyOf: (one: HospitalDisputeRow) => one.dispute, step: 5, empty: say("no_disputes") };
+  const done = say("answered_disputes", { n: answered.length });
+  const close = () => setChosen(undefined);
+  return (
+    <>
+      <Table {...table} name={say("disputes")} of={open} columns={[[say("raised"), age, "short"], ...columns]} />
+      {answered.length > 0 && (
+        <Details summary={done}>
+          <Table {...table} name={done} of={answered} columns={columns} />
+        </Details>
+      )}
+      {chosen && (
+        <Dialog title={say("dispute")} onClose={close}>
+          <Disputed of={chosen} people={people} />
+          {mayAnswer(chosen) && <AnswerForm of={chosen} close={close} />}
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Disputed({ of, people }: { of: HospitalDisputeRow; people: People }) {
+  const records = (of.records ?? []).map((one) => ({ place: one.record, title: one.title, erased: false }));
+  return (
+    <Facts
+      of={[
+        [say("patient"), of.patient && nameIn(people, of.patient)],
+        [say("doctor"), of.doctor && doctorName(of.doctor)],
+        [say(of.kind === "opened" ? "index_opened_at" : "records_read_at"), of.time && formatTime(of.time)],
+        [say("records"), records.length > 0 && <RecordsCell of={records} most={8} />],
+        [say("patient_says"), <blockquote>{of.words}</blockquote>],
+      ]}
+    />
+  );
+}
+
+function AnswerForm({ of, close }: { of: HospitalDisputeRow; close: () => void }) {
+  const [words, setWords] = useState("");
+  const answer = async () => {
+    await call("answer", { dispute: of.dispute, words });
+    close();
+  };
+  return (
+    <Form send={say("send_answer")} onSend={answer}>
+      <TextField
+        label={say("your_answer")}
+        hint={say("your_answer_hint")}
+        rows={4}
+        required
+        mostBytes={4096}
+        value={words}
+        onValue={setWords}
+      />
+      <Notice>{say("answer_once")}</Notice>
+    </Form>
+  );
+}

@@ -1,0 +1,87 @@
+// The filters of the emergencies and of the audit log. They apply at once.
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { doctorName } from "../names.ts";
+import { Button, Select, TextField } from "../parts/index.ts";
+import { say } from "../words/audit.ts";
+import { say as sayDesk } from "../words/desk.ts";
+import { useReport } from "./operations.ts";
+import { nameAndBirth, type People, whoIsMeant } from "./people.ts";
+import { instantsOf, monthOf, type Period } from "./period.ts";
+
+export interface Filter extends Period {
+  period: "this_month" | "last_month" | "any_time" | "chosen_days";
+  doctor: string;
+  patient: string;
+}
+
+export const noFilter: Filter = { period: "any_time", from: "", to: "", doctor: "", patient: "" };
+
+export function inputOf(filter: Filter) {
+  const now = new Date();
+  const periods = { this_month: monthOf(now), last_month: monthOf(now, 1), any_time: noFilter, chosen_days: filter };
+  return { ...instantsOf(periods[filter.period]), doctor: filter.doctor || undefined, patient: filter.patient || undefined };
+}
+
+interface FiltersInput {
+  value: Filter;
+  onValue: (filter: Filter) => void;
+  people: People;
+  children: ComponentChildren; // the page's own field
+}
+
+export function Filters({ value, onValue, people, children }: FiltersInput) {
+  const set = (part: Partial<Filter>) => onValue({ ...value, ...part });
+  const doctors = useReport("logged-doctors", {}).report?.doctors ?? [];
+  const periods = (["this_month", "last_month", "any_time", "chosen_days"] as const).map((one) => ({ value: one, label: say(one) }));
+  return (
+    <div class="filters">
+      <Select label={say("period")} value={value.period} options={periods} onValue={(period) => set({ period })} />
+      {value.period === "chosen_days" && (
+        <>
+          <TextField label={say("first_day")} type="date" value={value.from} onValue={(from) => set({ from })} />
+          <TextField label={say("last_day")} type="date" value={value.to} onValue={(to) => set({ to })} />
+        </>
+      )}
+      <DoctorSelect among={doctors} value={value.doctor} onValue={(doctor) => set({ doctor })} />
+      {children}
+      <PatientSearch people={people} value={value.patient} onValue={(patient) => set({ patient })} />
+    </div>
+  );
+}
+
+interface ChoiceOfPerson {
+  value: string;
+  onValue: (identity: string) => void;
+}
+
+export function DoctorSelect({ among, ...choice }: ChoiceOfPerson & { among: readonly string[] }) {
+  const doctors = among.map((one) => ({ value: one, label: doctorName(one) })).sort((a, b) => a.label.localeCompare(b.label));
+  return <Select label={sayDesk("doctor")} options={[{ value: "", label: say("all") }, ...doctors]} {...choice} />;
+}
+
+const mostSuggested = 6;
+
+function PatientSearch({ people, value, onValue }: ChoiceOfPerson & { people: People }) {
+  const [text, setText] = useState("");
+  const found = whoIsMeant(people, text);
+  const type = (typed: string) => {
+    setText(typed);
+    if (value) onValue("");
+  };
+  return (
+    <>
+      <TextField label={sayDesk("patient")} type="search" value={value ? nameAndBirth(people, value) : text} onValue={type} />
+      {!value && text.trim() && (
+        <div class="actions">
+          <p role="status">{found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}</p>
+          {found.slice(0, mostSuggested).map((one) => (
+            <Button key={one.patient} onPress={() => onValue(one.patient)}>
+              {nameAndBirth(people, one.patient)}
+            </Button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+// How the hospital's node is doing. What only its operator can use, such as commands and paths, is folded away.
+import type { HospitalStatus } from "../api_types.ts";
+import { formatAge, formatSize } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { Card, Details, Facts, Notice } from "../parts/index.ts";
+import { addressOf } from "../route.ts";
+import { say } from "../words/desk.ts";
+
+// Returns a warning's first sentence, unless that is technical too.
+export function headlineOf(warning: string): string {
+  const [first = ""] = warning.split(/(?<=\.) |(?<=。)/);
+  return /caduceus|SUP|MED|\//.test(first) ? say("tell_operator") : first;
+}
+
+export function OperatorWarning({ of }: { of: string }) {
+  return (
+    <Notice tone="warning">
+      <Details summary={headlineOf(of)}>{of}</Details>
+    </Notice>
+  );
+}
+
+export function Warnings({ of }: { of: HospitalStatus }) {
+  return (
+    <>
+      {of.contradictions?.map((one) => (
+        <Notice key={`${one.hospital} ${one.view}`} tone="bad">
+          {say("contradicted", { hospital: hospitalName(one.hospital) })}
+        </Notice>
+      ))}
+      {of.warnings.map((one) => one !== of.licence_warning && <OperatorWarning key={one} of={one} />)}
+    </>
+  );
+}
+
+export function Health({ of }: { of: HospitalStatus }) {
+  const members = (
+    <a class="button" href={addressOf("today", "members")}>
+      {say("members")}
+    </a>
+  );
+  return (
+    <Card title={say("house")} actions={members}>
+      <Facts
+        of={[
+          [say("records"), say("records_of", { records: of.records, patients: of.patients, size: formatSize(of.bytes) })],
+          [say("backup"), of.last_backup ? formatAge(of.last_backup) : say("no_backup")],
+          [say("other_hospitals"), of.sup_time > 0 ? say("heard", { age: formatAge(of.sup_time) }) : say("not_heard")],
+          [say("tamper_proofing"), of.unpublished > 0 ? say("on_the_way", { n: of.unpublished }) : say("all_there")],
+        ]}
+      />
+    </Card>
+  );
+}

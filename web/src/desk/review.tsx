@@ -1,0 +1,85 @@
+// One emergency in full, with its earlier reviews and the form for the next.
+import { useState } from "preact/hooks";
+import type { HospitalEmergencyRow, ReviewedRequestRow } from "../api_types.ts";
+import { formatList, formatTime } from "../format.ts";
+import { Choice, Dialog, Facts, Form, TextField } from "../parts/index.ts";
+import { say, tell } from "../words/audit.ts";
+import { say as sayDesk } from "../words/desk.ts";
+import { useAccount } from "./account.ts";
+import { DoctorCell, PatientCell, RecordsCell } from "./cells.tsx";
+import { call } from "./operations.ts";
+import { nameIn, type People } from "./people.ts";
+
+export function PatientsOf({ emergency, people }: { emergency: HospitalEmergencyRow; people: People }) {
+  const { patients, requests } = emergency;
+  if (patients.length === 0) return <span class="quiet">{say(requests.every((one) => one.here) ? "nobody_found" : "patient_unknown")}</span>;
+  return (
+    <>
+      {patients.map((one) => (
+        <PatientCell key={one} patient={one} people={people} />
+      ))}
+      {requests.every((one) => !one.here || one.kind === "looked_up") && <span class="hint">{say("only_found")}</span>}
+    </>
+  );
+}
+
+function whatHappened(request: ReviewedRequestRow, people: People) {
+  if (!request.here) return request.kind === "read" ? say("read_elsewhere", { n: request.records_elsewhere }) : say("opened_elsewhere");
+  if (request.kind !== "looked_up") return say(request.kind);
+  return tell("search_found", { names: formatList(request.patients.map((one) => nameIn(people, one))) || say("nobody_found") });
+}
+
+export function Review({ of, people, close }: { of: HospitalEmergencyRow; people: People; close: () => void }) {
+  return (
+    <Dialog title={say("review_title")} onClose={close}>
+      <Facts
+        of={[
+          [sayDesk("doctor"), <DoctorCell of={of} />],
+          [sayDesk("patient"), <PatientsOf emergency={of} people={people} />],
+          [sayDesk("reason"), formatList(of.reasons)],
+        ]}
+      />
+      <ol class="events">
+        {of.requests.map((one) => (
+          <li key={one.htxu}>
+            <span class="hint">{formatTime(one.time)}</span>
+            <strong>{whatHappened(one, people)}</strong>
+            <RecordsCell of={one.records} most={8} />
+          </li>
+        ))}
+      </ol>
+      {of.requests.some((one) => !one.here) && <p class="hint">{say("grouped_by_time")}</p>}
+      {of.reviews.map((one) => (
+        <div key={one.time}>
+          {tell("reviewed", { verdict: say(one.justified ? "justified" : "investigate"), name: one.reviewer, time: formatTime(one.time) })}
+          {one.note && <blockquote dir="auto">{one.note}</blockquote>}
+        </div>
+      ))}
+      <ReviewForm of={of} close={close} />
+    </Dialog>
+  );
+}
+
+function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void }) {
+  const person = useAccount()?.person;
+  const [verdict, setVerdict] = useState<"" | "justified" | "investigate">("");
+  const [note, setNote] = useState("");
+  const [name, setName] = useState("");
+  const send = async () => {
+    if (!verdict) throw new Error(say("choose_verdict"));
+    await call("review", { emergency: of.emergency, requests: of.requests.length, verdict, note, reviewer: person ? undefined : name });
+    close();
+  };
+  const verdicts = (["justified", "investigate"] as const).map((one) => ({ value: one, label: say(one) }));
+  return (
+    <Form send={say("save_review")} onSend={send}>
+      <Choice label={say("verdict")} value={verdict} options={verdicts} onValue={setVerdict} />
+      <TextField label={say("note")} rows={2} required={false} mostBytes={1024} value={note} onValue={setNote} />
+      {person ? (
+        <p class="hint">{tell("saved_as", { name: person })}</p>
+      ) : (
+        <TextField label={say("your_name")} autocomplete="name" required mostBytes={256} value={name} onValue={setName} />
+      )}
+    </Form>
+  );
+}
