@@ -29,7 +29,7 @@ template <class S>
     const Command command(name, one.description, one.example);
     // The description points into the input, which lives as long as what would run with it.
     command.runs([run = one.begin(command)] { return Result<void>(); });
-    all.operations.push_back({command, one.effect, one.output ? one.output : &OutputTypeOf<NoOutput>::value});
+    all.operations.push_back({command, one.effect, one.output});
   }
   return all;
 }

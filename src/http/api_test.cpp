@@ -118,14 +118,28 @@ TEST_F(Api, makes_files_in_one_folder_only) {
   }
 }
 
+struct SharedKeys {
+  std::string for_;
+  CADUCEUS_KEYS(SharedKeys, for_);
+};
+struct SampleOutput {
+  Omittable<Flattened<SharedKeys>> shared{};
+  std::optional<Time> until;
+  OneOf<"open", "ended"> state;
+  std::vector<SampleOutput> parts;
+  CADUCEUS_KEYS(SampleOutput, shared, until, state, parts);
+};
+
 const std::vector<Operation<int>> table{
     {"grant", "let a doctor read", "patient grant",
      [](const Command& command) -> Operation<int>::Run {
        const auto input = std::make_shared<Input>();
        input->declare(command);
        return [input](int&) { return Report(); };
-     }},
-    {"biometrics enrol", "lock your index", "patient biometrics enrol", [](const Command&) { return [](int&) { return Report(); }; }}};
+     },
+     Effect::writes, &OutputTypeOf<SampleOutput>::value},
+    {"biometrics enrol", "lock your index", "patient biometrics enrol", [](const Command&) { return [](int&) { return Report(); }; },
+     Effect::reads, &OutputTypeOf<NoOutput>::value}};
 
 TEST(api_description, is_an_openapi_document) {
   const nlohmann::json all = openapi(described("patient", table), "1.2");
@@ -138,6 +152,18 @@ TEST(api_description, is_an_openapi_document) {
   EXPECT_EQ(input.at("dependentRequired"), (nlohmann::json{{"uses", {"hours"}}}));
   EXPECT_EQ(input.at("allOf").dump(), R"([{"not":{"required":["quick","offline"]}}])");
   EXPECT_TRUE(all.at("paths").contains("/api/v1/patient/biometrics-enrol"));
+}
+
+TEST(api_description, gives_json_schema_and_type_the_same_keys) {
+  const SampleOutput sample{SharedKeys{"all"}, Time(5), "ended", {SampleOutput{}}};
+  EXPECT_EQ(output_json(sample).dump(), R"({"for":"all","parts":[{"parts":[],"state":"open","until":null}],"state":"ended","until":5})");
+  const nlohmann::json all = openapi(described("patient", table), "1.2");
+  EXPECT_EQ(all.at("components").at("schemas").at("SampleOutput").at("required"), nlohmann::json({"until", "state", "parts"}));
+  EXPECT_EQ(all.at("paths").at("/api/v1/patient/grant").at("post").at("x-writes"), true);
+  const std::string types = typescript({described("patient", table)});
+  EXPECT_NE(types.find("{\n  for?: string;\n  until: number | null;\n  state: \"open\" | \"ended\";\n  parts: SampleOutput[];\n}"),
+            std::string::npos);
+  EXPECT_NE(types.find("report: SampleOutput; writes: true"), std::string::npos);
 }
 
 TEST(api_description, is_typescript) {

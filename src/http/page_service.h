@@ -66,8 +66,6 @@ class PageFiles final : public InputFiles {
 template <class S>
 struct Pages {
   std::vector<Operation<S>> operations;
-  // Names of the operations that change something: when one is done, all pages ask again for what they show.
-  std::vector<std::string> changes;
   // Fetches what GET /content/… names. None without it.
   std::function<Result<RecordContent>(S&, const std::string&)> content;
   bool is_content_here = false;  // it never asks another computer
@@ -101,8 +99,7 @@ class PageService final : public HttpService {
   [[nodiscard]] static std::unique_ptr<PageService> open(S& session, const Pages<S>& pages, PageSettings settings, HttpServer& server) {
     Served served{session, described(std::string(caduceus::name(settings.who.role)), pages.operations), {}, {}, pages.is_content_here, {}};
     for (const Operation<S>& one : pages.operations) {
-      const bool is_change = one.effect == Effect::writes || std::ranges::find(pages.changes, one.name) != pages.changes.end();
-      served.operations.push_back({is_change, [&session, begin = one.begin](const Command& command) -> Run {
+      served.operations.push_back({one.effect == Effect::writes, [&session, begin = one.begin](const Command& command) -> Run {
                                      return [&session, run = begin(command)] { return run(session); };
                                    }});
     }

@@ -20,6 +20,17 @@ class Diary final : public Session {
   std::atomic<bool> is_held = false;  // while the note "slow" is written, until the test ends that
 };
 
+struct DiaryNote {
+  std::string note;
+  std::string file;
+  CADUCEUS_KEYS(DiaryNote, note, file);
+};
+struct DiaryNotes {
+  std::vector<std::string> notes;
+  bool offline = false;
+  CADUCEUS_KEYS(DiaryNotes, notes, offline);
+};
+
 struct WriteInput {
   std::string text;
   std::filesystem::path file;
@@ -28,7 +39,7 @@ struct WriteInput {
     command.add_option("--file", file, "what belongs to it");
   }
 };
-inline Result<Report> write_note(Diary& diary, const WriteInput& input) {
+inline Result<Reported<DiaryNote>> write_note(Diary& diary, const WriteInput& input) {
   if (input.text == "slow") {
     diary.is_held = true;
     while (diary.is_held) std::this_thread::sleep_for(std::chrono::milliseconds(1));
@@ -39,33 +50,34 @@ inline Result<Report> write_note(Diary& diary, const WriteInput& input) {
   const std::scoped_lock lock(diary.mutex);
   diary.notes.push_back(input.text);
   const std::string file = input.file.empty() ? "" : input.file.filename().string();
-  return Report{{"note", diary.language() == Language::chinese ? "笔记" : "note", input.text}, {"file", "", file}};
+  Reported report(DiaryNote{input.text, file});
+  report.say(diary.language() == Language::chinese ? "笔记" : "note", input.text);
+  return report;
 }
 
 struct ListInput {
   bool is_offline = false;
   void declare(const Command& command) { command.add_flag("--offline", is_offline, "ask nobody"); }
 };
-inline Result<Report> list_notes(Diary& diary, const ListInput& input) {
+inline Result<Reported<DiaryNotes>> list_notes(Diary& diary, const ListInput& input) {
   const std::scoped_lock lock(diary.mutex);
-  Report report{{"notes", "", diary.notes}, {"offline", "", input.is_offline}};
+  Reported report(DiaryNotes{diary.notes, input.is_offline});
   report.troubles = {"one trouble"};
   report.missing = "not all";
   return report;
 }
 
-inline Result<Report> tear_out(Diary& diary, const NoInput& /*input*/) {
+inline Result<Reported<NoOutput>> tear_out(Diary& diary, const NoInput& /*input*/) {
   const std::scoped_lock lock(diary.mutex);
   diary.notes.clear();
-  return Report();
+  return {};
 }
 
 inline Pages<Diary> diary_pages() {
   Pages<Diary> pages;
-  pages.operations = {operation("write", "writes a note", "diary write --text a", write_note),
-                      operation("notes", "all notes", "diary notes", list_notes),
-                      operation("tear out", "forgets all notes", "diary tear out", tear_out)};
-  pages.changes = {"write", "tear out"};
+  pages.operations = {operation(Effect::writes, "write", "writes a note", "diary write --text a", write_note),
+                      operation(Effect::reads, "notes", "all notes", "diary notes", list_notes),
+                      operation(Effect::writes, "tear out", "forgets all notes", "diary tear out", tear_out)};
   return pages;
 }
 

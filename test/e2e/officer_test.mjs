@@ -11,15 +11,23 @@ import { until } from './newcomers.mjs';
 import { markup, Person } from './pages/person.mjs';
 import { Town } from './pages/town.mjs';
 
-const passphrase = 'four words nobody guesses', officer = 'Mei Lin 林梅 (mei)', purpose = '=1+1,"复诊"\n@A1';
+const passphrase = 'four words nobody guesses',
+  officer = 'Mei Lin 林梅 (mei)',
+  purpose = '=1+1,"复诊"\n@A1';
 const rosa = ['--known-as', 'Rosa Lindqvist', '--born', '1948-01-31'];
 
 // h1 has the records and the portal. The doctors of h1 and h4 break the glass.
 class Portal extends Town {
-  get place() { return `127.0.0.1:${this.port + 48}`; }
+  get place() {
+    return `127.0.0.1:${this.port + 48}`;
+  }
   start(name, more) {
     if (name !== 'h1') return super.start(name, more);
-    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), '--pages', this.place, '--json', ...this.words], more);
+    return this.daemon(name).start(
+      this.program,
+      ['hospital', 'serve', '--dir', this.path(name), '--pages', this.place, '--json', ...this.words],
+      more,
+    );
   }
 }
 
@@ -47,7 +55,8 @@ async function look(person, name) {
   await person.look();
   const technical = /\b[0-9a-f]{8,}\b|caduceus [a-z]+|\b(SUP|MED)\b|\/\w+\/|\w#\d/.exec(await person.page.innerText('body'));
   if (technical) person.note(`it shows ${technical[0]}`);
-  if (process.argv[3]) await person.page.screenshot({ path: join(process.argv[3], `${person.page.viewportSize().width}-${name}.png`), fullPage: true });
+  if (process.argv[3])
+    await person.page.screenshot({ path: join(process.argv[3], `${person.page.viewportSize().width}-${name}.png`), fullPage: true });
 }
 
 async function aMonthsWork() {
@@ -60,7 +69,10 @@ async function aMonthsWork() {
     const synced = await patient('sync');
     return !synced.locks_pending && synced.not_in_index === 0;
   });
-  for (const [doctor, reason] of [['dr-lee', 'stroke'], ['dr-okafor', 'unconscious']]) {
+  for (const [doctor, reason] of [
+    ['dr-lee', 'stroke'],
+    ['dr-okafor', 'unconscious'],
+  ]) {
     const emergency = (...args) => net.of(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
     await emergency('find', '--id-number', '4801311234', '--reason', reason);
     const opened = await emergency('open', '--card', net.path('emergency-card'), '--reason', reason);
@@ -79,16 +91,37 @@ async function aMonthsWork() {
 
 async function byCommands() {
   const { emergencies } = await hospital('emergencies');
-  assert.deepEqual(emergencies.map((one) => [one.reasons, one.patients, one.requests.map(({ kind }) => kind)]),
-    ['unconscious', 'stroke or seizure'].map((reason) => [[reason], [identity], ['looked_up', 'opened', 'read']]));
+  assert.deepEqual(
+    emergencies.map((one) => [one.reasons, one.patients, one.requests.map(({ kind }) => kind)]),
+    ['unconscious', 'stroke or seizure'].map((reason) => [[reason], [identity], ['looked_up', 'opened', 'read']]),
+  );
   const ofEmployer = (await net.of('h4', 'hospital', 'emergencies')).emergencies;
-  assert.deepEqual(ofEmployer.map((one) => [one.doctor, one.records_elsewhere]), [[emergencies[0].doctor, emergencies[0].records_here]]);
+  assert.deepEqual(
+    ofEmployer.map((one) => [one.doctor, one.records_elsewhere]),
+    [[emergencies[0].doctor, emergencies[0].records_here]],
+  );
   assert.deepEqual((await net.of('h2', 'hospital', 'emergencies')).emergencies, []);
 
   // These two zones never have the same date.
   const day = new Date(emergencies[0].time + 14 * 3_600_000).toISOString().slice(0, 10);
-  const onThatDay = ['hospital', 'emergencies', '--doctor', 'dr-oka', '--from', day, '--to', day, '--json', '--dir', net.path('h1'), ...net.words];
-  assert.deepEqual(['UTC-14', 'UTC+12'].map((TZ) => JSON.parse(execFileSync(net.program, onThatDay, { env: { TZ } })).emergencies.length), [1, 0]);
+  const onThatDay = [
+    'hospital',
+    'emergencies',
+    '--doctor',
+    'dr-oka',
+    '--from',
+    day,
+    '--to',
+    day,
+    '--json',
+    '--dir',
+    net.path('h1'),
+    ...net.words,
+  ];
+  assert.deepEqual(
+    ['UTC-14', 'UTC+12'].map((TZ) => JSON.parse(execFileSync(net.program, onThatDay, { env: { TZ } })).emergencies.length),
+    [1, 0],
+  );
   const review = ['review', '--verdict', 'justified', '--emergency'];
   for (const [args, why] of [
     [['log', '--from', '2026-02-30'], /is no day/],
@@ -104,7 +137,8 @@ async function byCommands() {
 
 async function reviewing() {
   const mei = await signIn('mei');
-  for (const table of ['Emergencies', 'Disputes to answer', 'Licences that end soon', 'Unused invitations']) await rowsOf(mei, table).first().waitFor();
+  for (const table of ['Emergencies', 'Disputes to answer', 'Licences that end soon', 'Unused invitations'])
+    await rowsOf(mei, table).first().waitFor();
   assert.match(await rowsOf(mei, 'Disputes to answer').innerText(), /minute.*Rosa Lindqvist.*I was awake/s);
   await look(mei, 'officer');
   await mei.page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true));
@@ -113,7 +147,10 @@ async function reviewing() {
   assert.equal(await rowsOf(mei, 'By doctor').count(), 2);
   assert.equal(await mei.page.evaluate(() => globalThis.clicks), 1);
 
-  for (const [reason, key, verdict] of [['unconscious', 'Space', 'Justified'], ['stroke', 'ArrowDown', 'To be looked into']]) {
+  for (const [reason, key, verdict] of [
+    ['unconscious', 'Space', 'Justified'],
+    ['stroke', 'ArrowDown', 'To be looked into'],
+  ]) {
     const row = rowsOf(mei, 'Emergencies').filter({ hasText: reason });
     await mei.type(mei.button('Review', row), 'Enter');
     await mei.sees('Erased');
@@ -126,7 +163,10 @@ async function reviewing() {
   }
   await mei.field('Period').selectOption('last_month');
   await mei.sees('0 emergencies');
-  assert.deepEqual((await hospital('emergencies', '--open')).emergencies.map((one) => one.state), ['investigate']);
+  assert.deepEqual(
+    (await hospital('emergencies', '--open')).emergencies.map((one) => one.state),
+    ['investigate'],
+  );
 }
 
 async function exporting() {
@@ -138,7 +178,12 @@ async function exporting() {
   await mei.field('Kind').selectOption('consented');
   const csv = readFileSync((await mei.saves(() => mei.press('Export CSV'))).path, 'utf8');
   assert.match(csv, /^\ufeff"Entry",[^\r]*\r\n[^\r]*"Rosa Lindqvist","1948-01-31","'=1\+1,""复诊""\n'@A1",[^\r]*\(erased\)[^\r]*\r\n$/);
-  assert.equal(String(execFileSync(net.program, ['hospital', 'log', '--kind', 'consented', '--csv', '--lang', 'en', '--dir', net.path('h1'), ...net.words])), csv);
+  assert.equal(
+    String(
+      execFileSync(net.program, ['hospital', 'log', '--kind', 'consented', '--csv', '--lang', 'en', '--dir', net.path('h1'), ...net.words]),
+    ),
+    csv,
+  );
   await mei.field('Doctor').selectOption('doctor:dr-lee.h1#1');
   await mei.sees('Nothing matches');
 }
@@ -148,13 +193,31 @@ async function theRole() {
   const [mei, ann] = [await signIn('mei'), await signIn('ann')];
   const { paths } = await (await ann.page.request.get(`${ann.origin}/api/v1/openapi.json`)).json();
   const allowed = [];
-  for (const [, name] of Object.keys(paths).join(' ').matchAll(/hospital\/(\S+)/g)) {
+  for (const [, name] of Object.keys(paths)
+    .join(' ')
+    .matchAll(/hospital\/(\S+)/g)) {
     const status = async (person) => (await post(person, `hospital/${name}`, { 'no-such-option': 1 })).status();
     assert.equal(await status(ann), 400, name);
     if ((await status(mei)) !== 403) allowed.push(name);
   }
-  assert.deepEqual(allowed.sort(), ['audit', 'disputes', 'doctors', 'emergencies', 'finger-code', 'finger-touch', 'invitations', 'log',
-    'logged-doctors', 'members', 'namesakes', 'patients', 'records', 'review', 'shares', 'status']);
+  assert.deepEqual(allowed.sort(), [
+    'audit',
+    'disputes',
+    'doctors',
+    'emergencies',
+    'finger-code',
+    'finger-touch',
+    'invitations',
+    'log',
+    'logged-doctors',
+    'members',
+    'namesakes',
+    'patients',
+    'records',
+    'review',
+    'shares',
+    'status',
+  ]);
   assert.equal((await post(mei, 'files', Buffer.from('text'))).status(), 403);
   const [{ emergency }] = (await hospital('emergencies')).emergencies;
   assert.match(await (await post(mei, 'hospital/review', { emergency, verdict: 'justified', reviewer: 'Ann' })).text(), /who is signed in/);
@@ -162,7 +225,11 @@ async function theRole() {
     await mei.go(...path);
     await mei.look();
     const offered = await mei.page.locator('main :is(button, a.button)').allInnerTexts();
-    assert.deepEqual(offered.filter((text) => !/^(Review|View|Find|This month|Members|Who accessed)/.test(text)), [], path.join('/'));
+    assert.deepEqual(
+      offered.filter((text) => !/^(Review|View|Find|This month|Members|Who accessed)/.test(text)),
+      [],
+      path.join('/'),
+    );
   }
 }
 
@@ -188,7 +255,18 @@ async function inviting() {
 async function everyPage() {
   for (const screen of [{}, { width: 360, locale: 'zh-CN' }]) {
     const ann = await signIn('ann', screen);
-    for (const path of ['today', 'emergencies', 'log', 'patients', 'patients/ID', 'patients/readmit/ID', 'patients/finger', 'records', 'doctors', 'today/members']) {
+    for (const path of [
+      'today',
+      'emergencies',
+      'log',
+      'patients',
+      'patients/ID',
+      'patients/readmit/ID',
+      'patients/finger',
+      'records',
+      'doctors',
+      'today/members',
+    ]) {
       await ann.go(...path.replace('ID', identity).split('/'));
       await look(ann, path.replaceAll('/', '-'));
     }
@@ -196,13 +274,17 @@ async function everyPage() {
 }
 
 async function afterARestore() {
-  const reviews = async () => (await hospital('emergencies')).emergencies.map((one) => [one.state, one.reviews[0].reviewer, one.reviews[0].note]);
+  const reviews = async () =>
+    (await hospital('emergencies')).emergencies.map((one) => [one.state, one.reviews[0].reviewer, one.reviews[0].note]);
   await hospital('backup', '--out', net.path('backup'));
   await net.daemon('h1').stop();
   rmSync(net.path('h1'), { recursive: true });
   await hospital('restore', '--from', net.path('backup'), '--old-machine-is-off');
   await net.start('h1');
-  assert.deepEqual(await reviews(), [['justified', officer, markup], ['investigate', officer, markup]]);
+  assert.deepEqual(await reviews(), [
+    ['justified', officer, markup],
+    ['investigate', officer, markup],
+  ]);
 }
 
 await runAndReset(net, async () => {

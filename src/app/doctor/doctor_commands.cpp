@@ -205,7 +205,6 @@ void add_doctor_restore(const Command& doctor) {
 Pages<DoctorSession> doctor_pages() {
   Pages<DoctorSession> pages;
   pages.operations = doctor_operations();
-  pages.changes = {"ask"};
   pages.content = [](DoctorSession& session, const std::string& what) { return session.said(received_content(session, what)); };
   pages.is_content_here = true;
   pages.round = [](DoctorSession& session) { return session.said(untyped(sync_round(session))); };

@@ -47,7 +47,6 @@ Pages<Desk> desk_pages() {
   pages.operations = desk_operations();
   // These are for the hospital's operator alone.
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.name == "apply" || one.name == "close"; });
-  pages.changes = {"hire", "renew", "revoke", "reinstate", "reset-pin"};
   pages.round = look_around;
   return pages;
 }

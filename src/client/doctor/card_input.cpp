@@ -4,7 +4,6 @@
 #include <charconv>
 #include <iterator>
 
-#include "client/doctor/doctor_patients.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/person.h"

@@ -6,7 +6,6 @@
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
-#include "client/doctor/doctor_patients.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/emr_import.h"
 #include "client/doctor/fetched_records.h"

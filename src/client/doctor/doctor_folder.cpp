@@ -33,14 +33,14 @@ Result<SignedLicence> take_licence(const StartInvitation& invitation, const std:
 using roles::TableId;
 
 constexpr TableId first_table = 40;  // a doctor's (core/roles/doctor/doctor_*.h)
-constexpr TableId last_table = 102;  // those between that are not a doctor's are in no doctor's folder
+constexpr TableId last_table = roles::patient_labels.id;
 // The tables that a backup has. It has none of the secrets of requests and cases: they are erased once they were used
 // (R14), and a backup would keep them for ever.
 constexpr std::tuple kept_tables{roles::doctor_outbox,     roles::doctor_outbox_next, roles::doctor_patients,        roles::doctor_slots,
                                  roles::doctor_deliveries, roles::doctor_agreements,  roles::doctor_questions,       roles::doctor_grants,
                                  roles::written_digests,   roles::written_records,    roles::doctor_grant_histories, roles::patient_names,
                                  roles::doctor_mail_read,  roles::doctor_accesses,    roles::patient_numbers,        roles::known_statuses,
-                                 roles::written_facts,     roles::named_systems,      roles::registered_births};
+                                 roles::written_facts,     roles::named_systems,      roles::registered_births,      roles::patient_labels};
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 

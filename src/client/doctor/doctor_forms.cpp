@@ -1,9 +1,9 @@
 // caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
 #include "client/doctor/doctor_chart.h"
-#include "client/doctor/doctor_patients.h"
 #include "client/doctor/doctor_writing.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/patient_names.h"
 #include "host/fhir/forms.h"
 #include "host/fhir/validate.h"
 #include "host/store/durable_file.h"

@@ -103,7 +103,7 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
     const roles::GrantStanding standing = roles::standing_of(view, policy, session.now());
     DoctorGrantRow row{to_hex(policy.id),
                        to_string(policy.patient),
-                       name_of_patient(view, policy.patient),
+                       shown_name(view, policy.patient),
                        policy.hospital.name.value,
                        {},
                        {},
@@ -134,7 +134,7 @@ void add_questions(const DoctorSession& session, const roles::WriteSet& view, Re
     const std::vector<std::string>& answers = granted[to_hex(id)];
     DoctorRequestRow row{to_hex(id),
                          to_string(asked.patient),
-                         name_of_patient(view, asked.patient),
+                         shown_name(view, asked.patient),
                          scoped ? "" : question.hospital.name.value,
                          {},
                          {},
@@ -201,14 +201,9 @@ Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput
 
 }  // namespace
 
-std::optional<std::string> name_of_patient(const roles::WriteSet& view, const Identity& patient) {
-  const auto name = view.get(roles::patient_names, patient);
-  return name ? std::optional(name->value) : std::nullopt;
-}
-
 std::string patient_in_words(const roles::WriteSet& view, const Identity& patient) {
   constexpr std::size_t enough = 8;  // characters of a name that was drawn at random
-  const auto name = name_of_patient(view, patient);
+  const auto name = shown_name(view, patient);
   return name ? one_line(*name) + " (" + patient.name.value.substr(0, enough) + ")" : to_string(patient);
 }
 

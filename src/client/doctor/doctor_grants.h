@@ -31,8 +31,6 @@ struct PatientsAnswer {
 // Failure: the disk fails, or no such question was asked.
 [[nodiscard]] Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::QuestionId& question, Time until);
 
-// Returns the name that the agent remembers for a patient, if it does: a card has none.
-[[nodiscard]] std::optional<std::string> name_of_patient(const roles::WriteSet& view, const Identity& patient);
 // Returns "Ann Lee (4f3a9c02)": two patients may have one name. Of one without a name, returns her identity.
 [[nodiscard]] std::string patient_in_words(const roles::WriteSet& view, const Identity& patient);
 

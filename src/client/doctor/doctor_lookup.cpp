@@ -113,7 +113,7 @@ Result<std::vector<threshold::LockName>> locks_of_patient(DoctorSession& session
 
 struct PatientLocks {
   std::string patient;
-  std::optional<std::vector<std::string>> locks;  // null: no hospital said
+  std::optional<std::vector<PatientLock>> locks;  // null: no hospital said
   CADUCEUS_KEYS(PatientLocks, patient, locks);
 };
 struct FoundPatients {

@@ -24,7 +24,7 @@ struct MetPatients {
 };
 
 MetPatient met_patient(const roles::WriteSet& view, const Identity& patient) {
-  const std::string born = clinical::first_of({view.get(patient_labels, patient).value_or(PatientLabel{}).birth_date.value,
+  const std::string born = clinical::first_of({view.get(roles::patient_labels, patient).value_or(roles::PatientLabel{}).birth_date.value,
                                                view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value});
   return {to_string(patient), shown_name(view, patient), born, roles::written_for(view, patient).size()};
 }
@@ -66,8 +66,8 @@ Result<Reported<MetPatient>> meet_patient(DoctorSession& session, const MeetInpu
   if (name.size() > 256) return session.fail(Phrase::text_too_long, {"--name", "256"});
   roles::WriteSet step = session.step();
   if (const auto good = roles::meet(step, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
-  if (!name.empty() && !step.get(patient_labels, patient).value_or(PatientLabel{}).is_from_records)
-    step.put(patient_labels, patient, {{name}, {}, false});
+  if (!name.empty() && !step.get(roles::patient_labels, patient).value_or(roles::PatientLabel{}).is_from_records)
+    step.put(roles::patient_labels, patient, {{name}, {}, false});
   TRY_VOID(session.write(step));
   if (!input.is_offline) ask_register(session, patient);
   Reported report(met_patient(session.step(), patient));
@@ -77,20 +77,14 @@ Result<Reported<MetPatient>> meet_patient(DoctorSession& session, const MeetInpu
 
 }  // namespace
 
-std::optional<std::string> shown_name(const roles::WriteSet& view, const Identity& patient) {
-  if (const auto name = view.get(roles::patient_names, patient)) return name->value;
-  const auto label = view.get(patient_labels, patient);
-  return label ? std::optional(label->name.value) : std::nullopt;
-}
-
 void label_by_chart(DoctorSession& session, const Identity& patient, const clinical::Chart& chart) {
   roles::WriteSet step = session.step();
-  const PatientLabel before = step.get(patient_labels, patient).value_or(PatientLabel{});
-  const PatientLabel now{{shown_text(chart.patient.name(), 256)}, {shown_text(chart.patient.birth_date, 10)}, true};
+  const roles::PatientLabel before = step.get(roles::patient_labels, patient).value_or(roles::PatientLabel{});
+  const roles::PatientLabel now{{shown_text(chart.patient.name(), 256)}, {shown_text(chart.patient.birth_date, 10)}, true};
   if (!now.name.value.empty()) {
-    if (now != before) step.put(patient_labels, patient, now);
+    if (now != before) step.put(roles::patient_labels, patient, now);
   } else if (before.is_from_records && !std::ranges::all_of(chart.sources, &clinical::Source::feeds_chart)) {
-    step.erase(patient_labels, patient);
+    step.erase(roles::patient_labels, patient);
   }
   // A disk that fails is noticed by whatever is written next.
   if (!step.writes().empty()) static_cast<void>(session.write(step));

@@ -9,8 +9,8 @@
 #include <atomic>
 #include <deque>
 
-#include "client/doctor/chart_cache.h"
 #include "client/directory/directory_cache.h"
+#include "client/doctor/chart_cache.h"
 #include "client/network/chain_reader.h"
 #include "client/network/node_client.h"
 #include "client/operation/operation.h"

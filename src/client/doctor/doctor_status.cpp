@@ -177,7 +177,8 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
   const roles::WriteSet view = session.step();
   Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
-                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires, session.directory().names()->version()});
+                              roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires,
+                              session.directory().names()->version()});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {

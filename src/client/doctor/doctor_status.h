@@ -27,7 +27,8 @@ struct DoctorRound {
   std::uint64_t unsent = 0;
   std::uint64_t ended = 0;
   Time expires;
-  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires);
+  std::string directory;  // changes with the names of hospitals and doctors
+  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires, directory);
 };
 
 // One exchange of a doctor's agent with the hospitals: `caduceus doctor sync`, and what `doctor serve` repeats.

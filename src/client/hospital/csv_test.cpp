@@ -11,7 +11,8 @@ TEST(Csv, QuotesCommasLineBreaksAndChineseSurvive) {
 
 TEST(Csv, NoFormulaBeginsWhereACellCan) {
   for (const std::string before : {"", " ", "\t", "\r", "a\n", "a;", "a; \""}) {
-    for (const char* const formula : {"=A1", "+A1", "-A1", "@A1", "＝A1"}) EXPECT_EQ(spreadsheet_text(before + formula), before + "'" + formula);
+    for (const char* const formula : {"=A1", "+A1", "-A1", "@A1", "＝A1"})
+      EXPECT_EQ(spreadsheet_text(before + formula), before + "'" + formula);
   }
   EXPECT_EQ(spreadsheet_text("\x1b=A1"), " '=A1");
 }

@@ -129,8 +129,7 @@ void add_changes(const Desk& desk, const CommitteeChain& committees, Reported<Co
     const SeatChange& change = closing.change;
     const std::string successor = change.successor ? change.successor->name.value : "";
     const std::string sentence = desk.say(said.at(static_cast<std::size_t>(change.action)), {change.hospital.name.value, successor});
-    report.output.changes.push_back(
-        {epoch, change.action, change.hospital.name.value, closing.time, closing.height.value(), sentence});
+    report.output.changes.push_back({epoch, change.action, change.hospital.name.value, closing.time, closing.height.value(), sentence});
     report.say(to_text(closing.time) + "  " + sentence);
   }
 }

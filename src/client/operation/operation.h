@@ -108,21 +108,6 @@ struct Operation {
 
 // An Input has its options as members, and lists them in declare(Command).
 template <class S, class Input, class Run>
-[[nodiscard]] Operation<S> operation(std::string name, std::string description, std::string example, Run run) {
-  return {std::move(name), std::move(description), std::move(example), [run](const Command& command) {
-            auto input = std::make_shared<Input>();
-            input->declare(command);
-            return [run, input](S& session) { return session.said(run(session, *input)); };
-          }};
-}
-template <class S, class Input>
-[[nodiscard]] Operation<S> operation(std::string name, std::string description, std::string example,
-                                     Result<Report> (*run)(S&, const Input&)) {
-  return operation<S, Input, decltype(run)>(std::move(name), std::move(description), std::move(example), run);
-}
-
-// An Input has its options as members, and lists them in declare(Command).
-template <class S, class Input, class Run>
 [[nodiscard]] Operation<S> operation(Effect effect, std::string name, std::string description, std::string example, Run run) {
   const auto begin = [run](const Command& command) {
     auto input = std::make_shared<Input>();

@@ -148,7 +148,8 @@ Result<Reported<EmergencySetupOutput>> remove_lock(Wallet& wallet, const RemoveL
   TRY(LockChange change, LockChange::begin(wallet, {}));
   const std::vector<threshold::LockName> names = change.locks.names();
   const auto found = std::ranges::find(names, trimmed_id(input.lock), lock_key);
-  if (found == names.end()) return wallet.fail(Phrase::no_such_lock, {one_line(input.lock), ShownValue(lock_keys(names)).text()});
+  if (found == names.end())
+    return wallet.fail(Phrase::no_such_lock, {one_line(input.lock), ShownValue(output_json(lock_keys(names))).text()});
   if (found->kind == threshold::ScanKind::card) pat::cancel_cards(change.step, change.locks);
   change.locks.remove(*found);
   TRY_VOID(change.finish());
@@ -189,11 +190,6 @@ Result<void> follow_other_devices(Wallet& wallet) {
   }
   wallet.slot_compared = wall_clock();
   return {};
-}
-
-PatientLock patient_lock(const threshold::LockName& lock) {
-  enum class Position : std::uint8_t {};
-  return static_cast<Position>(std::ranges::find(PatientLock::choices, lock_key(lock)) - PatientLock::choices.begin());
 }
 
 EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report) {

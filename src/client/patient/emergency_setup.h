@@ -4,6 +4,7 @@
 
 #include "client/patient/emergency_choices.h"
 #include "client/patient/wallet.h"
+#include "client/scan/lock_words.h"
 #include "core/threshold/scan_kind.h"
 
 namespace caduceus {
@@ -26,10 +27,6 @@ struct ReplaceOption {
 // Takes over a keyslot that another device has made, so that this one neither shows a cancelled card nor publishes an older
 // slot. It looks at most every half minute. Failure: as check_slot().
 [[nodiscard]] Result<void> follow_other_devices(Wallet& wallet);
-
-using PatientLock = OneOf<"card", "scan", "finger", "right-thumb", "right-index", "right-middle", "right-ring", "right-little",
-                          "left-thumb", "left-index", "left-middle", "left-ring", "left-little">;
-[[nodiscard]] PatientLock patient_lock(const threshold::LockName& lock);
 
 struct EmergencySetupOutput {
   std::vector<PatientLock> locks;

@@ -257,9 +257,7 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(wallet.say(Phrase::no_grants));
-  report.output.as_of = freshness.as_of;
-  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
-  report.troubles = std::move(freshness.troubles);
+  report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
 

@@ -173,9 +173,7 @@ Result<Reported<PatientRequests>> requests(Wallet& wallet, const ListInput& inpu
   report.say(open.empty() ? wallet.say(Phrase::no_requests)
                           : wallet.say(open.front().scoped.value ? Phrase::how_to_review : Phrase::how_to_answer,
                                        {std::to_string(numbers.front())}));
-  report.output.as_of = freshness.as_of;
-  report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
-  report.troubles = std::move(freshness.troubles);
+  report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }
 

@@ -57,15 +57,15 @@ clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions
   return source;
 }
 
-std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language) {
+std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, const Session* names) {
   std::vector<clinical::Coverage> all;
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     if (cursor.asked == Time(0)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
-    all.push_back(
-        {say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up, {short_name(hospital), to_text(cursor.complete)}),
-         is_behind});
+    all.push_back({say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up,
+                       {names != nullptr ? names->display_name(hospital) : short_name(hospital), to_text(cursor.complete)}),
+                   is_behind});
   }
   return all;
 }
@@ -75,15 +75,14 @@ Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
   const roles::WriteSet step = wallet.step();
   const auto hidden = input.is_for_emergency ? pat::excluded_records(step) : std::set<TransactionHash>();
-  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock(), hidden);
+  const PatientSummary found = summary_of(step, std::move(long_records), wallet.language(), wall_clock(), hidden, &wallet);
   const clinical::ChartPresenter presenter(found.chart);
   Reported report(OwnChart{chart_summary(presenter), freshness.as_of});
   say_chart(presenter, report);
   if (!pat::vault_of(step)) report.say(wallet.say(Phrase::warns_no_index));
   if (!input.ips.empty()) TRY_VOID(write_document(wallet, step, found, input.ips, report));
   if (!input.ips.empty()) report.output.ips = input.ips.string();
-  add_freshness(wallet, freshness, report);
-  std::erase_if(report.shown, [](const Shown& one) { return one.key == "as_of"; });
+  say_freshness(wallet, freshness, report);
   return report;
 }
 
@@ -96,7 +95,7 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   LongRecords own;
   if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
   auto report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
-                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock()).chart);
+                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
   report.troubles = freshness.troubles;
   return report;
 }
@@ -123,15 +122,16 @@ std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t sou
 }
 
 PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
-                          const std::set<TransactionHash>& hidden) {
+                          const std::set<TransactionHash>& hidden, const Session* names) {
   PatientSummary summary{pat::records_of(step), std::move(long_records), {}};
   std::erase_if(summary.records, [&](const pat::HeldRecord& one) { return one.erased || hidden.contains(one.htxm()); });
   put_newest_first(summary.records);
   const roles::Revisions revisions = pat::revisions_of(step);
   clinical::ChartInput input{
-      {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language), language, seconds_at(now)};
+      {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language, names), language, seconds_at(now)};
   for (const pat::HeldRecord& record : summary.records) {
     clinical::Source& source = input.sources.emplace_back(source_of(record, revisions));
+    if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);
     const bool is_away = source.content == clinical::Content::fhir && is_long(record) && !summary.long_records.contains(record.htxm());
     if (is_away) source.content = clinical::Content::not_fetched;
   }

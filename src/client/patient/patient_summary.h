@@ -24,9 +24,9 @@ struct PatientSummary {
 
   [[nodiscard]] std::string json_of(const roles::WriteSet& step, std::size_t source) const;
 };
-// What was erased, corrected or withdrawn does not feed the chart.
+// What was erased, corrected or withdrawn does not feed the chart. Without `names` its texts have short names.
 [[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
-                                        const std::set<TransactionHash>& hidden = {});
+                                        const std::set<TransactionHash>& hidden = {}, const Session* names = nullptr);
 
 // Writes HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network, and says what in it no
 // program reads. REQUIRES: the summary was made of the same step.

@@ -210,10 +210,6 @@ Freshness look_first(Wallet& wallet, bool is_offline) {
   return freshness;
 }
 
-void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& report) {
-  report.add({"as_of", "", say_freshness(wallet, freshness, report)});
-}
-
 std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshness, Report& report) {
   report.say(freshness.as_of ? wallet.say(Phrase::as_of, {to_text(*freshness.as_of)}) : wallet.say(Phrase::never_fetched));
   report.troubles.insert(report.troubles.end(), freshness.troubles.begin(), freshness.troubles.end());

@@ -81,7 +81,6 @@ struct ListInput {
 };
 // Ends a list: as of when it is, and what troubled the sync. Returns the output's `as_of`.
 std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);
-void add_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);
 
 // Follows a patient's records and mail when a hospital of hers has gone (docs/protocol.md §14, "A hospital closes").
 // Looks whether the consortium has changed. For each hospital of hers that has gone she visits its successor, and another

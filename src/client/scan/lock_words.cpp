@@ -24,8 +24,8 @@ std::string lock_key(const LockName& lock) {
   return std::string(lock.number <= of_hand.size() ? "right-" : "left-") + of_hand.at((lock.number - 1) % of_hand.size());
 }
 
-std::vector<std::string> lock_keys(std::span<const LockName> locks) {
-  std::vector<std::string> all(locks.size());
+std::vector<PatientLock> lock_keys(std::span<const LockName> locks) {
+  std::vector<PatientLock> all(locks.size());
   std::ranges::transform(locks, all.begin(), lock_key);
   return all;
 }
@@ -40,10 +40,15 @@ std::string locks_in_words(Language language, std::span<const LockName> locks) {
 Result<LockName> finger_named(const Session& session, const std::string& text) {
   std::string known;
   for (LockName lock{ScanKind::finger, 0}; lock.number <= threshold::last_finger; ++lock.number) {
-    if (text.empty() || trimmed_id(text) == lock_key(lock)) return lock;
+    if (text.empty() || trimmed_id(text) == patient_lock(lock)) return lock;
     if (lock.number > 0) known += (known.empty() ? "" : ", ") + lock_key(lock);
   }
   return session.fail(Phrase::no_such_finger, {one_line(text), known});
+}
+
+PatientLock patient_lock(const threshold::LockName& lock) {
+  enum class Position : std::uint8_t {};
+  return static_cast<Position>(std::ranges::find(PatientLock::choices, lock_key(lock)) - PatientLock::choices.begin());
 }
 
 }  // namespace caduceus

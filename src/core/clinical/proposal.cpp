@@ -48,6 +48,7 @@ class Proposer {
     for (std::size_t source = 0; source < all_.size(); ++source) describe(source, entries[source]);
     mark_sensitive(sensitive);
     link_versions();
+    link_endings();
     link_documents();
     link_denials();
     for (const std::vector<Line>& section : chart_.sections) {
@@ -112,8 +113,8 @@ class Proposer {
     };
     for (const std::size_t source : sensitive) mark(source);
     for (const Entry& entry : chart_.entries) {
-      const std::string& earlier = entry.lineage.updates;
-      if (!earlier.empty() && ids.contains(earlier.substr(0, earlier.find('/')))) mark(entry.source);
+      const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
+      if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);
     }
   }
 
@@ -126,6 +127,16 @@ class Proposer {
     std::vector<std::size_t> next = chart_.newest;
     for (std::size_t i = next.size(); i-- > 0;) {
       if (at(i).kind <= Kind::panel && chart_.newest[i] != i) link(i, std::exchange(next[chart_.newest[i]], i));
+    }
+  }
+
+  void link_endings() {
+    std::map<std::string, std::size_t> endings;
+    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+      for (const std::string& handle : at(i).lineage.ends) endings[handle] = i;
+    }
+    for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
+      if (at(i).is_ended_by_tag) link(i, endings[handle_of(chart_, at(i))]);
     }
   }
 

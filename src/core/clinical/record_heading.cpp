@@ -9,7 +9,7 @@ namespace caduceus::clinical {
 namespace {
 
 // A name is read by itself: an allergen must not pass for a medicine, nor what was ruled out for a diagnosis.
-std::string topic_of(const Formatter& format, const Entry& entry) {
+std::string finding_of(const Formatter& format, const Entry& entry) {
   constexpr std::size_t longest = 120;
   if (entry.kind == Kind::encounter) {
     const auto reason = std::ranges::find(entry.facts, format.say({"Reason", "原因"}), &Fact::label);
@@ -43,7 +43,7 @@ RecordHeading record_heading(const Formatter& format, const Source& source, std:
         Kind::medicine, Kind::panel, Kind::immunization, Kind::result, Kind::document, Kind::vital_sign, Kind::other}) {
     for (const Entry& entry : entries) {
       if (entry.kind != kind || topics.size() > most_topics) continue;
-      std::string topic = topic_of(format, entry);
+      std::string topic = finding_of(format, entry);
       if (topic.empty() || std::ranges::find(topics, topic) != topics.end()) continue;
       if (searched.find(lower_case(kind == Kind::encounter ? topic : without_tag(entry.name))) == std::string::npos) {
         topics.push_back(std::move(topic));

@@ -99,12 +99,13 @@ std::string title_of(const Visit& visit, const std::vector<Accepted>& all, const
 
 // Makes records of the resources of one patient (docs/commands.md, "Import").
 // One for each visit, and one for what belongs to none. Reject::fhir_records.
-Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const References& references, std::optional<std::size_t> patient) {
+Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const References& references, std::optional<std::size_t> patient,
+                                     const std::string& members) {
   if (all.empty()) return std::vector<Emr>{};
   TRY(const std::vector<Visit> visits, visits_of(all, references, patient));
   std::vector<Emr> records;
   for (const Visit& visit : visits) {
-    const Record record(all, visit.resources, "collection", "");
+    const Record record(all, visit.resources, "collection", members);
     Emr emr = record.emr(patient);
     if (visit.encounter) emr.encounter = shown_text(all[*visit.encounter].resource.id, most_id);
     emr.date = visit.date;
@@ -191,7 +192,7 @@ class Import {
       imported_.records.push_back(document_record(hers, patient, part.members, part.timestamp));
       return {};
     }
-    TRY(auto records, records_of(hers, references, patient));
+    TRY(auto records, records_of(hers, references, patient, part.members));
     std::ranges::move(records, std::back_inserter(imported_.records));
     return {};
   }

@@ -8,6 +8,7 @@
 
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/proposal.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
@@ -141,7 +142,7 @@ Checked<void> BundleReader::take_all(std::span<const std::string_view> resources
 
 // Entries of a bundle within another one are told by that one's.
 Checked<void> BundleReader::take_bundle(std::string_view text, std::size_t part, const std::size_t* outer_entry) {
-  constexpr std::array<std::string_view, 5> wanted{"type", "entry", "link", "total", "timestamp"};
+  constexpr std::array<std::string_view, 6> wanted{"type", "entry", "link", "total", "timestamp", "meta"};
   TRY(const std::vector<Member> members, members_named(text, wanted));
   const auto entries = elements_of(find_member(members, "entry").value_or("[]"), most_entries);
   if (!entries) return reject(entries.error() == Reject::too_long ? Reject::fhir_resources : entries.error());
@@ -156,6 +157,10 @@ Checked<void> BundleReader::take_bundle(std::string_view text, std::size_t part,
     parts_.back().members = members_of_document(text);
     parts_.back().timestamp = string_in(find_member(members, "timestamp").value_or("")).value_or("");
   }
+  // Its records stay sensitive when a bundle is split by visit.
+  const std::string_view meta = find_member(members, "meta").value_or("{}");
+  if (parts_[part].members.empty() && clinical::has_security_label(meta))
+    parts_[part].members = R"("meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},)";
   look_for_more_pages(find_member(members, "link").value_or(""), type == "searchset" ? find_member(members, "total").value_or("") : "",
                       entries->size());
   for (std::size_t i = 0; i < entries->size(); ++i) {

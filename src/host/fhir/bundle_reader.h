@@ -35,7 +35,7 @@ struct Part {
   std::vector<Accepted> accepted;  // and what stands for refused ones
   References references;
   bool is_document = false;
-  std::string members;    // of a document's bundle: document_record()
+  std::string members;    // of its records' bundles: a document's own, or a security label
   std::string timestamp;
 };
 

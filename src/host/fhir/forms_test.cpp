@@ -1,5 +1,7 @@
 #include "host/fhir/forms.h"
 
+#include "core/clinical/proposal.h"
+#include "host/fhir/bundle.h"
 #include "host/fhir/validate.h"
 #include "test/clinical/charts.h"
 
@@ -74,6 +76,23 @@ TEST(forms, a_medicine_can_be_started_again_with_another_dose) {
   const Written again = signed_form(fhir::order_resource(form_at("10:01"), "Warfarin", "2 mg", "", 0));
   EXPECT_THAT(all_texts(chart_with_ids({first, ending_of({first}, Section::medicines), again})),
               ElementsAre(testing::AllOf(testing::StartsWith("medicines:"), testing::EndsWith("2 mg"))));
+}
+
+TEST(forms, a_stop_is_shared_with_its_order_and_is_as_sensitive) {
+  const Written order = warfarin_order("h1", "a", "2024-01-01");
+  const Chart chart = chart_with_ids({order, ending_of({order}, Section::medicines), warfarin_order("h3", "b", "2026-12-27")});
+  EXPECT_THAT(propose(chart, {}, {}).at(0).updated_by, Contains(1));
+  EXPECT_TRUE(propose(chart, {}, {0}).at(1).is_sensitive);
+}
+
+TEST(bundle_labels, a_restricting_one_stays_on_each_record) {
+  for (const std::string code : {"R", "N"}) {
+    std::string text = bundle({condition("'subject':{'reference':'Patient/1'}")});
+    text.insert(1, quoted_json("'type':'collection','meta':{'security':[{'code':'" + code + "'}]},"));
+    const auto imported = fhir::import_bundle(as_bytes(text));
+    ASSERT_TRUE(imported);
+    EXPECT_EQ(has_security_label(as_text(std::get<Bytes>(imported->records.at(0).content))), code == "R");
+  }
 }
 
 TEST(forms, a_suspicion_that_ends_stays_a_suspicion) {

@@ -64,7 +64,11 @@ interface EmergencyTableInput {
 export function EmergencyTable({ of, people, ...table }: EmergencyTableInput) {
   const [chosen, setChosen] = useState<HospitalEmergencyRow>(); // as it was then: news must not change what is being judged
   const review = (one: HospitalEmergencyRow) => (
-    <button type="button" aria-label={say("review_this", { doctor: doctorName(one.doctor), time: formatTime(one.time) })} onClick={() => setChosen(one)}>
+    <button
+      type="button"
+      aria-label={say("review_this", { doctor: doctorName(one.doctor), time: formatTime(one.time) })}
+      onClick={() => setChosen(one)}
+    >
       {say("review")}
     </button>
   );

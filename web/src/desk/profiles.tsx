@@ -1,13 +1,11 @@
 // Forms for what the hospital publishes: its own name and contact details, and each doctor's name and speciality.
 import { useState } from "preact/hooks";
-import { client } from "../api.ts";
-import type { HospitalInputs, HospitalOperations } from "../api_types.ts";
+import type { HospitalInputs } from "../api_types.ts";
 import { directory, doctorName, hospitalName, listedDoctor, listedHospital } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Dialog, Form, TextField } from "../parts/index.ts";
 import { say } from "../words/profiles.ts";
-
-const call = client<HospitalOperations>("hospital");
+import { call } from "./operations.ts";
 
 type Profile = HospitalInputs["profile"];
 export type DoctorProfile = Omit<HospitalInputs["name-doctor"], "doctor">;

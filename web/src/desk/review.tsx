@@ -12,7 +12,8 @@ import { nameIn, type People } from "./people.ts";
 
 export function PatientsOf({ emergency, people }: { emergency: HospitalEmergencyRow; people: People }) {
   const { patients, requests } = emergency;
-  if (patients.length === 0) return <span class="quiet">{say(requests.every((one) => one.here) ? "nobody_found" : "patient_unknown")}</span>;
+  if (patients.length === 0)
+    return <span class="quiet">{say(requests.every((one) => one.here) ? "nobody_found" : "patient_unknown")}</span>;
   return (
     <>
       {patients.map((one) => (

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { TokenRow } from "../api_types.ts";
 import { formatDate, formatList, formatTime } from "../format.ts";
 import { doctorName, hospitalName } from "../names.ts";
-import { Button, Card, Details, Facts, Form, List, Loading, Notice, Page, Select, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Facts, Form, List, Loading, Messages, Notice, Page, Select, TextField, Tick, Troubles } from "../parts/index.ts";
 import { say, tell } from "../words/doctor.ts";
 import { patientName } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
@@ -16,7 +16,7 @@ export function Agent() {
       {!report && !rest.error && <Loading />}
       {report?.warnings.map((warning) => (
         <Notice key={warning} tone="warning">
-          {warning}
+          <Messages of={[warning]} />
         </Notice>
       ))}
       {report && (

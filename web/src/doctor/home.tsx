@@ -3,10 +3,11 @@ import { useState } from "preact/hooks";
 import type { DoctorGrantRow, DoctorRequestRow, MetPatient } from "../api_types.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Card, Empty, List, Loading, Notice, Page, TextField, Troubles } from "../parts/index.ts";
+import { Button, Card, Empty, List, Loading, Messages, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, go, useKept } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say, tell } from "../words/doctor.ts";
+import { RequestLine } from "./ask.tsx";
 import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
 import { isUnread, readGrants } from "./grant.tsx";
@@ -75,7 +76,7 @@ export function Home({ answers, putAway }: HomeInput) {
       )}
       {status?.warnings.map((warning) => (
         <Notice key={warning} tone="warning">
-          {warning}
+          <Messages of={[warning]} />
         </Notice>
       ))}
       <Troubles of={rest} />
@@ -122,7 +123,7 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
         </>
       }
     >
-      <p>{tell("asked_for", { purpose: question.purpose, time: formatTime(question.asked) })}</p>
+      <RequestLine of={question} />
       {question.words && <blockquote dir="auto">{question.words}</blockquote>}
     </Card>
   );

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { Button, Details, Facts, Form, Icon, List, Notice, Progress, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
+import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
 import { Requests } from "./ask.tsx";
 import { CardButtons } from "./card.tsx";
@@ -22,13 +23,14 @@ function useGrants(patient: string) {
   const { report, error } = useReport("grants", { offline: true });
   const grants = report?.grants.filter((one) => one.patient === patient) ?? [];
   const questions = report?.questions.filter((one) => one.patient === patient) ?? [];
+  const passedOn = report?.passed_on.find((one) => one.patient === patient && Date.now() - one.asked < 3_600_000);
   const current = grants.filter((one) => one.state !== "revoked" && one.expires > Date.now());
-  return { current, ended: grants.filter((one) => !current.includes(one)), questions, error, isLoaded: !!report };
+  return { current, ended: grants.filter((one) => !current.includes(one)), questions, passedOn, error, isLoaded: !!report };
 }
 
 function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boolean }) {
   const { isKnown, lacksName } = usePatient(patient);
-  const { current, ended, questions, isLoaded } = useGrants(patient);
+  const { current, ended, questions, passedOn, isLoaded } = useGrants(patient);
   const { reading, isBusy, error, progress } = useReading(patient);
   const unread = current.filter(isUnread);
   const open = current.filter((one) => one.state === "in_force");
@@ -66,6 +68,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
         </div>
       )}
       {isFirstTab && isWaiting && current.length > 0 && <p class="quiet">{say("no_answer_yet")}</p>}
+      {isFirstTab && passedOn && <Notice>{passedOn.sentence}</Notice>}
       {isFirstTab && lacksName && current.length === 0 && <NameForm patient={patient} />}
     </>
   );
@@ -108,7 +111,7 @@ function Access({ patient }: { patient: string }) {
       <div class="actions">
         <EmergencyLink patient={patient} />
       </div>
-      <Details summary={say("technical_details")}>
+      <Details summary={sayCommon("technical_details")}>
         <Facts of={[[say("network_id"), patient]]} />
       </Details>
     </>

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { FetchedRow, MissingRow, ReceivedRows } from "../api_types.ts";
 import { hear, useProgress } from "../live.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Details, Notice, Troubles } from "../parts/index.ts";
+import { Button, Details, Messages, Notice } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
 import { RecordTitle } from "./names.tsx";
 
@@ -76,7 +76,7 @@ export function Missing({ of, again, about }: MissingInput) {
       <Details summary={say("which_and_why")}>
         {reasons.map((why) => (
           <div key={why}>
-            <Troubles of={{ error: why }} />
+            <Messages of={[why]} />
             <ul class="items">
               {of
                 .filter((one) => one.why === why)

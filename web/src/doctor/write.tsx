@@ -5,7 +5,7 @@ import { upload } from "../api.ts";
 import { formatSize } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
-import { Card, Details, FileField, Form, Icon, Notice, Progress, TextField, Tick } from "../parts/index.ts";
+import { Card, Details, FileField, Form, Icon, Messages, Notice, Progress, TextField, Tick } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/doctor.ts";
 import { whoIs } from "./card.tsx";
@@ -99,7 +99,7 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
       <p class="quiet">{say(corrects ? "correct_why" : "write_why")}</p>
       <FileField key={attempt} label={say("files")} hint={say("files_hint")} multiple={!corrects} onFiles={add} />
       {chosen.isBusy && <Progress text={chosen.progress} part={chosen.part} />}
-      {chosen.error && <Notice tone="bad">{chosen.error}</Notice>}
+      {chosen.error && <Notice tone="bad"><Messages of={[chosen.error]} /></Notice>}
       <Files of={chosen} />
       {chosen.check && <Checked chosen={chosen} check={chosen.check} patient={patient} corrects={corrects} onWritten={setWritten} />}
     </Card>
@@ -136,7 +136,7 @@ function Whose({ of }: { of: CheckedFiles }) {
     return (
       <Notice tone="bad" title={say("another_person")}>
         {found && <p>{tell("files_are_of", { person: found })}</p>}
-        <p dir="auto">{of.why}</p>
+        <Messages of={[of.why]} />
       </Notice>
     );
   if (of.warnings.length > 0)

@@ -1,15 +1,13 @@
 // Gathers touches of one finger, from pictures or from the USB reader. The program judges each at once.
 import { useEffect, useRef } from "preact/hooks";
 import { upload } from "../api.ts";
+import type { DoctorOperations } from "../api_types.ts";
 import { bytesOf } from "../doctor/identity.ts";
 import { say } from "../words/touches.ts";
 import { useWork, WorkNews } from "./button.tsx";
 import { FileField } from "./form.tsx";
 
-export interface TouchOperation {
-  input: { picture?: string };
-  report: { png: string };
-}
+type TouchOperation = DoctorOperations["finger-touch"];
 
 interface Input {
   touches: readonly File[];

@@ -1,11 +1,9 @@
 // What a patient's pages ask her wallet for (docs/commands.md has the same as `--json`). Times are milliseconds since
 // 1970, days are "2026-11-30", a record's name is "h2:1.2".
 import { client } from "../api.ts";
-import type { DeniedRequest, GivenConsent, PatientGrants, PatientRequests, RecordProposal, RevokedConsent } from "../api_types.ts";
 import type * as Api from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
-import type { Chart, Shown } from "../records/chart.ts";
 
 export type Status = Api.PatientStatusOutput;
 export type HeldRecord = Api.PatientRecordRow;
@@ -17,38 +15,8 @@ export type Recovery = Api.RecoveryCodeOutput;
 
 export type { PatientRequestRow as DoctorsRequest } from "../api_types.ts";
 
-interface Look {
-  offline?: boolean; // asks nobody: at once
-  newest?: number; // at most so many, the newest first
-}
-
-interface Given {
-  question?: string;
-  doctor?: string;
-  card?: string;
-  hospital?: string;
-  purpose?: string;
-  records: string;
-  hours: number;
-  uses: number;
-  yes?: boolean;
-  "without-updates"?: boolean;
-}
-
-type Handwritten = {
-  requests: { input: Look; report: PatientRequests };
-  proposal: { input: Look & { question: string }; report: RecordProposal };
-  grants: { input: Look; report: PatientGrants };
-  grant: { input: Given; report: GivenConsent };
-  deny: { input: { question: string; words: string }; report: DeniedRequest };
-  revoke: { input: { grant: string }; report: RevokedConsent };
-  summary: { input: Look & { emergency?: boolean }; report: Chart };
-  show: { input: { record: string; offline?: boolean }; report: Shown };
-};
-type PatientOperations = Omit<Api.PatientOperations, keyof Handwritten> & Handwritten;
-
-export const call = client<PatientOperations>("patient");
-export const useReport = reports<PatientOperations>("patient");
+export const call = client<Api.PatientOperations>("patient");
+export const useReport = reports<Api.PatientOperations>("patient");
 
 export function nameOfRecord(record: HeldRecord): string {
   return `${record.hospital}:${record.place}`;

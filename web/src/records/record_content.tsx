@@ -4,7 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { content } from "../api.ts";
 import { Download, useContentAddress } from "../parts/content_link.tsx";
-import { Button, Loading, Notice } from "../parts/index.ts";
+import { Button, Loading, Messages, Notice } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/records.ts";
@@ -85,7 +85,7 @@ function Drawn({ what, title, mediaType }: Required<FileInput>) {
   return (
     <div class="content">
       {error ? (
-        <Notice tone="warning">{error}</Notice>
+        <Notice tone="warning"><Messages of={[error]} /></Notice>
       ) : !address ? (
         <Loading />
       ) : isPicture(mediaType) ? (
@@ -130,7 +130,7 @@ function Fetched<Value>({ load, show, meanwhile }: FetchedInput<Value>) {
       {meanwhile}
       {error ? (
         <Notice tone="warning">
-          <p>{error}</p>
+          <Messages of={[error]} />
           <Button onPress={fetchIt}>{sayCommon("try_again")}</Button>
         </Notice>
       ) : (

@@ -30,7 +30,10 @@ export const { say, tell, table } = wordsOf({
 
   // Emergencies.
   emergencies: ["Emergencies", "急救访问"],
-  emergencies_why: ["Access without consent, to this hospital's records or by its doctors.", "未经患者同意的访问：涉及本院病历，或由本院医生发起。"],
+  emergencies_why: [
+    "Access without consent, to this hospital's records or by its doctors.",
+    "未经患者同意的访问：涉及本院病历，或由本院医生发起。",
+  ],
   emergency_count: ["{n} {n|emergency|emergencies}", "共 {n} 次急救访问"],
   by_doctor: ["By doctor", "按医生统计"],
   state: ["Status", "状态"],

@@ -10,7 +10,6 @@ export const { say, tell, table } = wordsOf({
   // Names.
   unnamed_patient: ["Unnamed patient", "姓名不详的患者"],
   untitled: ["Without a title", "无标题"],
-  records: ["Records", "病历"],
 
   // The first screen.
   said_yes: ["{name} said yes", "{name} 已同意"],
@@ -20,7 +19,6 @@ export const { say, tell, table } = wordsOf({
     "You may read {records} {records|record|records} of {hospital} until {time}.",
     "您可以读取 {hospital} 的 {records} 份病历，至 {time}。",
   ],
-  asked_for: ["You asked on {time}: {purpose}", "您于 {time} 发出请求：{purpose}"],
   read_now: ["Read now", "立即读取"],
   ask_again: ["Ask again", "再次请求"],
   put_away: ["Dismiss", "知道了"],
@@ -36,77 +34,35 @@ export const { say, tell, table } = wordsOf({
 
   // A patient.
   number: ["Number {id}", "编号 {id}"],
-  new_patient: ["Number {id}. You have not written for her or asked her yet.", "编号 {id}。您还没有为她写过病历或发出过请求。"],
   new_to_read: ["The patient lets you read {n} {n|record|records}.", "患者已授权您读取 {n} 份病历。"],
   access_ended: ["The patient's consent has ended, so those records are no longer in this chart.", "患者的授权已结束，相应病历已不在此显示。"],
   no_consent: ["The patient has not shared any records with you.", "患者尚未向您授权任何病历。"],
   name_for_list: ["Name for your list", "患者姓名（仅用于您的列表）"],
   keep_name: ["Save the name", "保存姓名"],
-  technical_details: ["Technical details", "技术细节"],
   network_id: ["Network id", "网络标识"],
   which_and_why: ["Which, and why", "查看病历及原因"],
   read_this: ["Retrieve this record", "调取这份病历"],
   not_met: ["You have not seen this patient's card yet", "您还没有打开过该患者的就诊卡"],
   not_met_why: ["With the card you can ask for records and write them. It is under “Sharing” in the patient's app. The printed card is for emergencies.", "打开就诊卡后，您可以请求读取或书写病历。就诊卡在患者应用的“授权”页面上；随身卡片仅供急诊使用。"],
-  ask: ["Ask for records", "请求读取病历"],
   write: ["Add records", "添加病历"],
-  you_may_read: ["You may read", "您可以读取"],
-  you_asked: ["You asked", "您的请求"],
-  you_wrote_these: ["You wrote", "您写的病历"],
   ended: ["What has ended ({n})", "已结束的授权（{n}）"],
-  she_said_no: ["She said no", "患者未同意"],
   no_answer_yet: ["No answer yet to your request.", "您的请求尚未答复。"],
 
   // What she lets him read.
   read: ["Retrieve what is missing", "调取缺少的病历"],
   records_at: ["{n} {n|record|records} of {hospital}", "{hospital} 的 {n} 份病历"],
-  more_records: ["{n} more", "另外 {n} 份"],
   in_force: ["Until {time}. You may retrieve them {left} more {left|time|times}.", "至 {time}。还可调取 {left} 次。"],
   not_yet: ["It has not begun yet.", "尚未开始。"],
   expired: ["It ended on {time}.", "已于 {time} 到期。"],
   used_up: ["You cannot retrieve them again.", "调取次数已用完。"],
   revoked: ["The patient took it back.", "患者已收回授权。"],
-  no_grant: ["There is no such permission", "没有此授权"],
   fetching: ["Getting the records…", "正在获取病历…"],
 
   // Records that came.
-  open_chart: ["Open the chart", "查看病历摘要"],
-  no_chart: ["You have no records of this patient to read", "没有可查看的该患者病历"],
-  no_such_record: ["This record is not available here", "这份病历无法在此查看"],
-  close_record: ["Close {title}", "关闭 {title}"],
   verified: ["unchanged since it was signed", "签名后未被更改"],
   not_verified: ["not checked yet: it is too new, or the network does not answer", "尚未核验：病历过新，或网络没有响应"],
   missing: ["{n} {n|record|records} did not come", "{n} 份病历未收到"],
   try_missing: ["Try these again", "重新获取这些病历"],
-
-  // Asking.
-  ask_of: ["Ask {name}", "向 {name} 发出请求"],
-  ask_why: [
-    "She chooses which records you may read. She sees your name, your hospital and what you write here.",
-    "由患者决定您可以读取哪些病历。她会看到您的姓名、医院和您在此填写的内容。",
-  ],
-  which_hospital: ["Which hospital has the records?", "病历在哪家医院？"],
-  which_hospital_why: ["Its short name, such as h2", "医院简称，例如 h2"],
-  what_for: ["What for?", "用途"],
-  treatment: ["Treatment", "治疗"],
-  what_and_why: ["What would you like to read, and why?", "您想读取什么？为什么？"],
-  what_and_why_hint: [
-    "In her words: “the last MRI, to see whether your knee is better”.",
-    "请用患者能懂的话，例如：“最近一次磁共振，看看膝盖是否好转”。",
-  ],
-  how_long: ["For how long?", "多长时间？"],
-  day: ["1 day", "1 天"],
-  week: ["1 week", "1 周"],
-  month: ["1 month", "1 个月"],
-  year: ["1 year", "1 年"],
-  how_often: ["How often?", "读取几次？"],
-  once: ["Once", "1 次"],
-  times: ["{n} times", "{n} 次"],
-  send_request: ["Send", "发送"],
-  answer_appears: [
-    "Her answer appears on the first page by itself. The first time, it can take some minutes before she sees your request.",
-    "她的答复会自动显示在首页。首次向她发出请求时，她可能需要几分钟才能看到。",
-  ],
 
   // Writing.
   write_of: ["Records for {name}", "为 {name} 添加病历"],
@@ -162,11 +118,6 @@ export const { say, tell, table } = wordsOf({
 
   // What he wrote.
   written_at: ["written {time}", "写于 {time}"],
-  waits_for_hospital: ["waits for the hospital", "等待医院接收"],
-  withdrawn_by: ["withdrawn by {place}", "已由 {place} 撤回"],
-  replaced_by: ["corrected by {place}", "已由 {place} 更正"],
-  withdraws: ["withdraws {place}", "撤回 {place}"],
-  replaces: ["corrects {place}", "更正 {place}"],
   correct: ["Replace with a file", "用文件更正"],
   withdraw: ["Withdraw", "撤回"],
   withdraw_title: ["Withdraw this record?", "撤回这份病历？"],
@@ -226,7 +177,6 @@ export const { say, tell, table } = wordsOf({
   case_over: ["This emergency is over", "此次急诊已结束"],
   case_over_why: ["After a day it takes another scan.", "一天后需要重新扫描。"],
   asking_hospitals: ["Asking all hospitals…", "正在询问各医院…"],
-  show_summary: ["Show allergies, medicines and problems", "显示过敏、用药和健康问题"],
   no_summary: ["These records have no list of allergies or medicines. Open them in the timeline.", "这些病历中没有过敏或用药列表，请在时间线中逐份查看。"],
   complete_summary: ["Add {n} unread {n|record|records} to the summary", "将 {n} 份未读病历纳入摘要"],
   ask_hospitals_again: ["Ask the hospitals again", "重新询问各医院"],

@@ -12,8 +12,8 @@ Checked<void> pass_on(WriteSet& step, const DoctorSelf& self, const Card& card, 
   TRY_VOID(meet(step, self, card));
   const Bytes statement = referral_statement(patient, to, now, request);
   request.referrer = Referrer{self.identity(), now, sign(self.ppub, self.keys.signing, referral_purpose, statement, rng)};
-  const auto known_name = step.get(patient_names, patient);
-  send_letter(step, self, colleague, Referral{card, {known_name ? known_name->value : ""}, request}, now, rng);
+  const auto known_name = shown_name(step, patient);
+  send_letter(step, self, colleague, Referral{card, {known_name ? *known_name : ""}, request}, now, rng);
   step.put(sent_referrals, request.question.id, SentReferral{patient, colleague, request, false});
   return {};
 }
@@ -45,7 +45,7 @@ Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party&
   if (is_repeat) return {};
   if (before || request.question.id == QuestionId{}) return reject(Reject::request_unknown);
   TRY_VOID(ask_for_all(step, self, step.get(doctor_patients, patient).value_or(card), request, note, now, rng));
-  if (!patient_name.value.empty() && !step.get(patient_names, patient)) step.put(patient_names, patient, {patient_name.value});
+  if (!patient_name.value.empty() && !shown_name(step, patient)) step.put(patient_labels, patient, {{patient_name.value}, {}, false});
   send_letter(step, self, from, ReferralTaken{request.question.id}, now, rng);
   return {};
 }

@@ -59,4 +59,10 @@ void forget_facts(WriteSet& step, const Identity& patient, const TransactionHash
   if (named) learn_facts(step, patient, named->first, named->second);
 }
 
+std::optional<std::string> shown_name(const WriteSet& view, const Identity& patient) {
+  if (const auto name = view.get(patient_names, patient)) return name->value;
+  const auto label = view.get(patient_labels, patient);
+  return label ? std::optional(label->name.value) : std::nullopt;
+}
+
 }  // namespace caduceus::roles

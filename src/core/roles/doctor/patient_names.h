@@ -51,4 +51,17 @@ void learn_facts(WriteSet& step, const Identity& patient, const TransactionHash&
 // Forgets the name and the numbers that only this record gave, since it was corrected or withdrawn.
 void forget_facts(WriteSet& step, const Identity& patient, const TransactionHash& htxm);
 
+// What lists call a patient for whom the doctor has written no named record. No record is ever matched against it.
+struct PatientLabel {
+  Text<0, 256> name;
+  Text<0, 10> birth_date;
+  bool is_from_records = false;  // otherwise the doctor typed it
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.is_from_records); }
+  friend bool operator==(const PatientLabel&, const PatientLabel&) = default;
+};
+inline constexpr Table<Identity, PatientLabel> patient_labels{230};
+
+[[nodiscard]] std::optional<std::string> shown_name(const WriteSet& view, const Identity& patient);
+
 }  // namespace caduceus::roles

@@ -43,7 +43,8 @@ struct ConsoleWorld final : Tables {
 
   std::size_t commit(EmergencyKind kind, const std::string& doctor = "lee", bool is_ours = true) {
     clock = clock + 1000;
-    requests.push_back({{Height(requests.size()), clock}, {kind, {Role::doctor, {doctor}, 1}, is_ours ? here : elsewhere, {}, {}, 1, clock}});
+    requests.push_back(
+        {{Height(requests.size()), clock}, {kind, {Role::doctor, {doctor}, 1}, is_ours ? here : elsewhere, {}, {}, 1, clock}});
     return requests.size() - 1;
   }
   void log(std::size_t request, const std::string& name, bool is_search = false) {
@@ -179,7 +180,8 @@ std::vector<std::size_t> console_work(std::size_t others) {
     EXPECT_EQ(world.list(question).size(), found) << work.size();
     work.push_back(world.rows_read);
   };
-  for (const AuditFilter& filter : {first_day, AuditFilter{.doctor = {"kim"}}, AuditFilter{.patient = {"ann"}}}) measure(SearchLog{filter}, 1);
+  for (const AuditFilter& filter : {first_day, AuditFilter{.doctor = {"kim"}}, AuditFilter{.patient = {"ann"}}})
+    measure(SearchLog{filter}, 1);
   measure(ListEmergencies{first_day}, 1);
   measure(ListEmergencies{{}, true}, 1);
   measure(ListAuditedDoctors(), 2);

@@ -1,0 +1,1485 @@
+// Made by `caduceus api types`: what the operations take and return (POST /api/v1/PARTY/OPERATION).
+
+export type PatientInputs = {
+  /** what the wallet has, what waits for you, and how old its backup is */
+  "status": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again */
+  "visit": {
+    /** its name */
+    "hospital": string;
+  };
+  /** read your mail, and send what waits */
+  "sync": {};
+  /** your records: date, hospital, title, and whether they are on the chain */
+  "records": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** fail if MED cannot be asked where each of them stands */
+    "verify"?: boolean;
+    /** at most so many, the newest first */
+    "newest"?: number;
+  };
+  /** your records, as files */
+  "read": {
+    /** h2:1.2, or 1.2 if only one hospital has such a one */
+    "record"?: string;
+    /** all your records */
+    "all"?: boolean;
+    /** a new file; with --all, a folder */
+    "out": string;
+  };
+  /** a file by which anybody can check that a record is unchanged */
+  "receipt": {
+    /** h2:1.2, or 1.2 if only one hospital has such a one */
+    "record": string;
+    /** a new file, for whoever is to check the record */
+    "out": string;
+  };
+  /** sum up your records: alerts, allergies, medicines, problems, results */
+  "summary": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** also write it to a new file for other hospitals, in any country: IPS, as FHIR R4 */
+    "ips"?: string;
+    /** leave out what you have excluded from emergency access */
+    "emergency"?: boolean;
+  };
+  /** show one FHIR record in words, with its status */
+  "show": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** which record: h2:1.2 */
+    "record": string;
+  };
+  /** what doctors ask for, and wait for your word */
+  "requests": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** say no to a request */
+  "deny": {
+    /** which request: its number in caduceus patient requests, or its id */
+    "question"?: string;
+    /** what the doctor is to read */
+    "words"?: string;
+  };
+  /** let a doctor read some records, for a while */
+  "grant": {
+    /** the request that you answer: its number in caduceus patient requests, or its id */
+    "question"?: string;
+    /** without a request: the doctor's name, or his public file */
+    "doctor"?: string;
+    /** the same: what the doctor gave you, his public file or his licence */
+    "card"?: string;
+    /** without a request: where the records lie */
+    "hospital"?: string;
+    /** without a request: what for */
+    "purpose"?: string;
+    /** which of your records, 1.1,1.2 */
+    "records": string;
+    /** for how long; without it, as long as the doctor asked for */
+    "hours"?: number;
+    /** the same */
+    "seconds"?: number;
+    /** how often; without it, as often as the doctor asked for, or once */
+    "uses"?: number;
+    /** also to a doctor whose hospital has dismissed him */
+    "yes"?: boolean;
+  };
+  /** what you granted, how often it was used, and what has ended */
+  "grants": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** take a grant back; the hospital has it on disk when this ends */
+  "revoke": {
+    /** which one: its number in caduceus patient grants, or its id */
+    "grant"?: string;
+  };
+  /** who read what, when and why: hospitals' logs, held against SUP */
+  "accesses": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** at most so many, the newest first */
+    "newest"?: number;
+  };
+  /** say on SUP that an emergency request was wrong */
+  "dispute": {
+    /** the emergency request: what caduceus patient accesses shows behind it */
+    "htxu"?: string;
+    /** what you have against it; the hospital that backed it gets them */
+    "words": string;
+  };
+  /** lock your index by a scan, and give the keyslot to hospitals */
+  "biometrics-enrol": {
+    /** which finger it is: right-index, left-thumb, … */
+    "finger"?: string;
+    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    "scan": string[];
+    /** a hospital that is to hold the keyslot; several */
+    "holder"?: string[];
+    /** drop all cards, fingers and scans that you set up before */
+    "replace"?: boolean;
+  };
+  /** put your records into your index on MED */
+  "publish": {
+    /** how many seconds to wait for MED */
+    "patience"?: number;
+  };
+  /** make or show the card whose code opens your records in an emergency */
+  "emergency-card": {
+    /** make a new card, which cancels the old one */
+    "new"?: boolean;
+    /** only show the card, if there is one */
+    "offline"?: boolean;
+    /** write the code to this file instead of showing it */
+    "out"?: string;
+    /** drop all cards, fingers and scans that you set up before */
+    "replace"?: boolean;
+    /** how many seconds to wait for MED */
+    "patience"?: number;
+  };
+  /** enrol a finger that the front desk has scanned */
+  "emergency-finger": {
+    /** a file with the front desk's code */
+    "code": string;
+    /** drop all cards, fingers and scans that you set up before */
+    "replace"?: boolean;
+    /** how many seconds to wait for MED */
+    "patience"?: number;
+  };
+  /** stop your card or a finger from opening your records */
+  "emergency-remove": {
+    /** card, scan, or a finger such as right-index */
+    "lock": string;
+    /** how many seconds to wait for MED */
+    "patience"?: number;
+  };
+  /** let doctors find you without your card; your finger then confirms it */
+  "emergency-lookup": {
+    /** the number of an identity card, passport or insurance card */
+    "id-number"?: string;
+    /** the full name, as an identity document has it */
+    "name"?: string;
+    /** the birth date that goes with the name: 1948-01-31 */
+    "born"?: string;
+    /** let nobody find you any more */
+    "off"?: boolean;
+  };
+  /** keep a record or a hospital out of emergency access */
+  "exclude": {
+    /** a record, with all its versions: h2:1.2 */
+    "record"?: string;
+    /** a hospital, with all that it has and will have */
+    "hospital"?: string;
+    /** you have read the warning */
+    "yes"?: boolean;
+  };
+  /** let emergency access have an excluded record or hospital again */
+  "include": {
+    /** a record, with all its versions: h2:1.2 */
+    "record"?: string;
+    /** a hospital, with all that it has and will have */
+    "hospital"?: string;
+  };
+  /** list what you have excluded from emergency access */
+  "exclusions": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** also say what excluding this record would do: h2:1.2 */
+    "record"?: string;
+    /** the same for this hospital */
+    "hospital"?: string;
+  };
+  /** the whole wallet in one file, under its passphrase */
+  "backup": {
+    /** a new file, outside the wallet's folder: best on another disk */
+    "out": string;
+  };
+  /** the code that brings your wallet back on another phone or computer, and where it is kept for that */
+  "recovery": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** another code, if somebody may have seen yours: the old one opens nothing any more */
+    "new"?: boolean;
+  };
+};
+
+export type PatientOperations = {
+  "status": { input: PatientInputs["status"]; report: NoOutput; writes: false };
+  "visit": { input: PatientInputs["visit"]; report: NoOutput; writes: false };
+  "sync": { input: PatientInputs["sync"]; report: NoOutput; writes: false };
+  "records": { input: PatientInputs["records"]; report: NoOutput; writes: false };
+  "read": { input: PatientInputs["read"]; report: NoOutput; writes: false };
+  "receipt": { input: PatientInputs["receipt"]; report: NoOutput; writes: false };
+  "summary": { input: PatientInputs["summary"]; report: OwnChart; writes: false };
+  "show": { input: PatientInputs["show"]; report: ViewedRecord; writes: false };
+  "requests": { input: PatientInputs["requests"]; report: NoOutput; writes: false };
+  "deny": { input: PatientInputs["deny"]; report: NoOutput; writes: false };
+  "grant": { input: PatientInputs["grant"]; report: NoOutput; writes: false };
+  "grants": { input: PatientInputs["grants"]; report: NoOutput; writes: false };
+  "revoke": { input: PatientInputs["revoke"]; report: NoOutput; writes: false };
+  "accesses": { input: PatientInputs["accesses"]; report: NoOutput; writes: false };
+  "dispute": { input: PatientInputs["dispute"]; report: NoOutput; writes: false };
+  "biometrics-enrol": { input: PatientInputs["biometrics-enrol"]; report: NoOutput; writes: false };
+  "publish": { input: PatientInputs["publish"]; report: NoOutput; writes: false };
+  "emergency-card": { input: PatientInputs["emergency-card"]; report: NoOutput; writes: false };
+  "emergency-finger": { input: PatientInputs["emergency-finger"]; report: NoOutput; writes: false };
+  "emergency-remove": { input: PatientInputs["emergency-remove"]; report: NoOutput; writes: false };
+  "emergency-lookup": { input: PatientInputs["emergency-lookup"]; report: NoOutput; writes: false };
+  "exclude": { input: PatientInputs["exclude"]; report: NoOutput; writes: false };
+  "include": { input: PatientInputs["include"]; report: NoOutput; writes: false };
+  "exclusions": { input: PatientInputs["exclusions"]; report: NoOutput; writes: false };
+  "backup": { input: PatientInputs["backup"]; report: NoOutput; writes: false };
+  "recovery": { input: PatientInputs["recovery"]; report: NoOutput; writes: false };
+};
+
+export type DoctorInputs = {
+  /** read the mail, and send what waits: letters, and records that were signed */
+  "sync": {};
+  /** the licence, what waits, and what to do now */
+  "status": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** say what write would make of files, and whose they seem to be; nothing is written */
+  "check": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** whose card it is; without it, the name that came with the first records written for it */
+    "patient-name"?: string;
+    /** write them although the names in the records speak against this card */
+    "yes"?: boolean;
+    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    "files"?: string[];
+    /** what it is, for a text, an image or another file that is no FHIR */
+    "title"?: string;
+    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    "date"?: string;
+    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    "keyword"?: string[];
+    /** instead of files, a folder that caduceus emr import made */
+    "emr"?: string;
+    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    "only"?: number[];
+  };
+  /** write records for a patient who has been at your hospital */
+  "write": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** whose card it is; without it, the name that came with the first records written for it */
+    "patient-name"?: string;
+    /** write them although the names in the records speak against this card */
+    "yes"?: boolean;
+    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    "files"?: string[];
+    /** what it is, for a text, an image or another file that is no FHIR */
+    "title"?: string;
+    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    "date"?: string;
+    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    "keyword"?: string[];
+    /** instead of files, a folder that caduceus emr import made */
+    "emr"?: string;
+    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    "only"?: number[];
+    /** write also what you have written for this patient before */
+    "again"?: boolean;
+  };
+  /** what you have written for a patient */
+  "written": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** write a record that takes the place of one of yours */
+  "correct": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** whose card it is; without it, the name that came with the first records written for it */
+    "patient-name"?: string;
+    /** write them although the names in the records speak against this card */
+    "yes"?: boolean;
+    /** the record that is wrong: 1.2, as doctor written lists it */
+    "record": string;
+    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    "files"?: string[];
+    /** what it is, for a text, an image or another file that is no FHIR */
+    "title"?: string;
+    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    "date"?: string;
+    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    "keyword"?: string[];
+    /** instead of files, a folder that caduceus emr import made */
+    "emr"?: string;
+    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    "only"?: number[];
+  };
+  /** say that one of your records does not hold, when nothing takes its place */
+  "withdraw": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** whose card it is; without it, the name that came with the first records written for it */
+    "patient-name"?: string;
+    /** write them although the names in the records speak against this card */
+    "yes"?: boolean;
+    /** the record that is wrong: 1.2, as doctor written lists it */
+    "record": string;
+    /** why it does not hold, for the patient and her doctors */
+    "reason": string;
+  };
+  /** ask a patient to let you read records */
+  "ask": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** where the records lie: h2 */
+    "hospital": string;
+    /** what for, in a word or two */
+    "purpose": string;
+    /** what you would like to read, and why: for the patient */
+    "words"?: string;
+    /** for how long */
+    "hours"?: number;
+    /** how often */
+    "uses"?: number;
+    /** with --wait: the folder that the records go to */
+    "out"?: string;
+    /** wait for her answer, and fetch the records when she says yes */
+    "wait"?: boolean;
+    /** with --wait: give up after so many; without it when the request ends */
+    "minutes"?: number;
+  };
+  /** what patients granted you, denied, or have not answered yet */
+  "grants": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** read records by a grant, and hold them against the chain */
+  "fetch": {
+    /** the grant's id; its beginning is enough */
+    "grant": string;
+    /** of the grant's records these: 1.1,1.3 */
+    "records"?: string[];
+    /** the folder that the records go to */
+    "out": string;
+    /** send the newest request by this grant once more, byte for byte */
+    "again"?: boolean;
+    /** ask the hospital although the records lie in the folder already: it counts as a use */
+    "new"?: boolean;
+  };
+  /** open a patient's index by their emergency card, or by a finger */
+  "emergency-open": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** which finger it is: right-index, left-thumb, … */
+    "finger"?: string;
+    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    "scan"?: string[];
+    /** a file with the code of the emergency card, which also names the patient */
+    "card"?: string;
+    /** why, by number or word; the patient sees it: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
+    "reason": string;
+    /** your PIN for emergencies */
+    "pin"?: string;
+  };
+  /** the indexes that are open, and which records they name */
+  "emergency-cases": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** ask the patient's hospitals again for records that the index lacks */
+  "emergency-refresh": {
+    /** what emergency open gave; its beginning is enough */
+    "case": string;
+  };
+  /** read records that the index names: a summary first, then the files */
+  "emergency-read": {
+    /** what emergency open gave; its beginning is enough */
+    "case": string;
+    /** which records: h2:1.1,h3:2.4 */
+    "records"?: string[];
+    /** all records with a keyword that has one of these in it */
+    "keyword"?: string[];
+    /** all records of the index */
+    "all"?: boolean;
+    /** the folder that the records go to */
+    "out": string;
+    /** your PIN for emergencies */
+    "pin"?: string;
+  };
+  /** check one touch of a finger, from a picture or from this computer's reader */
+  "finger-touch": {
+    /** a picture of the touch; without it the reader is used */
+    "picture"?: string;
+  };
+  /** find a patient without a card; the search is recorded, and the patient sees it */
+  "emergency-find": {
+    /** the number of an identity card, passport or insurance card */
+    "id-number"?: string;
+    /** the full name, as an identity document has it */
+    "name"?: string;
+    /** the birth date that goes with the name: 1948-01-31 */
+    "born"?: string;
+    /** why, by number or word; the patient sees it: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
+    "reason": string;
+    /** your PIN for emergencies */
+    "pin"?: string;
+  };
+  /** show which fingers a patient has enrolled, and whether they have an emergency card */
+  "emergency-locks": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+  };
+  /** sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results */
+  "chart": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** instead of a patient: an emergency, as emergency open gave it */
+    "case"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** only what holds now, without the history and the list of records */
+    "brief"?: boolean;
+  };
+  /** show one FHIR record in words, with its status */
+  "show": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** which record: h2:1.2 */
+    "record": string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** the patients whose cards you were shown, by name */
+  "patients": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** add a patient to your list by their card */
+  "meet": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** what your list calls the patient until records give a name */
+    "name"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** sign a note */
+  "note": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    "time"?: string;
+    /** the note */
+    "text": string;
+    /** the note's title, which the hospital's front desk sees, too */
+    "title"?: string;
+  };
+  /** record an allergy */
+  "allergy": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    "time"?: string;
+    /** what the patient is allergic to */
+    "substance": string;
+    /** what happens */
+    "reaction"?: string;
+    /** high if it can threaten life; leave it out if that is not known */
+    "criticality"?: "high" | "low";
+    /** the allergy is not confirmed */
+    "suspected"?: boolean;
+  };
+  /** record that a medicine is started; nothing goes to a pharmacy */
+  "prescribe": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    "time"?: string;
+    /** its name and strength */
+    "medicine": string;
+    /** how much, how often, and by which route */
+    "dosage": string;
+    /** for so many days; without it until it is stopped */
+    "days"?: number;
+    /** why, for the patient and their other doctors */
+    "reason"?: string;
+  };
+  /** stop a medicine of the chart, whichever hospital started it */
+  "stop": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    "time"?: string;
+    /** the line of the chart: its id, or a part of its name that no other line has */
+    "entry": string;
+    /** why, for the patient and their other doctors */
+    "reason"?: string;
+  };
+  /** end a problem of the chart */
+  "resolve": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    "time"?: string;
+    /** the line of the chart: its id, or a part of its name that no other line has */
+    "entry": string;
+    /** why, for the patient and their other doctors */
+    "reason"?: string;
+  };
+  /** keep or delete a draft of the web app */
+  "draft-save": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** the form that the draft is of */
+    "form": "note" | "allergy" | "prescribe" | "stop" | "resolve";
+    /** the draft; without it the draft is deleted */
+    "text"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** list your unsigned drafts */
+  "draft-list": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** list a patient's results and vital signs over time, with their ranges */
+  "results": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** instead of a patient: an emergency, as emergency open gave it */
+    "case"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** only the tests with this in their name */
+    "test"?: string;
+  };
+  /** list a patient's records from all hospitals, or search their contents */
+  "timeline": {
+    /** the patient's card */
+    "patient"?: string;
+    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    "known"?: string;
+    /** instead of a patient: an emergency, as emergency open gave it */
+    "case"?: string;
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** only the records that contain all of these words */
+    "search"?: string;
+  };
+  /** choose the PIN that confirms emergencies to your hospital */
+  "pin": {
+    /** your PIN for emergencies */
+    "pin"?: string;
+  };
+  /** let another program ask your agent by FHIR: the token is shown once */
+  "token-make": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** the program that gets it, as you will know it again */
+    "name": string;
+    /** what it may do: read, write records, ask patients; several with commas between them */
+    "may": ("read" | "write" | "ask")[];
+    /** only for this patient, by name or id, as doctor patients lists her; give it once for each */
+    "known"?: string[];
+  };
+  /** which programs have a token, what for, and when it was used */
+  "token-list": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+  };
+  /** end a token: the next request with it is refused */
+  "token-revoke": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** the token's id, as token list shows it; its beginning is enough */
+    "token": string;
+  };
+  /** your whole folder in one file, under its passphrase */
+  "backup": {
+    /** a new file, outside the doctor's folder: best on another disk */
+    "out": string;
+  };
+};
+
+export type DoctorOperations = {
+  "sync": { input: DoctorInputs["sync"]; report: DoctorRound; writes: true };
+  "status": { input: DoctorInputs["status"]; report: DoctorStatus; writes: false };
+  "check": { input: DoctorInputs["check"]; report: CheckedFiles; writes: false };
+  "write": { input: DoctorInputs["write"]; report: WriteOutput; writes: true };
+  "written": { input: DoctorInputs["written"]; report: WrittenRows; writes: false };
+  "correct": { input: DoctorInputs["correct"]; report: WriteOutput; writes: true };
+  "withdraw": { input: DoctorInputs["withdraw"]; report: WriteOutput; writes: true };
+  "ask": { input: DoctorInputs["ask"]; report: NoOutput; writes: false };
+  "grants": { input: DoctorInputs["grants"]; report: NoOutput; writes: false };
+  "fetch": { input: DoctorInputs["fetch"]; report: FetchOutput; writes: true };
+  "emergency-open": { input: DoctorInputs["emergency-open"]; report: OpenedCase; writes: true };
+  "emergency-cases": { input: DoctorInputs["emergency-cases"]; report: CaseRows; writes: false };
+  "emergency-refresh": { input: DoctorInputs["emergency-refresh"]; report: OpenedCase; writes: true };
+  "emergency-read": { input: DoctorInputs["emergency-read"]; report: CaseReading; writes: true };
+  "finger-touch": { input: DoctorInputs["finger-touch"]; report: GoodTouch; writes: false };
+  "emergency-find": { input: DoctorInputs["emergency-find"]; report: FoundPatients; writes: true };
+  "emergency-locks": { input: DoctorInputs["emergency-locks"]; report: PatientLocks; writes: false };
+  "chart": { input: DoctorInputs["chart"]; report: HeldChart; writes: false };
+  "show": { input: DoctorInputs["show"]; report: ViewedRecord; writes: false };
+  "patients": { input: DoctorInputs["patients"]; report: MetPatients; writes: false };
+  "meet": { input: DoctorInputs["meet"]; report: MetPatient; writes: true };
+  "note": { input: DoctorInputs["note"]; report: WriteOutput; writes: true };
+  "allergy": { input: DoctorInputs["allergy"]; report: WriteOutput; writes: true };
+  "prescribe": { input: DoctorInputs["prescribe"]; report: WriteOutput; writes: true };
+  "stop": { input: DoctorInputs["stop"]; report: WriteOutput; writes: true };
+  "resolve": { input: DoctorInputs["resolve"]; report: WriteOutput; writes: true };
+  "draft-save": { input: DoctorInputs["draft-save"]; report: NoOutput; writes: true };
+  "draft-list": { input: DoctorInputs["draft-list"]; report: DraftRows; writes: false };
+  "results": { input: DoctorInputs["results"]; report: ChartResults; writes: false };
+  "timeline": { input: DoctorInputs["timeline"]; report: Timeline; writes: false };
+  "pin": { input: DoctorInputs["pin"]; report: ChosenPinOutput; writes: true };
+  "token-make": { input: DoctorInputs["token-make"]; report: MadeToken; writes: true };
+  "token-list": { input: DoctorInputs["token-list"]; report: TokenRows; writes: false };
+  "token-revoke": { input: DoctorInputs["token-revoke"]; report: RevokedToken; writes: true };
+  "backup": { input: DoctorInputs["backup"]; report: DoctorBackup; writes: true };
+};
+
+export type HospitalInputs = {
+  /** give a doctor a licence */
+  "hire": {
+    /** the doctor's public file */
+    "doctor": string;
+    /** which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for his first */
+    "device"?: number;
+    /** for how long it is valid */
+    "days"?: number;
+    /** the licence */
+    "out": string;
+  };
+  /** list its doctors: until when they have a licence, and who is revoked */
+  "doctors": {
+    /** the consortium's genesis; by default the folder's */
+    "genesis"?: string;
+    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    "node"?: string[];
+  };
+  /** renew a doctor's licence; the doctor's agent collects it by itself */
+  "renew": {
+    /** the doctor's name, as hospital doctors lists it */
+    "doctor": string;
+    /** for how long the new licence is valid, from today */
+    "days"?: number;
+  };
+  /** put a doctor on the revocation list */
+  "revoke": {
+    /** the consortium's genesis; by default the folder's */
+    "genesis"?: string;
+    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    "node"?: string[];
+    /** the doctor's name, as hospital doctors lists it */
+    "doctor"?: string;
+    /** a licence of the doctor, in place of the name; one that ends later counts nevertheless */
+    "licence"?: string;
+  };
+  /** take a doctor off the revocation list */
+  "reinstate": {
+    /** the consortium's genesis; by default the folder's */
+    "genesis"?: string;
+    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    "node"?: string[];
+    /** the doctor's name, as hospital doctors lists it */
+    "doctor"?: string;
+    /** a licence of the doctor, in place of the name; one that ends later counts nevertheless */
+    "licence"?: string;
+  };
+  /** check one touch of a finger, from a picture or from this computer's reader */
+  "finger-touch": {
+    /** a picture of the touch; without it the reader is used */
+    "picture"?: string;
+  };
+  /** turn four touches into the code with which a patient enrols the finger */
+  "finger-code": {
+    /** which finger it is: right-index, left-thumb, … */
+    "finger"?: string;
+    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    "scan": string[];
+  };
+  /** invite a patient or a doctor: one text to hand over */
+  "invite": {
+    /** HOST:PORT of the enrolment authority; by default as the network file has it */
+    "authority"?: string;
+    /** doctor or patient; after the hand-over also miner or hospital */
+    "role": "doctor" | "patient" | "miner" | "hospital";
+    /** the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random */
+    "name"?: string;
+    /** the version of his keys: one more than before, when he enrols again */
+    "version"?: number;
+    /** for how long a doctor's licence is valid; 365 by default */
+    "days"?: number;
+    /** a patient's name, for this hospital's own lists: nobody else learns it */
+    "known-as"?: string;
+    /** her date of birth, for the same lists: 1950-03-02 */
+    "born"?: string;
+    /** a file for the invitation, which the newcomer gets by a safe way */
+    "out"?: string;
+  };
+  /** what its node keeps, where it is on both chains, and what needs attention */
+  "status": {};
+  /** check its access log, against SUP too */
+  "audit": {};
+  /** its access log: who was given what, and by what right */
+  "log": {
+    /** entries after this number */
+    "after"?: number;
+    /** only so many: the newest ones, the newest first */
+    "newest"?: number;
+    /** list the records that were sent to their own patients instead */
+    "to-patients"?: boolean;
+  };
+  /** let a doctor choose the PIN anew that confirms emergencies */
+  "reset-pin": {
+    /** the doctor's name, as hospital doctors lists it */
+    "doctor": string;
+  };
+  /** say as whom this hospital knows a patient */
+  "name-patient": {
+    /** the patient's whole name in the network, as her card has it */
+    "patient": string;
+    /** as whom this hospital knows her: nobody else learns it */
+    "known-as": string;
+    /** her date of birth: 1950-03-02 */
+    "born"?: string;
+  };
+  /** find records by patient, doctor, day or title */
+  "records": {
+    /** only of this patient: the beginning of her name */
+    "patient"?: string;
+    /** only by this doctor: the beginning of his name */
+    "doctor"?: string;
+    /** only what was written from this day on: 2026-12-01 */
+    "since"?: string;
+    /** only with this word in the title */
+    "title"?: string;
+    /** only so many: the newest ones, the newest first */
+    "newest"?: number;
+  };
+  /** the patients who are known here, and what the hospital has of each */
+  "patients": {};
+  /** destroy a record's key and salt */
+  "erase": {
+    /** its place, like 1.24, with --patient; or its htxM, of which the beginning is enough */
+    "record"?: string;
+    /** whose record it is: the beginning of her name */
+    "patient"?: string;
+    /** on whose order, and why: it stands in the receipt that the patient gets */
+    "reason": string;
+  };
+  /** show or name the identifier systems that tell this hospital's patients apart */
+  "identifiers": {
+    /** the URI of a system of record numbers; these replace those named before */
+    "system"?: string[];
+    /** name no system any more */
+    "none"?: boolean;
+  };
+  /** what patients dispute of emergency requests that it backed */
+  "disputes": {};
+  /** answer a dispute, on SUP */
+  "answer": {
+    /** which, in hexadecimal: the beginning is enough */
+    "dispute": string;
+    /** the answer: the patient gets it, and SUP its hash */
+    "words": string;
+  };
+  /** let a patient in again who lost her keys, and stands at the desk */
+  "readmit": {
+    /** who she is from now on: the name on her card */
+    "patient": string;
+    /** who she was, if she has enrolled anew: the beginning of that name is enough */
+    "before"?: string;
+    /** how you know her, and what happened: it stands in the notice that she gets */
+    "reason": string;
+  };
+  /** who belongs to the consortium, who is about to, and what has changed */
+  "members": {};
+  /** ask for a seat in the consortium, or for a lost key of it to be replaced */
+  "apply": {
+    /** the application, for a member */
+    "out": string;
+  };
+  /** approve of a hospital that has applied; it joins when a quorum has */
+  "admit": {
+    /** what the newcomer made by hospital apply */
+    "application"?: string;
+    /** the newcomer's name, if another member has approved of it already */
+    "hospital"?: string;
+    /** of the enrolment or the application, as the newcomer's operator reads it out to you */
+    "fingerprint"?: string;
+    /** take this hospital's approval back */
+    "withdraw"?: boolean;
+  };
+  /** approve of shutting a member out for good; it is when a quorum has */
+  "expel": {
+    /** whose keys were stolen, or who lies */
+    "hospital": string;
+    /** take this hospital's approval back */
+    "withdraw"?: boolean;
+  };
+  /** replace the key by which this hospital votes, now or on a day */
+  "rotate": {
+    /** the day, 2027-01-31, at whose beginning in UTC the node does it; now by default */
+    "on"?: string;
+    /** call a rotation off that is planned */
+    "cancel"?: boolean;
+  };
+  /** which hospitals hold the master secrets together */
+  "shares": {};
+  /** agree to keep the records of a member that closes */
+  "take-over": {
+    /** the member that closes */
+    "hospital": string;
+  };
+  /** hand all records over to a successor, tell each patient, and leave the consortium */
+  "close": {
+    /** the member that has agreed to keep the records, by hospital take-over */
+    "successor": string;
+    /** your word that the hospital leaves: it cannot come back under this name */
+    "for-good"?: boolean;
+  };
+};
+
+export type HospitalOperations = {
+  "hire": { input: HospitalInputs["hire"]; report: NoOutput; writes: false };
+  "doctors": { input: HospitalInputs["doctors"]; report: NoOutput; writes: false };
+  "renew": { input: HospitalInputs["renew"]; report: NoOutput; writes: false };
+  "revoke": { input: HospitalInputs["revoke"]; report: NoOutput; writes: false };
+  "reinstate": { input: HospitalInputs["reinstate"]; report: NoOutput; writes: false };
+  "finger-touch": { input: HospitalInputs["finger-touch"]; report: GoodTouch; writes: false };
+  "finger-code": { input: HospitalInputs["finger-code"]; report: NoOutput; writes: false };
+  "invite": { input: HospitalInputs["invite"]; report: NoOutput; writes: false };
+  "status": { input: HospitalInputs["status"]; report: NoOutput; writes: false };
+  "audit": { input: HospitalInputs["audit"]; report: NoOutput; writes: false };
+  "log": { input: HospitalInputs["log"]; report: NoOutput; writes: false };
+  "reset-pin": { input: HospitalInputs["reset-pin"]; report: NoOutput; writes: false };
+  "name-patient": { input: HospitalInputs["name-patient"]; report: NoOutput; writes: false };
+  "records": { input: HospitalInputs["records"]; report: NoOutput; writes: false };
+  "patients": { input: HospitalInputs["patients"]; report: NoOutput; writes: false };
+  "erase": { input: HospitalInputs["erase"]; report: NoOutput; writes: false };
+  "identifiers": { input: HospitalInputs["identifiers"]; report: NoOutput; writes: false };
+  "disputes": { input: HospitalInputs["disputes"]; report: NoOutput; writes: false };
+  "answer": { input: HospitalInputs["answer"]; report: NoOutput; writes: false };
+  "readmit": { input: HospitalInputs["readmit"]; report: NoOutput; writes: false };
+  "members": { input: HospitalInputs["members"]; report: NoOutput; writes: false };
+  "apply": { input: HospitalInputs["apply"]; report: NoOutput; writes: false };
+  "admit": { input: HospitalInputs["admit"]; report: NoOutput; writes: false };
+  "expel": { input: HospitalInputs["expel"]; report: NoOutput; writes: false };
+  "rotate": { input: HospitalInputs["rotate"]; report: NoOutput; writes: false };
+  "shares": { input: HospitalInputs["shares"]; report: NoOutput; writes: false };
+  "take-over": { input: HospitalInputs["take-over"]; report: NoOutput; writes: false };
+  "close": { input: HospitalInputs["close"]; report: NoOutput; writes: false };
+};
+
+export type CaseEndedRow = {
+  hospital: string;
+  place: string;
+  status: "current" | "corrected" | "withdrawn" | "unknown";
+};
+
+export type CaseEntryRow = {
+  hospital: string;
+  place: string;
+  htxm: string;
+  title: string;
+  date: string;
+  keywords: string[];
+  for_summary: boolean;
+  is_newer: boolean;
+};
+
+export type CaseHospitalRow = {
+  hospital: string;
+  state: "answered" | "no_answer" | "older_release" | "not_asked";
+  as_of: number | null;
+  text: string;
+};
+
+export type CaseLists = {
+  case: string;
+  entries: CaseEntryRow[];
+  ended: CaseEndedRow[];
+  hospitals: CaseHospitalRow[];
+};
+
+export type CaseReading = {
+  records: FetchedRow[];
+  missing: MissingRow[];
+  hospitals: CaseHospitalRow[];
+  htxu: string[];
+  summary: DoctorSummary;
+};
+
+export type CaseRow = {
+  case: string;
+  entries: CaseEntryRow[];
+  ended: CaseEndedRow[];
+  hospitals: CaseHospitalRow[];
+  patient: string;
+  patient_name: string | null;
+  reason: number;
+  opened: number;
+  until: number;
+};
+
+export type CaseRows = {
+  cases: CaseRow[];
+};
+
+export type ChartCode = {
+  system: string;
+  code: string;
+};
+
+export type ChartLine = {
+  id: string;
+  record: string;
+  hospital: string;
+  place: string;
+  title: string;
+  text: string;
+  headline: string;
+  name: string;
+  type: string;
+  codes: ChartCode[];
+  status: "current" | "paused" | "planned" | "stopped" | "past" | "forbidden" | "not-done" | "refuted" | "cancelled" | "entered-in-error";
+  certainty: "" | "confirmed" | "unconfirmed" | "provisional" | "differential" | "preliminary" | "corrected";
+  criticality: "low" | "" | "high";
+  flag: "" | "low" | "high" | "abnormal" | "critical-low" | "critical-high" | "critical";
+  tone: "" | "warning" | "danger" | "ended";
+  value: string;
+  unit: string;
+  range: string;
+  labels: string[];
+  warnings: string[];
+  doses: [string, string][][];
+  facts: [string, string][];
+  notes: string[];
+  date: string;
+  when: string;
+  earlier: EarlierEntry[];
+};
+
+export type ChartLines = {
+  alerts: ChartLine[];
+  directives: ChartLine[];
+  implants: ChartLine[];
+  pregnancy: ChartLine[];
+  allergies: ChartLine[];
+  medicines: ChartLine[];
+  paused_medicines: ChartLine[];
+  stopped_medicines: ChartLine[];
+  problems: ChartLine[];
+  results: ChartLine[];
+  not_understood: ChartLine[];
+  vital_signs: ChartLine[];
+  planned_medicines: ChartLine[];
+  past_medicines: ChartLine[];
+  past_allergies: ChartLine[];
+  past_problems: ChartLine[];
+  immunizations: ChartLine[];
+  procedures: ChartLine[];
+  documents: ChartLine[];
+  other_entries: ChartLine[];
+};
+
+export type ChartPatient = {
+  name: string;
+  birth_date: string;
+  age: string;
+  sex: string;
+  line: string;
+  warnings: string[];
+};
+
+export type ChartResults = {
+  series: ResultSeries[];
+};
+
+export type ChartSection = {
+  key: "alerts" | "directives" | "implants" | "pregnancy" | "allergies" | "medicines" | "paused_medicines" | "stopped_medicines" | "problems" | "results" | "not_understood" | "vital_signs" | "planned_medicines" | "past_medicines" | "past_allergies" | "past_problems" | "immunizations" | "procedures" | "documents" | "other_entries";
+  title: string;
+  rank: "urgent" | "main" | "more";
+  empty: string;
+};
+
+export type ChartSummary = {
+  patient: ChartPatient;
+  completeness: string[];
+  gaps: string[];
+  is_complete: boolean;
+  unread_keywords: string[];
+  set_aside: SetAsideEntries[];
+  left_out: LeftOutRecord[];
+  sections: ChartSection[];
+  alerts: ChartLine[];
+  directives: ChartLine[];
+  implants: ChartLine[];
+  pregnancy: ChartLine[];
+  allergies: ChartLine[];
+  medicines: ChartLine[];
+  paused_medicines: ChartLine[];
+  stopped_medicines: ChartLine[];
+  problems: ChartLine[];
+  results: ChartLine[];
+  not_understood: ChartLine[];
+  vital_signs: ChartLine[];
+  planned_medicines: ChartLine[];
+  past_medicines: ChartLine[];
+  past_allergies: ChartLine[];
+  past_problems: ChartLine[];
+  immunizations: ChartLine[];
+  procedures: ChartLine[];
+  documents: ChartLine[];
+  other_entries: ChartLine[];
+};
+
+export type CheckedFiles = {
+  patient: string;
+  name: string;
+  names: string[];
+  person: string;
+  fits: boolean;
+  why: string;
+  warnings: string[];
+  records: PlannedRow[];
+  refused: UnusedSource[];
+  failed: UnusedSource[];
+};
+
+export type ChosenPinOutput = {
+  hospital: string;
+  pin: boolean;
+};
+
+export type DoctorBackup = {
+  backup: string;
+  entries: number;
+  bytes: number;
+};
+
+export type DoctorRound = {
+  letters: number;
+  grants: number;
+  deliveries: number;
+  unsent: number;
+  ended: number;
+  expires: number;
+};
+
+export type DoctorStatus = {
+  identity: string;
+  hospital: string;
+  expires: number;
+  revoked: boolean | null;
+  sup: number | null;
+  patients: number;
+  questions: number;
+  grants: number;
+  cases: number;
+  deliveries: number;
+  letters: number;
+  hospitals: string[];
+  has_pin: boolean;
+  warnings: string[];
+};
+
+export type DoctorSummary = {
+  patient: ChartPatient;
+  completeness: string[];
+  gaps: string[];
+  is_complete: boolean;
+  unread_keywords: string[];
+  set_aside: SetAsideEntries[];
+  left_out: LeftOutRecord[];
+  sections: ChartSection[];
+  alerts: ChartLine[];
+  directives: ChartLine[];
+  implants: ChartLine[];
+  pregnancy: ChartLine[];
+  allergies: ChartLine[];
+  medicines: ChartLine[];
+  paused_medicines: ChartLine[];
+  stopped_medicines: ChartLine[];
+  problems: ChartLine[];
+  results: ChartLine[];
+  not_understood: ChartLine[];
+  vital_signs: ChartLine[];
+  planned_medicines: ChartLine[];
+  past_medicines: ChartLine[];
+  past_allergies: ChartLine[];
+  past_problems: ChartLine[];
+  immunizations: ChartLine[];
+  procedures: ChartLine[];
+  documents: ChartLine[];
+  other_entries: ChartLine[];
+  read: number;
+  other: number;
+};
+
+export type DraftRow = {
+  patient: string;
+  form: string;
+  text: string;
+};
+
+export type DraftRows = {
+  drafts: DraftRow[];
+};
+
+export type EarlierEntry = {
+  text: string;
+  when: string;
+  record: string;
+};
+
+export type FetchOutput = {
+  records: FetchedRow[];
+  missing: MissingRow[];
+  kept?: boolean;
+  repeated?: boolean;
+};
+
+export type FetchedRow = {
+  place: string;
+  hospital: string;
+  htxm: string;
+  title: string;
+  file: string;
+  verified: boolean;
+  height: number | null;
+  state: "not on chain" | "in a block" | "anchored";
+  doctor: string | null;
+  status: "current" | "corrected" | "withdrawn" | "unknown";
+  status_text: string;
+  status_as_of: number | null;
+  corrected_by: string | null;
+};
+
+export type FoundPatients = {
+  candidates: PatientLocks[];
+};
+
+export type GoodTouch = {
+  png: string;
+};
+
+export type HeldChart = {
+  summary: DoctorSummary;
+  records: FetchedRow[];
+};
+
+export type LeftOutRecord = {
+  text: string;
+  date: string;
+  record: string;
+  reason: "document" | "not_fetched" | "unreadable";
+};
+
+export type MadeToken = {
+  token: string;
+  name: string;
+  may: ("read" | "write" | "ask")[];
+};
+
+export type MetPatient = {
+  patient: string;
+  name: string | null;
+  birth_date: string;
+  records: number;
+};
+
+export type MetPatients = {
+  patients: MetPatient[];
+};
+
+export type MissingRow = {
+  hospital: string;
+  place: string;
+  title: string;
+  why: string;
+  reason: string;
+};
+
+export type NoOutput = {
+};
+
+export type OpenedCase = {
+  case: string;
+  entries: CaseEntryRow[];
+  ended: CaseEndedRow[];
+  hospitals: CaseHospitalRow[];
+  htxu: string;
+  comparison?: ScanComparison;
+};
+
+export type OwnChart = {
+  patient: ChartPatient;
+  completeness: string[];
+  gaps: string[];
+  is_complete: boolean;
+  unread_keywords: string[];
+  set_aside: SetAsideEntries[];
+  left_out: LeftOutRecord[];
+  sections: ChartSection[];
+  alerts: ChartLine[];
+  directives: ChartLine[];
+  implants: ChartLine[];
+  pregnancy: ChartLine[];
+  allergies: ChartLine[];
+  medicines: ChartLine[];
+  paused_medicines: ChartLine[];
+  stopped_medicines: ChartLine[];
+  problems: ChartLine[];
+  results: ChartLine[];
+  not_understood: ChartLine[];
+  vital_signs: ChartLine[];
+  planned_medicines: ChartLine[];
+  past_medicines: ChartLine[];
+  past_allergies: ChartLine[];
+  past_problems: ChartLine[];
+  immunizations: ChartLine[];
+  procedures: ChartLine[];
+  documents: ChartLine[];
+  other_entries: ChartLine[];
+  as_of: number | null;
+  ips?: string;
+};
+
+export type PatientLocks = {
+  patient: string;
+  locks: string[] | null;
+};
+
+export type PlannedRow = {
+  title: string;
+  date: string;
+  media_type: string;
+  size: number;
+  patient: string;
+  resources: number;
+  before: boolean;
+  place?: string | null;
+};
+
+export type ReceivedRows = {
+  records: FetchedRow[];
+  missing: MissingRow[];
+};
+
+export type ResultMeasure = {
+  part: string;
+  amount: number;
+  unit: string;
+  low: number | null;
+  high: number | null;
+};
+
+export type ResultSeries = {
+  id: string;
+  name: string;
+  is_vital_sign: boolean;
+  warnings: string[];
+  latest: ResultValue;
+  values: ResultValue[];
+};
+
+export type ResultValue = {
+  record: string;
+  hospital: string;
+  date: string;
+  when: string;
+  seconds: number | null;
+  value: string;
+  range: string;
+  flag: "" | "low" | "high" | "abnormal" | "critical-low" | "critical-high" | "critical";
+  labels: string[];
+  remarks: string[];
+  measures: ResultMeasure[];
+};
+
+export type RevokedToken = {
+  revoked: string;
+};
+
+export type ScanComparison = {
+  holders: string[];
+  sent: number;
+  received: number;
+  ms: number;
+};
+
+export type SetAsideEntries = {
+  record: string;
+  type: string;
+  count: number;
+  reason: "superseded" | "entered-in-error" | "outweighed";
+};
+
+export type Timeline = {
+  records: TimelineRecord[];
+  not_searched: number;
+};
+
+export type TimelineRecord = {
+  record: string;
+  hospital: string;
+  date: string;
+  title: string;
+  contents: string;
+  excerpts: string[];
+  content: "fhir" | "document" | "notice" | "not_fetched" | "unreadable";
+  file: string;
+  doctor: string | null;
+  written: number | null;
+  is_own: boolean;
+  is_delivered: boolean;
+  verified: boolean;
+  status: "current" | "corrected" | "withdrawn" | "unknown";
+  status_text: string;
+  corrected_by: string | null;
+};
+
+export type TokenRow = {
+  id: string;
+  name: string;
+  may: ("read" | "write" | "ask")[];
+  patients: string[];
+  for: string;
+  made: number;
+  used: number | null;
+};
+
+export type TokenRows = {
+  tokens: TokenRow[];
+};
+
+export type UnusedSource = {
+  source: string;
+  why: string;
+  entry?: number;
+  resource?: string;
+};
+
+export type ViewAttachment = {
+  title: string;
+  type: string;
+  data: string;
+};
+
+export type ViewEntry = {
+  id: string;
+  record: string;
+  hospital: string;
+  place: string;
+  title: string;
+  text: string;
+  headline: string;
+  name: string;
+  type: string;
+  codes: ChartCode[];
+  status: "current" | "paused" | "planned" | "stopped" | "past" | "forbidden" | "not-done" | "refuted" | "cancelled" | "entered-in-error";
+  certainty: "" | "confirmed" | "unconfirmed" | "provisional" | "differential" | "preliminary" | "corrected";
+  criticality: "low" | "" | "high";
+  flag: "" | "low" | "high" | "abnormal" | "critical-low" | "critical-high" | "critical";
+  tone: "" | "warning" | "danger" | "ended";
+  value: string;
+  unit: string;
+  range: string;
+  labels: string[];
+  warnings: string[];
+  doses: [string, string][][];
+  facts: [string, string][];
+  notes: string[];
+  date: string;
+  when: string;
+  earlier: EarlierEntry[];
+  parts: ViewEntry[];
+  attachments: ViewAttachment[];
+};
+
+export type ViewedContent = {
+  facts: [string, string][];
+  sections: ViewedSection[];
+};
+
+export type ViewedRecord = {
+  record: string;
+  status: "current" | "corrected" | "withdrawn" | "unknown";
+  status_text: string;
+  view: ViewedContent;
+};
+
+export type ViewedSection = {
+  key: string;
+  title: string;
+  is_folded: boolean;
+  entries: ViewEntry[];
+};
+
+export type WriteOutput = {
+  batch: number | null;
+  patient: string;
+  name: string;
+  warnings: string[];
+  records: WrittenRow[];
+};
+
+export type WrittenRow = {
+  place: string | null;
+  htxm: string;
+  title: string;
+  written?: number;
+  before?: boolean;
+  replaces?: string;
+  replaced_by?: string;
+  withdraws?: string;
+  withdrawn_by?: string;
+};
+
+export type WrittenRows = {
+  records: WrittenRow[];
+};
