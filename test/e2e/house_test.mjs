@@ -95,7 +95,7 @@ async function aNewcomer() {
   await begins(elsewhere);
   await he.sees('h1');
   await begins(invitation);
-  await he.link('dr-new.h4').first().waitFor();
+  await he.link(/new/i).first().waitFor();
   await he.look();
 }
 
@@ -106,7 +106,7 @@ async function aSecurityKey() {
   const options = { protocol: 'ctap2', transport: 'usb', hasUserVerification: true, isUserVerified: true, automaticPresenceSimulation: true };
   const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
   await signsIn(he, doctor);
-  await he.follow(doctor);
+  await he.follow('Okafor');
   await he.sees(`You are signed in as ${doctor}`);
   await he.unfold('Add a security key');
   await he.fill('How do you call it?', 'blue <b>key</b>');
@@ -117,7 +117,7 @@ async function aSecurityKey() {
   await signsOut(he);
 
   await signsIn(he, doctor);
-  await he.link(doctor).first().waitFor();
+  await he.link('Okafor').first().waitFor();
   await signsOut(he);
   // Without the key the passphrase is not enough, until the hospital says so.
   await devtools.send('WebAuthn.removeVirtualAuthenticator', { authenticatorId });
@@ -128,7 +128,7 @@ async function aSecurityKey() {
   expect((await net.call('hospital', 'lost-key', '--of', net.path('doctors', doctor))).removed === 1, 'no key was removed');
   await he.page.reload();
   await signsIn(he, doctor);
-  await he.link(doctor).first().waitFor();
+  await he.link('Okafor').first().waitFor();
 }
 
 async function whatTheEngineerSees() {

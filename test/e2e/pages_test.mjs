@@ -45,7 +45,7 @@ async function openPages() {
 
 const pagesOf = (her) => ({
   [patient]: [['accesses'], ['records'], ['records', 'h1:1.1'], ['records', 'summary'], ['sharing'], ['sharing', 'give'], ['emergency'], ['safety']],
-  [doctor]: [['patients'], ['patients', her], ['patients', her, 'chart'], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
+  [doctor]: [['patients'], ['patients', her], ['patients', her, 'results'], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
   [desk]: [
     ['today'], ['patients'], ['patients', her], ['patients', 'invite'], ['patients', 'readmit', her], ['doctors'], ['doctors', 'invite'], ['records'], ['log'],
     ['today', 'members'], ['emergencies'],

@@ -6,6 +6,13 @@ export type PatientInputs = {
     /** ask nobody: show what this computer has */
     "offline"?: boolean;
   };
+  /** list the hospitals and their doctors by name */
+  "directory": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** the version of an earlier answer: list nothing if it is still current */
+    "known"?: string;
+  };
   /** you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again */
   "visit": {
     /** its name */
@@ -59,6 +66,13 @@ export type PatientInputs = {
     /** ask nobody: show what this computer has */
     "offline"?: boolean;
   };
+  /** see which records fit a request, and what each contains */
+  "proposal": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** which request: its number in caduceus patient requests, or its id */
+    "question"?: string;
+  };
   /** say no to a request */
   "deny": {
     /** which request: its number in caduceus patient requests, or its id */
@@ -78,8 +92,14 @@ export type PatientInputs = {
     "hospital"?: string;
     /** without a request: what for */
     "purpose"?: string;
-    /** which of your records, 1.1,1.2 */
-    "records": string;
+    /** which of your records, h1:1.1,h2:1.2; without it, those of caduceus patient proposal */
+    "records"?: string;
+    /** share these records as well */
+    "add"?: string;
+    /** do not share these records */
+    "without"?: string;
+    /** share records even without the later ones that stop or correct them */
+    "without-updates"?: boolean;
     /** for how long; without it, as long as the doctor asked for */
     "hours"?: number;
     /** the same */
@@ -209,32 +229,34 @@ export type PatientInputs = {
 };
 
 export type PatientOperations = {
-  "status": { input: PatientInputs["status"]; report: NoOutput; writes: false };
-  "visit": { input: PatientInputs["visit"]; report: NoOutput; writes: false };
-  "sync": { input: PatientInputs["sync"]; report: NoOutput; writes: false };
-  "records": { input: PatientInputs["records"]; report: NoOutput; writes: false };
-  "read": { input: PatientInputs["read"]; report: NoOutput; writes: false };
-  "receipt": { input: PatientInputs["receipt"]; report: NoOutput; writes: false };
+  "status": { input: PatientInputs["status"]; report: PatientStatusOutput; writes: false };
+  "directory": { input: PatientInputs["directory"]; report: DirectoryOutput; writes: false };
+  "visit": { input: PatientInputs["visit"]; report: PatientVisitOutput; writes: true };
+  "sync": { input: PatientInputs["sync"]; report: PatientSyncOutput; writes: true };
+  "records": { input: PatientInputs["records"]; report: PatientRecordsOutput; writes: false };
+  "read": { input: PatientInputs["read"]; report: PatientReadOutput; writes: false };
+  "receipt": { input: PatientInputs["receipt"]; report: PatientReceiptOutput; writes: false };
   "summary": { input: PatientInputs["summary"]; report: OwnChart; writes: false };
   "show": { input: PatientInputs["show"]; report: ViewedRecord; writes: false };
-  "requests": { input: PatientInputs["requests"]; report: NoOutput; writes: false };
-  "deny": { input: PatientInputs["deny"]; report: NoOutput; writes: false };
-  "grant": { input: PatientInputs["grant"]; report: NoOutput; writes: false };
-  "grants": { input: PatientInputs["grants"]; report: NoOutput; writes: false };
-  "revoke": { input: PatientInputs["revoke"]; report: NoOutput; writes: false };
-  "accesses": { input: PatientInputs["accesses"]; report: NoOutput; writes: false };
-  "dispute": { input: PatientInputs["dispute"]; report: NoOutput; writes: false };
-  "biometrics-enrol": { input: PatientInputs["biometrics-enrol"]; report: NoOutput; writes: false };
-  "publish": { input: PatientInputs["publish"]; report: NoOutput; writes: false };
-  "emergency-card": { input: PatientInputs["emergency-card"]; report: NoOutput; writes: false };
-  "emergency-finger": { input: PatientInputs["emergency-finger"]; report: NoOutput; writes: false };
-  "emergency-remove": { input: PatientInputs["emergency-remove"]; report: NoOutput; writes: false };
-  "emergency-lookup": { input: PatientInputs["emergency-lookup"]; report: NoOutput; writes: false };
-  "exclude": { input: PatientInputs["exclude"]; report: NoOutput; writes: false };
-  "include": { input: PatientInputs["include"]; report: NoOutput; writes: false };
-  "exclusions": { input: PatientInputs["exclusions"]; report: NoOutput; writes: false };
-  "backup": { input: PatientInputs["backup"]; report: NoOutput; writes: false };
-  "recovery": { input: PatientInputs["recovery"]; report: NoOutput; writes: false };
+  "requests": { input: PatientInputs["requests"]; report: PatientRequests; writes: false };
+  "proposal": { input: PatientInputs["proposal"]; report: RecordProposal; writes: false };
+  "deny": { input: PatientInputs["deny"]; report: DeniedRequest; writes: true };
+  "grant": { input: PatientInputs["grant"]; report: GivenConsent; writes: true };
+  "grants": { input: PatientInputs["grants"]; report: PatientGrants; writes: false };
+  "revoke": { input: PatientInputs["revoke"]; report: RevokedConsent; writes: true };
+  "accesses": { input: PatientInputs["accesses"]; report: PatientAccessesOutput; writes: false };
+  "dispute": { input: PatientInputs["dispute"]; report: PatientDisputeOutput; writes: true };
+  "biometrics-enrol": { input: PatientInputs["biometrics-enrol"]; report: BiometricsOutput; writes: true };
+  "publish": { input: PatientInputs["publish"]; report: PublishIndexOutput; writes: true };
+  "emergency-card": { input: PatientInputs["emergency-card"]; report: EmergencyCardOutput; writes: true };
+  "emergency-finger": { input: PatientInputs["emergency-finger"]; report: EmergencySetupOutput; writes: true };
+  "emergency-remove": { input: PatientInputs["emergency-remove"]; report: EmergencySetupOutput; writes: true };
+  "emergency-lookup": { input: PatientInputs["emergency-lookup"]; report: EmergencyChoicesOutput; writes: true };
+  "exclude": { input: PatientInputs["exclude"]; report: ExclusionsOutput; writes: true };
+  "include": { input: PatientInputs["include"]; report: ExclusionsOutput; writes: true };
+  "exclusions": { input: PatientInputs["exclusions"]; report: ExclusionListOutput; writes: false };
+  "backup": { input: PatientInputs["backup"]; report: WalletBackupOutput; writes: true };
+  "recovery": { input: PatientInputs["recovery"]; report: RecoveryCodeOutput; writes: true };
 };
 
 export type DoctorInputs = {
@@ -348,8 +370,16 @@ export type DoctorInputs = {
     "patient"?: string;
     /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
     "known"?: string;
-    /** where the records lie: h2 */
-    "hospital": string;
+    /** ask for one hospital's records only: h2; without it, for all of the patient's hospitals */
+    "hospital"?: string;
+    /** what you need; the default is what the summary needs, or all records of a period */
+    "topics"?: ("summary" | "all" | "allergies" | "alerts" | "medicines" | "problems" | "results" | "vitals" | "procedures" | "immunizations" | "documents" | "other")[];
+    /** the period's first year, month or day: 2020-03 */
+    "from"?: string;
+    /** the period's last year, month or day */
+    "to"?: string;
+    /** pass the request on to this doctor, who gets the answer: dr-chen.h2 */
+    "colleague"?: string;
     /** what for, in a word or two */
     "purpose": string;
     /** what you would like to read, and why: for the patient */
@@ -607,6 +637,13 @@ export type DoctorInputs = {
     /** only the records that contain all of these words */
     "search"?: string;
   };
+  /** list the hospitals and their doctors by name */
+  "directory": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** the version of an earlier answer: list nothing if it is still current */
+    "known"?: string;
+  };
   /** choose the PIN that confirms emergencies to your hospital */
   "pin": {
     /** your PIN for emergencies */
@@ -650,8 +687,8 @@ export type DoctorOperations = {
   "written": { input: DoctorInputs["written"]; report: WrittenRows; writes: false };
   "correct": { input: DoctorInputs["correct"]; report: WriteOutput; writes: true };
   "withdraw": { input: DoctorInputs["withdraw"]; report: WriteOutput; writes: true };
-  "ask": { input: DoctorInputs["ask"]; report: NoOutput; writes: false };
-  "grants": { input: DoctorInputs["grants"]; report: NoOutput; writes: false };
+  "ask": { input: DoctorInputs["ask"]; report: SentRequest; writes: true };
+  "grants": { input: DoctorInputs["grants"]; report: DoctorGrants; writes: false };
   "fetch": { input: DoctorInputs["fetch"]; report: FetchOutput; writes: true };
   "emergency-open": { input: DoctorInputs["emergency-open"]; report: OpenedCase; writes: true };
   "emergency-cases": { input: DoctorInputs["emergency-cases"]; report: CaseRows; writes: false };
@@ -673,6 +710,7 @@ export type DoctorOperations = {
   "draft-list": { input: DoctorInputs["draft-list"]; report: DraftRows; writes: false };
   "results": { input: DoctorInputs["results"]; report: ChartResults; writes: false };
   "timeline": { input: DoctorInputs["timeline"]; report: Timeline; writes: false };
+  "directory": { input: DoctorInputs["directory"]; report: DirectoryOutput; writes: false };
   "pin": { input: DoctorInputs["pin"]; report: ChosenPinOutput; writes: true };
   "token-make": { input: DoctorInputs["token-make"]; report: MadeToken; writes: true };
   "token-list": { input: DoctorInputs["token-list"]; report: TokenRows; writes: false };
@@ -691,6 +729,14 @@ export type HospitalInputs = {
     "days"?: number;
     /** the licence */
     "out": string;
+    /** the doctor's name as patients see it, in English */
+    "full-name"?: string;
+    /** the doctor's name as patients see it, in Chinese */
+    "full-name-zh"?: string;
+    /** the doctor's speciality in English */
+    "speciality"?: string;
+    /** the doctor's speciality in Chinese */
+    "speciality-zh"?: string;
   };
   /** list its doctors: until when they have a licence, and who is revoked */
   "doctors": {
@@ -748,6 +794,14 @@ export type HospitalInputs = {
     "role": "doctor" | "patient" | "miner" | "hospital";
     /** the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random */
     "name"?: string;
+    /** the doctor's name as patients see it, in English */
+    "full-name"?: string;
+    /** the doctor's name as patients see it, in Chinese */
+    "full-name-zh"?: string;
+    /** the doctor's speciality in English */
+    "speciality"?: string;
+    /** the doctor's speciality in Chinese */
+    "speciality-zh"?: string;
     /** the version of his keys: one more than before, when he enrols again */
     "version"?: number;
     /** for how long a doctor's licence is valid; 365 by default */
@@ -771,6 +825,55 @@ export type HospitalInputs = {
     "newest"?: number;
     /** list the records that were sent to their own patients instead */
     "to-patients"?: boolean;
+    /** the first day, in local time: 2026-12-01; or milliseconds since 1970 */
+    "from"?: string;
+    /** the last day, in local time; or milliseconds since 1970 */
+    "to"?: string;
+    /** only this doctor: the account name, or its beginning */
+    "doctor"?: string;
+    /** only this patient: the patient number, or its beginning */
+    "patient"?: string;
+    /** only this kind of access; emergency stands for looked_up, opened and read */
+    "kind"?: "consented" | "emergency" | "looked_up" | "opened" | "read" | "handed_over" | "sent_to_patient";
+    /** print CSV for a spreadsheet */
+    "csv"?: boolean;
+  };
+  /** list the doctors, of any hospital, in the access log and the emergencies */
+  "logged-doctors": {};
+  /** list emergency access to this hospital's records or by its doctors */
+  "emergencies": {
+    /** the first day, in local time: 2026-12-01; or milliseconds since 1970 */
+    "from"?: string;
+    /** the last day, in local time; or milliseconds since 1970 */
+    "to"?: string;
+    /** only this doctor: the account name, or its beginning */
+    "doctor"?: string;
+    /** only this patient: the patient number, or its beginning */
+    "patient"?: string;
+    /** only those that are not reviewed, or are to be looked into */
+    "open"?: boolean;
+  };
+  /** mark an emergency as justified, or as one to look into */
+  "review": {
+    /** which, as hospital emergencies lists it */
+    "emergency": string;
+    /** justified, or investigate if it is to be looked into */
+    "verdict": "justified" | "investigate";
+    /** what you checked or found */
+    "note"?: string;
+    /** your name; the staff portal takes that of the person who is signed in */
+    "reviewer"?: string;
+    /** how many requests you saw in it; the review is refused if that has changed */
+    "requests"?: number;
+  };
+  /** list the invitations of patients and doctors that were not used */
+  "invitations": {};
+  /** find registered patients with the same name and birth date */
+  "namesakes": {
+    /** the name to look for; case, accents and word order do not count */
+    "known-as": string;
+    /** the birth date to look for: 1950-03-02 */
+    "born": string;
   };
   /** let a doctor choose the PIN anew that confirms emergencies */
   "reset-pin": {
@@ -816,6 +919,39 @@ export type HospitalInputs = {
     "system"?: string[];
     /** name no system any more */
     "none"?: boolean;
+  };
+  /** list the hospitals and their doctors by name */
+  "directory": {
+    /** ask nobody: show what this computer has */
+    "offline"?: boolean;
+    /** the version of an earlier answer: list nothing if it is still current */
+    "known"?: string;
+  };
+  /** publish the hospital's name, address and telephone, in place of the earlier ones */
+  "profile": {
+    /** the hospital's name in English */
+    "name"?: string;
+    /** the hospital's name in Chinese */
+    "name-zh"?: string;
+    /** its street address in English */
+    "address"?: string;
+    /** its street address in Chinese */
+    "address-zh"?: string;
+    /** the number that patients and other hospitals call */
+    "telephone"?: string;
+  };
+  /** publish a doctor's name and speciality, in place of the earlier ones */
+  "name-doctor": {
+    /** the doctor's name, as hospital doctors lists it */
+    "doctor": string;
+    /** the doctor's name as patients see it, in English */
+    "full-name"?: string;
+    /** the doctor's name as patients see it, in Chinese */
+    "full-name-zh"?: string;
+    /** the doctor's speciality in English */
+    "speciality"?: string;
+    /** the doctor's speciality in Chinese */
+    "speciality-zh"?: string;
   };
   /** what patients dispute of emergency requests that it backed */
   "disputes": {};
@@ -884,34 +1020,135 @@ export type HospitalInputs = {
 };
 
 export type HospitalOperations = {
-  "hire": { input: HospitalInputs["hire"]; report: NoOutput; writes: false };
-  "doctors": { input: HospitalInputs["doctors"]; report: NoOutput; writes: false };
-  "renew": { input: HospitalInputs["renew"]; report: NoOutput; writes: false };
-  "revoke": { input: HospitalInputs["revoke"]; report: NoOutput; writes: false };
-  "reinstate": { input: HospitalInputs["reinstate"]; report: NoOutput; writes: false };
+  "hire": { input: HospitalInputs["hire"]; report: HireOutput; writes: true };
+  "doctors": { input: HospitalInputs["doctors"]; report: LicensedDoctorsOutput; writes: false };
+  "renew": { input: HospitalInputs["renew"]; report: RenewOutput; writes: true };
+  "revoke": { input: HospitalInputs["revoke"]; report: DoctorRevocationOutput; writes: true };
+  "reinstate": { input: HospitalInputs["reinstate"]; report: DoctorRevocationOutput; writes: true };
   "finger-touch": { input: HospitalInputs["finger-touch"]; report: GoodTouch; writes: false };
-  "finger-code": { input: HospitalInputs["finger-code"]; report: NoOutput; writes: false };
-  "invite": { input: HospitalInputs["invite"]; report: NoOutput; writes: false };
-  "status": { input: HospitalInputs["status"]; report: NoOutput; writes: false };
-  "audit": { input: HospitalInputs["audit"]; report: NoOutput; writes: false };
-  "log": { input: HospitalInputs["log"]; report: NoOutput; writes: false };
-  "reset-pin": { input: HospitalInputs["reset-pin"]; report: NoOutput; writes: false };
-  "name-patient": { input: HospitalInputs["name-patient"]; report: NoOutput; writes: false };
-  "records": { input: HospitalInputs["records"]; report: NoOutput; writes: false };
-  "patients": { input: HospitalInputs["patients"]; report: NoOutput; writes: false };
-  "erase": { input: HospitalInputs["erase"]; report: NoOutput; writes: false };
-  "identifiers": { input: HospitalInputs["identifiers"]; report: NoOutput; writes: false };
-  "disputes": { input: HospitalInputs["disputes"]; report: NoOutput; writes: false };
-  "answer": { input: HospitalInputs["answer"]; report: NoOutput; writes: false };
-  "readmit": { input: HospitalInputs["readmit"]; report: NoOutput; writes: false };
-  "members": { input: HospitalInputs["members"]; report: NoOutput; writes: false };
-  "apply": { input: HospitalInputs["apply"]; report: NoOutput; writes: false };
-  "admit": { input: HospitalInputs["admit"]; report: NoOutput; writes: false };
-  "expel": { input: HospitalInputs["expel"]; report: NoOutput; writes: false };
-  "rotate": { input: HospitalInputs["rotate"]; report: NoOutput; writes: false };
-  "shares": { input: HospitalInputs["shares"]; report: NoOutput; writes: false };
-  "take-over": { input: HospitalInputs["take-over"]; report: NoOutput; writes: false };
-  "close": { input: HospitalInputs["close"]; report: NoOutput; writes: false };
+  "finger-code": { input: HospitalInputs["finger-code"]; report: DeskFingerCode; writes: false };
+  "invite": { input: HospitalInputs["invite"]; report: MadeInvitation; writes: true };
+  "status": { input: HospitalInputs["status"]; report: HospitalStatus; writes: false };
+  "audit": { input: HospitalInputs["audit"]; report: LogCheck; writes: false };
+  "log": { input: HospitalInputs["log"]; report: AuditLog; writes: false };
+  "logged-doctors": { input: HospitalInputs["logged-doctors"]; report: LoggedDoctors; writes: false };
+  "emergencies": { input: HospitalInputs["emergencies"]; report: HospitalEmergencies; writes: false };
+  "review": { input: HospitalInputs["review"]; report: KeptReview; writes: true };
+  "invitations": { input: HospitalInputs["invitations"]; report: UnusedInvitations; writes: false };
+  "namesakes": { input: HospitalInputs["namesakes"]; report: HospitalNamesakes; writes: false };
+  "reset-pin": { input: HospitalInputs["reset-pin"]; report: ResetPinOutput; writes: true };
+  "name-patient": { input: HospitalInputs["name-patient"]; report: RegisteredPatientName; writes: true };
+  "records": { input: HospitalInputs["records"]; report: HospitalRecords; writes: false };
+  "patients": { input: HospitalInputs["patients"]; report: HospitalPatients; writes: false };
+  "erase": { input: HospitalInputs["erase"]; report: HospitalErasure; writes: true };
+  "identifiers": { input: HospitalInputs["identifiers"]; report: HospitalIdentifierSystems; writes: true };
+  "directory": { input: HospitalInputs["directory"]; report: DirectoryOutput; writes: false };
+  "profile": { input: HospitalInputs["profile"]; report: PublishedNameOutput; writes: true };
+  "name-doctor": { input: HospitalInputs["name-doctor"]; report: PublishedNameOutput; writes: true };
+  "disputes": { input: HospitalInputs["disputes"]; report: HospitalDisputes; writes: false };
+  "answer": { input: HospitalInputs["answer"]; report: AnsweredDispute; writes: true };
+  "readmit": { input: HospitalInputs["readmit"]; report: ReadmittedPatient; writes: true };
+  "members": { input: HospitalInputs["members"]; report: ConsortiumMembers; writes: false };
+  "apply": { input: HospitalInputs["apply"]; report: MemberApplication; writes: true };
+  "admit": { input: HospitalInputs["admit"]; report: MemberVote; writes: true };
+  "expel": { input: HospitalInputs["expel"]; report: MemberVote; writes: true };
+  "rotate": { input: HospitalInputs["rotate"]; report: MemberKeyRotation; writes: true };
+  "shares": { input: HospitalInputs["shares"]; report: MasterShares; writes: false };
+  "take-over": { input: HospitalInputs["take-over"]; report: AgreedTakeOver; writes: true };
+  "close": { input: HospitalInputs["close"]; report: HospitalClosure; writes: true };
+};
+
+export type WelcomeInputs = {
+  /** begin by an invitation */
+  "start": {
+    /** the invitation; or the recovery code, and a hospital's address */
+    "text": string;
+    /** under which the keys are kept from now on */
+    "passphrase": string;
+  };
+  /** where the keys are kept; once you have begun, the link to your pages */
+  "status": {};
+  /** once you have begun, let your pages take the place of this one */
+  "open": {};
+  /** a lost wallet, by its code */
+  "recover": {
+    /** the invitation; or the recovery code, and a hospital's address */
+    "text": string;
+    /** under which the keys are kept from now on */
+    "passphrase": string;
+  };
+};
+
+export type WelcomeOperations = {
+  "start": { input: WelcomeInputs["start"]; report: StartOutput; writes: true };
+  "status": { input: WelcomeInputs["status"]; report: WelcomeStatusOutput; writes: false };
+  "open": { input: WelcomeInputs["open"]; report: NoOutput; writes: true };
+  "recover": { input: WelcomeInputs["recover"]; report: RecoveredWalletOutput; writes: true };
+};
+
+export type AgreedTakeOver = {
+  hospital: string;
+  agreed: boolean;
+};
+
+export type AnsweredDispute = {
+  dispute: string;
+  answered: boolean;
+  first_answer_stands: boolean;
+};
+
+export type AuditLog = {
+  entries: AuditLogRow[];
+  csv?: string;
+};
+
+export type AuditLogRow = {
+  number: number;
+  time: number;
+  kind: "consented" | "looked_up" | "opened" | "read" | "handed_over" | "sent_to_patient";
+  patient: string;
+  doctor: string;
+  doctor_hospital: string;
+  reason: string;
+  sentence: string;
+  records: string[];
+  record_details?: AuditedRecordRow[];
+  purpose?: string;
+  grant?: string;
+  htxm?: string;
+  htxu?: string;
+};
+
+export type AuditedRecordRow = {
+  place: string;
+  title: string;
+  erased: boolean;
+};
+
+export type AwaitedAnswer = {
+  state: "waits" | "granted" | "denied";
+  words: string;
+  grant: string | null;
+  grants: string[];
+  records: FetchedRow[];
+  missing: MissingRow[];
+};
+
+export type BilingualText = {
+  en: string;
+  zh: string;
+};
+
+export type BiometricsOutput = {
+  slot: string;
+  version: number;
+  holders: string[];
+  locks: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[];
+  locks_pending: boolean;
+  locks_changed: number;
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[];
 };
 
 export type CaseEndedRow = {
@@ -1095,10 +1332,125 @@ export type ChosenPinOutput = {
   pin: boolean;
 };
 
+export type ConsortiumMembers = {
+  epoch: number;
+  quorum: number;
+  faults: number;
+  level: number;
+  members: string[];
+  versions: Record<string, string | null>;
+  self: string;
+  votes: boolean;
+  warning: string;
+  rotates: number | null;
+  changes: MemberChangeRow[];
+  motions: MemberMotionRow[];
+};
+
+export type ContradictionRow = {
+  hospital: string;
+  view: number;
+};
+
+export type DeniedRequest = {
+  denied: string;
+  sent: boolean;
+};
+
+export type DeskFingerCode = {
+  code: string;
+};
+
+export type DirectoryDoctor = {
+  doctor: string;
+  hospital: string;
+  name: BilingualText;
+  speciality: BilingualText;
+  licensed_until: number;
+};
+
+export type DirectoryHospital = {
+  hospital: string;
+  name: BilingualText;
+  address: BilingualText;
+  telephone: string;
+  is_member: boolean;
+};
+
+export type DirectoryOutput = {
+  identity: string;
+  version: string;
+  hospitals: DirectoryHospital[];
+  doctors: DirectoryDoctor[];
+};
+
+export type DisputedAccess = {
+  patient: string;
+  doctor: string;
+  time: number;
+  kind: "read" | "opened";
+  records: DisputedRecordRow[];
+};
+
+export type DisputedRecordRow = {
+  record: string;
+  title: string;
+};
+
 export type DoctorBackup = {
   backup: string;
   entries: number;
   bytes: number;
+};
+
+export type DoctorGrantRow = {
+  grant: string;
+  patient: string;
+  patient_name: string | null;
+  hospital: string;
+  records: string[];
+  titles: string[];
+  purpose: string;
+  expires: number;
+  uses: number;
+  uses_left: number;
+  state: "not_yet" | "in_force" | "expired" | "used_up" | "revoked";
+  question: string;
+  sentence: string;
+};
+
+export type DoctorGrants = {
+  grants: DoctorGrantRow[];
+  questions: DoctorRequestRow[];
+  requests: DoctorRequestRow[];
+  passed_on: ReferralRow[];
+  as_of: number | null;
+};
+
+export type DoctorRequestRow = {
+  question: string;
+  patient: string;
+  patient_name: string | null;
+  hospital: string;
+  scope: string | null;
+  passed_by: string | null;
+  purpose: string;
+  wanted: string;
+  uses: number;
+  until: number;
+  asked: number;
+  state: "waits" | "granted" | "denied";
+  words: string;
+  grant: string | null;
+  gap: string;
+  sentence: string;
+};
+
+export type DoctorRevocationOutput = {
+  doctor: string;
+  revoked: boolean;
+  expires?: number;
+  height?: number;
 };
 
 export type DoctorRound = {
@@ -1108,6 +1460,7 @@ export type DoctorRound = {
   unsent: number;
   ended: number;
   expires: number;
+  directory: string;
 };
 
 export type DoctorStatus = {
@@ -1176,6 +1529,69 @@ export type EarlierEntry = {
   record: string;
 };
 
+export type EmergenciesOfDoctor = {
+  doctor: string;
+  emergencies: number;
+  open: number;
+};
+
+export type EmergencyCardOutput = {
+  locks: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[];
+  locks_pending: boolean;
+  locks_changed: number;
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[];
+  made?: number;
+  code?: string;
+};
+
+export type EmergencyChoicesOutput = {
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[];
+};
+
+export type EmergencyReviewRow = {
+  justified: boolean;
+  reviewer: string;
+  note: string;
+  time: number;
+};
+
+export type EmergencySetupOutput = {
+  locks: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[];
+  locks_pending: boolean;
+  locks_changed: number;
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[];
+};
+
+export type EndingLicenceRow = {
+  doctor: string;
+  expires: number;
+};
+
+export type ExclusionListOutput = {
+  exclusions: ExclusionRow[];
+  warning: string;
+  effects: string[];
+  as_of: number | null;
+};
+
+export type ExclusionRow = {
+  hospital: string;
+  record: string;
+  title: string;
+  is_confirmed: boolean;
+};
+
+export type ExclusionsOutput = {
+  exclusions: ExclusionRow[];
+  warning: string;
+};
+
 export type FetchOutput = {
   records: FetchedRow[];
   missing: MissingRow[];
@@ -1203,6 +1619,35 @@ export type FoundPatients = {
   candidates: PatientLocks[];
 };
 
+export type GivenConsent = {
+  number: number;
+  grant: string;
+  question: string | null;
+  doctor: string;
+  hospital: string;
+  records: string[];
+  purpose: string;
+  expires: number;
+  uses: number;
+  sentence: string;
+  policy: string;
+  grants: GivenGrant[];
+  sent: boolean;
+};
+
+export type GivenGrant = {
+  number: number;
+  grant: string;
+  question: string | null;
+  doctor: string;
+  hospital: string;
+  records: string[];
+  purpose: string;
+  expires: number;
+  uses: number;
+  sentence: string;
+};
+
 export type GoodTouch = {
   png: string;
 };
@@ -1212,6 +1657,147 @@ export type HeldChart = {
   records: FetchedRow[];
 };
 
+export type HireOutput = {
+  licence: string;
+  kept: string;
+  doctor: string;
+  device: number;
+  expires: number;
+};
+
+export type HospitalClosure = {
+  successor: string;
+  records: number;
+  patients: number;
+};
+
+export type HospitalDisputeRow = {
+  dispute: string;
+  htxu: string;
+  words: string;
+  answered: boolean;
+  sentence: string;
+  raised: number | null;
+  patient?: string;
+  doctor?: string;
+  time?: number;
+  kind?: "read" | "opened";
+  records?: DisputedRecordRow[];
+};
+
+export type HospitalDisputes = {
+  disputes: HospitalDisputeRow[];
+};
+
+export type HospitalEmergencies = {
+  emergencies: HospitalEmergencyRow[];
+  by_doctor: EmergenciesOfDoctor[];
+};
+
+export type HospitalEmergencyRow = {
+  emergency: string;
+  time: number;
+  doctor: string;
+  doctor_hospital: string;
+  state: "justified" | "unreviewed" | "investigate";
+  patients: string[];
+  reasons: string[];
+  records_here: number;
+  records_elsewhere: number;
+  requests: ReviewedRequestRow[];
+  reviews: EmergencyReviewRow[];
+};
+
+export type HospitalErasure = {
+  record: string;
+  erased: boolean;
+  time: number;
+  reason: string;
+};
+
+export type HospitalIdentifierSystems = {
+  systems: string[];
+};
+
+export type HospitalNamesakes = {
+  namesakes: NamesakeRow[];
+};
+
+export type HospitalNodeFigures = {
+  patients: number;
+  records: number;
+  bytes: number;
+  unpublished: number;
+  letters: number;
+  log: number;
+  sup: number;
+  med: number;
+  med_final: number;
+  sup_time: number;
+  publishes_again: number;
+  votes_again: number;
+  another_votes: boolean;
+};
+
+export type HospitalPatientRow = {
+  patient: string;
+  records: number;
+  last: number | null;
+  known_as: string | null;
+  born?: string;
+};
+
+export type HospitalPatients = {
+  patients: HospitalPatientRow[];
+};
+
+export type HospitalRecordRow = {
+  place: string;
+  htxm: string;
+  patient: string;
+  doctor: string;
+  written: number;
+  title: string;
+  size: number;
+  erased: boolean;
+};
+
+export type HospitalRecords = {
+  records: HospitalRecordRow[];
+};
+
+export type HospitalStatus = {
+  identity: string;
+  patients: number;
+  records: number;
+  bytes: number;
+  unpublished: number;
+  letters: number;
+  log: number;
+  sup: number;
+  med: number;
+  med_final: number;
+  sup_time: number;
+  publishes_again: number;
+  votes_again: number;
+  another_votes: boolean;
+  needs_resume: boolean;
+  clock_jump: number;
+  blobs: string;
+  last_backup: number | null;
+  certificate_expires: number | null;
+  next_licence?: string;
+  next_licence_expires?: number;
+  ending_licences: EndingLicenceRow[];
+  warnings: string[];
+  licence_warning: string | null;
+  contradictions: ContradictionRow[] | null;
+};
+
+export type KeptReview = {
+  reviewer: string;
+};
+
 export type LeftOutRecord = {
   text: string;
   date: string;
@@ -1219,10 +1805,94 @@ export type LeftOutRecord = {
   reason: "document" | "not_fetched" | "unreadable";
 };
 
+export type LicensedDoctorRow = {
+  doctor: string;
+  name: string;
+  expires: number;
+  devices: number[];
+  revoked: boolean;
+  state: "in_force" | "expired" | "revoked";
+  revoked_until?: number;
+};
+
+export type LicensedDoctorsOutput = {
+  doctors: LicensedDoctorRow[];
+};
+
+export type LogCheck = {
+  ok: boolean;
+  entries: number;
+  consented: number;
+  emergencies: number;
+  handed_over: number;
+  lost: LostPeriodRow[];
+};
+
+export type LoggedDoctors = {
+  doctors: string[];
+};
+
+export type LostPeriodRow = {
+  from: number;
+  until: number;
+};
+
+export type MadeInvitation = {
+  token: string;
+  identity: string;
+  expires: number;
+  invitation?: string;
+  link?: string;
+  namesakes: NamesakeRow[];
+};
+
 export type MadeToken = {
   token: string;
   name: string;
   may: ("read" | "write" | "ask")[];
+};
+
+export type MasterShares = {
+  handed_over: boolean;
+  holders: string[];
+  lacking: string[];
+  phase: string;
+  threshold: number;
+  round: number;
+  current: boolean;
+};
+
+export type MemberApplication = {
+  file: string;
+  fingerprint: string;
+};
+
+export type MemberChangeRow = {
+  epoch: number;
+  action: "join" | "rotate" | "leave" | "expel";
+  hospital: string;
+  time: number;
+  height: number;
+  sentence: string;
+};
+
+export type MemberKeyRotation = {
+  rotates: number | null;
+  done: boolean;
+};
+
+export type MemberMotionRow = {
+  action: "join" | "rotate" | "leave" | "expel";
+  hospital: string;
+  approvers: string[];
+  sentence: string;
+};
+
+export type MemberVote = {
+  hospital: string;
+  approvers: string[];
+  quorum: number;
+  done: boolean;
 };
 
 export type MetPatient = {
@@ -1244,7 +1914,19 @@ export type MissingRow = {
   reason: string;
 };
 
+export type NamesakeRow = {
+  patient: string;
+  known_as: string;
+  born: string;
+};
+
 export type NoOutput = {
+};
+
+export type OfferedRecord = {
+  place: string;
+  title: string;
+  date: string;
 };
 
 export type OpenedCase = {
@@ -1289,9 +1971,202 @@ export type OwnChart = {
   ips?: string;
 };
 
+export type PatientAccessRow = {
+  time: number;
+  sentence: string;
+  doctor: string;
+  doctor_of: string;
+  hospital: string;
+  purpose: string;
+  kind: "consented" | "looked_up" | "opened" | "read";
+  records: string[];
+  titles: string[];
+  reason: number;
+  signed: boolean;
+  on_sup: boolean;
+  in_log: boolean;
+  disputed: boolean;
+  concern: "" | "not_answered" | "not_on_sup" | "not_granted" | "after_revocation" | "not_signed" | "other_log" | "other_records" | "not_in_force" | "too_many_uses" | "not_logged";
+  grant?: string;
+  htxu?: string;
+  opened_by?: "card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little";
+};
+
+export type PatientAccessesOutput = {
+  accesses: PatientAccessRow[];
+  disputes: PatientDisputeRow[];
+  complete: boolean;
+  as_of?: number | null;
+};
+
+export type PatientDisputeOutput = {
+  dispute: string;
+  height: number;
+  told: boolean;
+};
+
+export type PatientDisputeRow = {
+  dispute: string;
+  htxu: string;
+  hospital: string;
+  words: string;
+  reply: string | null;
+  answered: boolean;
+};
+
+export type PatientGrantRow = {
+  number: number;
+  grant: string;
+  question: string | null;
+  doctor: string;
+  hospital: string;
+  records: string[];
+  purpose: string;
+  expires: number;
+  uses: number;
+  sentence: string;
+  used: number;
+  state: "in_force" | "used_up" | "ended" | "being_revoked" | "revoked";
+  revoked: boolean;
+  dismissed: boolean | null;
+};
+
+export type PatientGrants = {
+  grants: PatientGrantRow[];
+  as_of: number | null;
+};
+
 export type PatientLocks = {
   patient: string;
-  locks: string[] | null;
+  locks: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[] | null;
+};
+
+export type PatientReadOutput = {
+  file?: string;
+  bytes?: number;
+  media_type?: string;
+  state?: "not on chain" | "in a block" | "anchored" | "erased";
+  files?: string[];
+  there_before?: number;
+  erased?: number;
+  missing?: number;
+};
+
+export type PatientReceiptOutput = {
+  file: string;
+  record: string;
+  standing: "confirmed" | "open" | "lost";
+  height: number;
+};
+
+export type PatientRecordRow = {
+  place: string;
+  hospital: string;
+  htxm: string;
+  title: string;
+  date: string;
+  kind: string | null;
+  media_type: string;
+  size: number;
+  doctor: string;
+  written: number;
+  state: "not on chain" | "in a block" | "anchored" | "erased";
+  height: number | null;
+  replaced_by: string | null;
+  withdrawn: boolean;
+  status: "current" | "corrected" | "withdrawn" | "unknown";
+  excluded: boolean;
+  indexed: boolean;
+};
+
+export type PatientRecordsOutput = {
+  records: PatientRecordRow[];
+  as_of: number | null;
+};
+
+export type PatientRequestRow = {
+  number: number;
+  question: string;
+  sentence: string;
+  doctor: string;
+  works_at: string;
+  dismissed: boolean | null;
+  hospital: string;
+  scope: string | null;
+  passed_by: string | null;
+  passed_by_works_at: string | null;
+  purpose: string;
+  words: string;
+  hours: number;
+  uses: number;
+  records_there: OfferedRecord[];
+};
+
+export type PatientRequests = {
+  requests: PatientRequestRow[];
+  agreeing: string[];
+  as_of: number | null;
+};
+
+export type PatientStatusOutput = {
+  identity: string;
+  relay: string;
+  hospitals: string[];
+  doctors: string[];
+  records: number;
+  anchored: number;
+  questions: number;
+  grants: number;
+  unsent: number;
+  slot: string;
+  has_biometrics: boolean;
+  not_in_index: number;
+  last_backup: number | null;
+  not_in_backup: string[];
+  has_recovery_code: boolean;
+  recoverable: boolean;
+  sealed_backup: number | null;
+  card_code: string;
+  last_sync: number | null;
+  warnings: string[];
+  guarded_together: boolean;
+  locks: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[];
+  locks_pending: boolean;
+  locks_changed: number;
+  found_by_number: boolean;
+  found_by_name: boolean;
+  unconfirmed_choices: string[];
+  enrol_again: boolean;
+  as_of: number | null;
+};
+
+export type PatientSyncOutput = {
+  letters: number;
+  refused: number;
+  records: number;
+  accesses: number;
+  replies: number;
+  questions: number;
+  anchored: number;
+  unconfirmed_exclusions: number;
+  not_in_index: number;
+  unsent: number;
+  being_revoked: number;
+  locks?: ("card" | "scan" | "finger" | "right-thumb" | "right-index" | "right-middle" | "right-ring" | "right-little" | "left-thumb" | "left-index" | "left-middle" | "left-ring" | "left-little")[];
+  locks_pending?: boolean;
+  locks_changed?: number;
+  found_by_number?: boolean;
+  found_by_name?: boolean;
+  unconfirmed_choices?: string[];
+  enrol_again: boolean;
+  directory: string;
+};
+
+export type PatientVisitOutput = {
+  hospital: string;
+  state: "active";
+  first: boolean;
+  backed_up: boolean;
 };
 
 export type PlannedRow = {
@@ -1305,9 +2180,85 @@ export type PlannedRow = {
   place?: string | null;
 };
 
+export type ProposedRecord = {
+  record: string;
+  hospital: string;
+  title: string;
+  date: string;
+  contents: string;
+  fits: boolean;
+  proposed: boolean;
+  sensitive: boolean;
+  unread: boolean;
+  note: string;
+  updated_by: string[];
+};
+
+export type PublishIndexOutput = {
+  published: number;
+  waiting: number;
+};
+
+export type PublishedNameOutput = {
+  identity: string;
+  name: string;
+};
+
+export type ReadmittedPatient = {
+  patient: string;
+  before: string;
+  readmitted: boolean;
+};
+
 export type ReceivedRows = {
   records: FetchedRow[];
   missing: MissingRow[];
+};
+
+export type RecordProposal = {
+  records: ProposedRecord[];
+};
+
+export type RecoveredWalletOutput = {
+  recovered: string;
+  entries: number;
+  identity?: string;
+};
+
+export type RecoveryCodeOutput = {
+  code: string;
+  qr: string;
+  left: number | null;
+  places: string[];
+  has_all: boolean;
+};
+
+export type ReferralRow = {
+  question: string;
+  patient: string;
+  colleague: string;
+  scope: string;
+  purpose: string;
+  asked: number;
+  received: boolean;
+  sentence: string;
+};
+
+export type RegisteredPatientName = {
+  patient: string;
+  known_as: string;
+  born: string;
+};
+
+export type RenewOutput = {
+  doctor: string;
+  devices: number[];
+  expires: number;
+};
+
+export type ResetPinOutput = {
+  doctor: string;
+  reset: boolean;
 };
 
 export type ResultMeasure = {
@@ -1341,8 +2292,38 @@ export type ResultValue = {
   measures: ResultMeasure[];
 };
 
+export type ReviewedRequestRow = {
+  htxu: string;
+  time: number;
+  kind: "consented" | "looked_up" | "opened" | "read" | "handed_over" | "sent_to_patient";
+  here: boolean;
+  patients: string[];
+  records: AuditedRecordRow[];
+  records_elsewhere: number;
+};
+
+export type RevokedConsent = {
+  revoked: boolean;
+  grant: string;
+  grants: string[];
+};
+
 export type RevokedToken = {
   revoked: string;
+};
+
+export type SavedRecord = {
+  file: string;
+  bytes: number;
+  media_type: string;
+  state: "not on chain" | "in a block" | "anchored" | "erased";
+};
+
+export type SavedRecords = {
+  files: string[];
+  there_before: number;
+  erased: number;
+  missing: number;
 };
 
 export type ScanComparison = {
@@ -1352,11 +2333,31 @@ export type ScanComparison = {
   ms: number;
 };
 
+export type SentRequest = {
+  question: string;
+  patient: string;
+  state?: "waits" | "granted" | "denied";
+  words?: string;
+  grant?: string | null;
+  grants?: string[];
+  records?: FetchedRow[];
+  missing?: MissingRow[];
+};
+
 export type SetAsideEntries = {
   record: string;
   type: string;
   count: number;
   reason: "superseded" | "entered-in-error" | "outweighed";
+};
+
+export type StartOutput = {
+  identity: string;
+  hospital: string;
+  folder: string;
+  card?: string;
+  device?: number;
+  expires?: number;
 };
 
 export type Timeline = {
@@ -1395,6 +2396,17 @@ export type TokenRow = {
 
 export type TokenRows = {
   tokens: TokenRow[];
+};
+
+export type UnusedInvitationRow = {
+  identity: string;
+  known_as: string;
+  expires: number;
+  expired: boolean;
+};
+
+export type UnusedInvitations = {
+  invitations: UnusedInvitationRow[];
 };
 
 export type UnusedSource = {
@@ -1458,6 +2470,26 @@ export type ViewedSection = {
   title: string;
   is_folded: boolean;
   entries: ViewEntry[];
+};
+
+export type WalletBackupOutput = {
+  backup: string;
+  entries: number;
+  bytes: number;
+};
+
+export type WalletCounts = {
+  records: number;
+  anchored: number;
+  questions: number;
+  grants: number;
+  unsent: number;
+};
+
+export type WelcomeStatusOutput = {
+  folder: string;
+  interrupted: boolean;
+  link: string;
 };
 
 export type WriteOutput = {

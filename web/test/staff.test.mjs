@@ -68,7 +68,7 @@ test("a yes is new until it is read, and a no until it is put away", () => {
 });
 
 test("the newest answer comes first, and what she gave unasked before all", () => {
-  const grants = [grant({ grant: "old", question: "1" }), grant({ grant: "unasked", question: "0" })];
+  const grants = [grant({ grant: "old", question: "1" }), grant({ grant: "unasked", patient: "another", question: "0" })];
   const questions = [question({ question: "1", asked: 10, state: "granted" }), question({ question: "2", asked: 20 })];
   assert.deepEqual(idsOf(newAnswers(grants, questions, [], now)), ["yes unasked", "no 2", "yes old"]);
 });

@@ -26,7 +26,7 @@ std::string lock_key(const LockName& lock) {
 
 std::vector<PatientLock> lock_keys(std::span<const LockName> locks) {
   std::vector<PatientLock> all(locks.size());
-  std::ranges::transform(locks, all.begin(), lock_key);
+  std::ranges::transform(locks, all.begin(), patient_lock);
   return all;
 }
 
@@ -40,7 +40,7 @@ std::string locks_in_words(Language language, std::span<const LockName> locks) {
 Result<LockName> finger_named(const Session& session, const std::string& text) {
   std::string known;
   for (LockName lock{ScanKind::finger, 0}; lock.number <= threshold::last_finger; ++lock.number) {
-    if (text.empty() || trimmed_id(text) == patient_lock(lock)) return lock;
+    if (text.empty() || trimmed_id(text) == lock_key(lock)) return lock;
     if (lock.number > 0) known += (known.empty() ? "" : ", ") + lock_key(lock);
   }
   return session.fail(Phrase::no_such_finger, {one_line(text), known});

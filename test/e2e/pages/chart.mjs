@@ -8,10 +8,8 @@ export const hiddenTitle = 'Diabetes found';
 export const chartSection = (person, key) => person.page.locator(`.chart [data-section=${key}]`);
 export const seesBanner = (person) => person.page.locator('.patient-banner', { hasText: /Rosa Lindqvist.*1953/ }).waitFor();
 
-// Goes from the strip at the top of a chart to the allergy's line, from there to its source record, and back.
+// Goes from an allergy's line to its source record, and back.
 export async function openSource(person) {
-  await person.page.locator('.glance').getByRole('link', { name: 'Penicillin' }).first().click();
-  await chartSection(person, 'allergies').locator('a:focus', { hasText: 'Penicillin' }).waitFor();
   await chartSection(person, 'allergies').getByRole('link', { name: 'Penicillin' }).first().click();
   await person.page.locator('.record [data-section=allergies]').getByText('Penicillin').first().waitFor();
   await person.look();

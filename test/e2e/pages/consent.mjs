@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, expectRefusal } from '../../../tools/demo/story.mjs';
 import encodeQR from '../../../web/node_modules/qr/index.js';
-import { openSource, seesBanner } from './chart.mjs';
+import { chartSection, openSource, seesBanner } from './chart.mjs';
 import { formula, long, markup, rightToLeft } from './person.mjs';
 import { doctor, patient } from './town.mjs';
 
@@ -24,7 +24,7 @@ export async function filmOfCard(net) {
   return filmOf(code.toUpperCase(), net.file('card.y4m', ''));
 }
 
-const newPatient = 'You have not written for her or asked her yet';
+const newPatient = 'Allergies not known';
 
 async function scanCard(he) {
   await he.follow('Patients');
@@ -35,7 +35,7 @@ async function scanCard(he) {
   await he.page.context().grantPermissions(['camera'], { origin: he.origin });
   await he.press('Scan a card');
   await he.sees(newPatient);
-  await he.page.reload(); // and forgets the card
+  await he.page.reload();
 }
 
 async function photographCard(net, she, he) {
@@ -56,6 +56,8 @@ async function saveSummary(net, she) {
   await she.follow('Records');
   await she.follow('One-page summary');
   await seesBanner(she);
+  await she.page.locator('.glance').getByRole('link', { name: 'Penicillin' }).first().click();
+  await chartSection(she, 'allergies').locator('a:focus', { hasText: 'Penicillin' }).waitFor();
   await openSource(she);
   await she.look();
   const { name, path } = await she.saves(() => she.press('Save as a file (IPS)'));
@@ -79,17 +81,17 @@ export async function openHerPage(he) {
 
 async function writeRecord(net, he) {
   await he.page.setInputFiles('input[type=file]', net.card);
-  await he.sees('You have not written for her or asked her yet');
+  await he.sees('Allergies not known');
   await he.look();
-  await he.follow('Add records');
+  await he.follow('Add files');
   await he.field('Files').setInputFiles(net.file(`${markup}.txt`, 'A cut on the left hand, three stitches.\n'));
   await he.sees('The files name nobody');
   await he.fill('Title', formula);
   await he.fill('Keywords', `stitches, ${markup}`);
-  await he.fill('Her name', rightToLeft);
+  await he.fill("The patient's name", rightToLeft);
   await he.look();
   await he.press('Write 1 record');
-  await he.sees('1 record is in her chart');
+  await he.sees('1 record is in the chart');
   await he.follow('Back to the patient');
   await he.sees(formula);
 }
@@ -124,7 +126,7 @@ async function allow(she) {
   for (let i = 0; i < 2; ++i) await she.type(box('Select all'), 'Space'); // all, then none
   for (const title of ['First visit, allergy', markup]) await she.type(box(title), 'Space');
   await she.look();
-  await she.type(she.button(new RegExp(she.reads('Let dr-okafor.* read 2 records'))), 'Enter');
+  await she.type(she.button(new RegExp(she.reads('Let .*Okafor read 2 records'))), 'Enter');
   await she.sees('You can take it back at any time.');
   await she.sees('You shared 2 records');
   await she.look();
@@ -135,10 +137,13 @@ async function read(he) {
   await he.sees('said yes');
   await he.look();
   await he.press('Read now');
-  await he.press(markup);
+  await seesBanner(he);
+  await he.follow('Timeline');
+  await he.follow(markup);
   await he.sees('She sleeps badly.');
   await seesBanner(he);
   await he.look();
+  await he.follow('Summary');
   await openSource(he);
 }
 
@@ -152,9 +157,9 @@ async function takeBack(net, she, he) {
   const { grants } = await net.of(doctor, 'doctor', 'grants', '--offline');
   expect(grants.length === 1, JSON.stringify(grants));
   expectRefusal(await net.attemptOf(doctor, 'doctor', 'fetch', '--grant', grants[0].grant, '--out', net.path('again'), '--new'), 'grant_revoked');
-  await he.go('patients', grants[0].patient);
+  await he.go('patients', grants[0].patient, 'access');
   await he.unfold('What has ended');
-  await he.sees('She took it back.');
+  await he.sees('The patient took it back.');
 }
 
 // Her page stays open while its server is gone, and a doctor asks meanwhile.

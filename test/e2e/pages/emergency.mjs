@@ -52,8 +52,11 @@ async function open(he, scan, pin) {
   await seesBanner(he);
   await he.sees('High blood pressure');
   await expectNotInChart(he, withdrawnAllergy);
+  await he.look();
+  await he.follow('Access');
   await he.button('Ask the hospitals again').waitFor();
   await he.look();
+  await he.follow('Summary');
   await he.page.reload(); // the agent has the chart, so it is there again without a PIN
   await openSource(he);
 }

@@ -8,6 +8,7 @@ import { Button, Card, Details, Dialog, Empty, FileField, Form, List, Loading, N
 import { addressOf, useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/desk.ts";
+import { useMayChange } from "./account.ts";
 import { call, useReport } from "./operations.ts";
 import { DoctorProfileButton, HospitalProfileCard } from "./profiles.tsx";
 
@@ -15,6 +16,7 @@ type Change = "renew" | "revoke" | "reinstate" | "reset-pin";
 
 export function Doctors() {
   const { report, again, ...rest } = useReport("doctors", {});
+  const mayChange = useMayChange();
   const [text, setText] = useKept("doctor", "");
   const [isHiring, setHiring] = useState(false);
   const [change, setChange] = useState<{ what: Change; doctor: Doctor }>();
@@ -24,9 +26,11 @@ export function Doctors() {
     <Page
       title={say("doctors")}
       actions={
-        <a class="button main" href={addressOf("doctors", "invite")}>
-          {say("invite_doctor")}
-        </a>
+        mayChange && (
+          <a class="button main" href={addressOf("doctors", "invite")}>
+            {say("invite_doctor")}
+          </a>
+        )
       }
     >
       <Troubles of={rest} />
@@ -38,10 +42,8 @@ export function Doctors() {
         keyOf={(one) => one.doctor}
         each={(one) => <DoctorCard of={one} ask={(what) => setChange({ what, doctor: one })} />}
       />
-      <div class="actions">
-        <Button onPress={() => setHiring(true)}>{say("new_licence")}</Button>
-      </div>
-      <HospitalProfileCard />
+      <div class="actions">{mayChange && <Button onPress={() => setHiring(true)}>{say("new_licence")}</Button>}</div>
+      {mayChange && <HospitalProfileCard />}
       {isHiring && <Licence close={() => setHiring(false)} />}
       {change && (
         <Confirm
@@ -58,23 +60,26 @@ export function Doctors() {
 }
 
 function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
+  const mayChange = useMayChange();
   const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
     <Card
       title={<bdi>{doctorName(of.doctor)}</bdi>}
       tone={of.state === "in_force" ? undefined : "warning"}
       actions={
-        <>
-          <DoctorProfileButton doctor={of.doctor} />
-          {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
-          {of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>}
-          {of.state === "in_force" && (
-            <Button kind="danger" onPress={() => ask("revoke")}>
-              {say("revoke")}
-            </Button>
-          )}
-          {of.state === "revoked" && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
-        </>
+        mayChange && (
+          <>
+            <DoctorProfileButton doctor={of.doctor} />
+            {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
+            {of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>}
+            {of.state === "in_force" && (
+              <Button kind="danger" onPress={() => ask("revoke")}>
+                {say("revoke")}
+              </Button>
+            )}
+            {of.state === "revoked" && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
+          </>
+        )
       }
     >
       {doctorSpeciality(of.doctor) && <p dir="auto">{doctorSpeciality(of.doctor)}</p>}
