@@ -107,6 +107,7 @@ async function aSecurityKey() {
   const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
   await signsIn(he, doctor);
   await he.follow('Okafor');
+  await he.unfold('Your name here');
   await he.sees(`You are signed in as ${doctor}`);
   await he.unfold('Add a security key');
   await he.fill('How do you call it?', 'blue <b>key</b>');

@@ -63,6 +63,8 @@ async function aMonthsWork() {
   await net.settle();
   ({ identity } = await patient('status', '--offline'));
   await hospital('name-patient', '--patient', identity, ...rosa);
+  const { code } = await hospital('finger', 'code', '--scan', ...(await net.touches(1, '1-4')), '--finger', 'left-thumb');
+  await patient('emergency', 'finger', '--code', net.file('finger', code));
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
   await patient('emergency', 'lookup', '--id-number', '480131-1234');
   await until('the index is complete', async () => {
@@ -119,7 +121,7 @@ async function byCommands() {
     ...net.words,
   ];
   assert.deepEqual(
-    ['UTC-14', 'UTC+12'].map((TZ) => JSON.parse(execFileSync(net.program, onThatDay, { env: { TZ } })).emergencies.length),
+    ['UTC-14', 'UTC+12'].map((TZ) => JSON.parse(execFileSync(net.program, onThatDay, { env: { ...process.env, TZ } })).emergencies.length),
     [1, 0],
   );
   const review = ['review', '--verdict', 'justified', '--emergency'];
@@ -141,6 +143,10 @@ async function reviewing() {
     await rowsOf(mei, table).first().waitFor();
   assert.match(await rowsOf(mei, 'Disputes to answer').innerText(), /minute.*Rosa Lindqvist.*I was awake/s);
   await look(mei, 'officer');
+  await mei.button('View', rowsOf(mei, 'Disputes to answer')).click();
+  await mei.sees('Erased');
+  await look(mei, 'dispute');
+  await mei.confirm('Close');
   await mei.page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true));
   await mei.follow("This month's emergencies");
   await mei.sees('2 emergencies');
@@ -202,6 +208,7 @@ async function theRole() {
   }
   assert.deepEqual(allowed.sort(), [
     'audit',
+    'directory',
     'disputes',
     'doctors',
     'emergencies',
@@ -218,10 +225,13 @@ async function theRole() {
     'shares',
     'status',
   ]);
+  for (const operation of ['disputes', 'status']) {
+    for (const person of [mei, ann]) assert.deepEqual((await (await post(person, `hospital/${operation}`)).json()).troubles, []);
+  }
   assert.equal((await post(mei, 'files', Buffer.from('text'))).status(), 403);
   const [{ emergency }] = (await hospital('emergencies')).emergencies;
   assert.match(await (await post(mei, 'hospital/review', { emergency, verdict: 'justified', reviewer: 'Ann' })).text(), /who is signed in/);
-  for (const path of [['today'], ['today', 'members'], ['patients'], ['patients', identity], ['patients', 'invite'], ['records']]) {
+  for (const path of [['today'], ['today', 'members'], ['patients'], ['patients', identity], ['patients', 'invite'], ['doctors'], ['records']]) {
     await mei.go(...path);
     await mei.look();
     const offered = await mei.page.locator('main :is(button, a.button)').allInnerTexts();

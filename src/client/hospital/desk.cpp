@@ -50,13 +50,20 @@ Result<std::unique_ptr<Desk>> Desk::open(const std::filesystem::path& folder, co
     TRY(network, made.network(genesis));
   }
   std::unique_ptr<Desk> desk(new Desk(std::move(made), language, std::move(member), std::move(genesis), std::move(network)));
-  if (has_node) {
-    TRY(const CommitteeChain committees, desk->committees());
-    const auto nodes = own_first(desk->self(), desk->network_.of(committees, desk->self()).sup_nodes());
-    TRY(SupClient client, SupClient::make(desk->genesis_, desk->member_.credentials(), nodes, folder));
-    desk->sup_.emplace(std::move(client));
-  }
+  if (has_node) TRY_VOID(desk->renew_sup_reader());
   return desk;
+}
+
+Result<void> Desk::renew_sup_reader() {
+  TRY(const CommitteeChain all, committees());
+  const auto nodes = own_first(self(), network_.of(all, self()).sup_nodes());
+  TRY(SupClient client, SupClient::make(genesis_, member_.credentials(), nodes, folder_.path()));
+  sup_.emplace(std::move(client));
+  return {};
+}
+
+void Desk::leave() {
+  if (sup_) static_cast<void>(renew_sup_reader());  // if that fails, the old reader still works
 }
 
 Result<void> Desk::check_node() const {

@@ -21,7 +21,8 @@ class Desk final : public Session {
 
   // The node has the folder; its desk asks the node.
   [[nodiscard]] Result<void> enter() override { return {}; }
-  void leave() override {}
+  // Closes the connection to SUP: a node allows the hospital only two, for all its staff.
+  void leave() override;
 
   [[nodiscard]] const HospitalFolder& folder() const { return folder_; }
   [[nodiscard]] const MemberSecrets& member() const { return member_; }
@@ -50,6 +51,7 @@ class Desk final : public Session {
 
  private:
   Desk(HospitalFolder folder, Language language, MemberSecrets member, sup::Genesis genesis, Network network);
+  [[nodiscard]] Result<void> renew_sup_reader();
 
   HospitalFolder folder_;
   MemberSecrets member_;

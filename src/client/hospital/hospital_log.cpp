@@ -79,11 +79,11 @@ Result<std::vector<AuditEntry>> entries_of_index(Desk& desk, const LogInput& inp
   return entries;
 }
 
-std::string logged_sentence(const Desk& desk, const AuditEntry& entry) {
+std::string logged_sentence(const Desk& desk, const AuditEntry& entry, const std::string& after_erased) {
   const std::string patient = plain_name(entry.patient), doctor = entry.licence ? plain_name(entry.licence->doctor) : "";
   std::string records;
   for (const roles::AuditedRecord& one : entry.records.items) {
-    records += (records.empty() ? "" : ", ") + place_name(one.place) + (one.is_erased ? " " + desk.say(Phrase::audit_erased) : "");
+    records += (records.empty() ? "" : ", ") + place_name(one.place) + (one.is_erased ? after_erased : "");
   }
   switch (entry.kind) {
     case AuditKind::sent_to_patient: return desk.say(Phrase::desk_sent_to_patient, {patient, records});
@@ -110,7 +110,7 @@ AuditLogRow log_row(const Desk& desk, const AuditEntry& entry) {
     row.doctor_hospital = to_string(entry.licence->hospital);
   }
   row.reason = audited_reason(desk, entry.reason);
-  row.sentence = logged_sentence(desk, entry);
+  row.sentence = logged_sentence(desk, entry, "");
   for (const roles::AuditedRecord& one : entry.records.items) row.records.push_back(place_name(one.place));
   const std::string right = to_hex(entry.right.value);
   if (entry.kind == AuditKind::consented) {
@@ -175,7 +175,8 @@ Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
   for (const AuditEntry& entry : entries) {
     AuditLogRow& row = report.output.entries.emplace_back(log_row(desk, entry));
     if (uses_index) row.record_details = audited_record_rows(entry.records);
-    lines.push_back({std::to_string(entry.number), to_text(entry.time), row.sentence});
+    lines.push_back(
+        {std::to_string(entry.number), to_text(entry.time), logged_sentence(desk, entry, " " + desk.say(Phrase::audit_erased))});
   }
   report.say_in_columns(lines);
   if (lines.empty()) report.say(desk.say(needs_index ? Phrase::audit_no_match : Phrase::desk_no_log));

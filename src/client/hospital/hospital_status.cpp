@@ -115,13 +115,11 @@ std::optional<Licence> next_to_end(const KeptLicences& kept, Time now) {
   return next;
 }
 
-// Asks the hospital's own node of SUP for proofs that a hospital contradicted itself. A node that has committed nothing
+// Asks SUP for proofs that a hospital contradicted itself. A node that has committed nothing
 // yet has none.
-Result<std::vector<Contradiction>> contradictions_by(const Desk& desk, Height newest) {
+Result<std::vector<Contradiction>> contradictions_by(Desk& desk, Height newest) {
   if (newest == Height(0)) return std::vector<Contradiction>();
-  const std::string& name = desk.self().name.value;
-  TRY(SupClient sup, SupClient::make(desk.genesis(), desk.member().credentials(), {name + "=" + desk.network().hospitals.at(name).sup},
-                                     desk.folder().path()));
+  SupClient& sup = desk.sup().client();
   return find_contradictions(
       CommitteeChain(sup.committees()), [&](std::span<const sup::AskProof> questions) { return sup.prove(questions, Height(0)); },
       desk.language());

@@ -101,7 +101,7 @@ async function invitePatient(net, clerk) {
 async function inviteDoctor(net, clerk) {
   await clerk.follow('Doctors');
   await clerk.follow('Invite a doctor');
-  await clerk.fill('His name', 'Dr. Zoë Lund');
+  await clerk.fill("Doctor's name", 'Dr. Zoë Lund');
   await clerk.sees('dr.-zoe-lund');
   await clerk.press('Make the invitation');
   const { name, path } = await clerk.saves(() => clerk.press('Save as a file'));

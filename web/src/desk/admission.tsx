@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
 import { cardInFile, cardInText, plainName, type ShownCard } from "../doctor/identity.ts";
 import { formatTime } from "../format.ts";
+import { doctorName } from "../names.ts";
 import { Button, Choice, Details, Dialog, FileField, Form, Guard, Icon, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
 import { ScanButton } from "../parts/scan_button.tsx";
 import { addressOf, useKept } from "../route.ts";
@@ -66,7 +67,7 @@ export function InviteDoctor() {
     setEdited(undefined);
   };
   if (invitation)
-    return <HandOver of={invitation} name={plainName(invitation.identity)} role="doctor" next={() => setInvitation(undefined)} />;
+    return <HandOver of={invitation} name={doctorName(invitation.identity)} role="doctor" next={() => setInvitation(undefined)} />;
   return (
     <Page title={say("invite_doctor")} up={["doctors"]} lead={say("invite_doctor_why")}>
       <Form send={say("make_invitation")} onSend={invite}>

@@ -1,13 +1,14 @@
 // What patients say was not right in an emergency, how long they have waited, and the hospital's answer.
 import { useState } from "preact/hooks";
 import type { HospitalDisputeRow } from "../api_types.ts";
+import { plainName } from "../doctor/identity.ts";
 import { formatAge, formatDate, formatTime } from "../format.ts";
 import { doctorName } from "../names.ts";
 import { Button, Details, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
-import { useMayChange } from "./account.ts";
+import { useAccount, useMayChange } from "./account.ts";
 import { PatientCell, RecordsCell } from "./cells.tsx";
-import { call } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
 import { nameIn, type People } from "./people.ts";
 import { type Column, Table } from "./table.tsx";
 
@@ -51,7 +52,10 @@ export function Disputes({ of, people }: { of: readonly HospitalDisputeRow[]; pe
 }
 
 function Disputed({ of, people }: { of: HospitalDisputeRow; people: People }) {
-  const records = (of.records ?? []).map((one) => ({ place: one.record, title: one.title, erased: false }));
+  const hospital = plainName(useAccount()?.identity ?? "");
+  const here = useReport("records", of.patient ? { patient: of.patient } : undefined).report?.records ?? [];
+  const erased = new Set(here.filter((one) => one.erased).map((one) => `${hospital}:${one.place}`));
+  const records = (of.records ?? []).map((one) => ({ place: one.record, title: one.title, erased: erased.has(one.record) }));
   return (
     <Facts
       of={[

@@ -117,7 +117,7 @@ function since(hospital: string, { changes }: Membership): string {
 }
 
 function describe(hospital: string, of: Membership): string {
-  const [member, version] = [since(hospital, of), of.versions[hospital]];
+  const [member, version] = [since(hospital, of), of.versions[hospital]?.split("+")[0]];
   return version ? say("runs", { member, version }) : say("no_answer", { member });
 }
 

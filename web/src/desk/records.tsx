@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
 import { formatDate, formatSize, formatTime } from "../format.ts";
+import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
 import { doctorName } from "../names.ts";
 import { Button, Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
@@ -141,7 +142,14 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
           [say("reason"), isAsked && reason],
         ]}
       />
-      <Details summary={say("record_number")}>{record.place}</Details>
+      <Details summary={say("numbers")}>
+        <Facts
+          of={[
+            [say("number"), plainName(record.patient)],
+            [say("record_number"), record.place],
+          ]}
+        />
+      </Details>
       {isAsked ? (
         <Form send={say("erase_now")} kind="danger" onSend={erase}>
           <Notice tone="bad">{say("erase_for_good")}</Notice>

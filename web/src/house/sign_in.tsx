@@ -96,7 +96,8 @@ interface YouInput {
 // Somebody who is signed in looks after how he signs in: his security keys, and his passphrase.
 export function You(input: YouInput) {
   return (
-    <Page title={say("signed_in_as", { name: input.house.name })} lead={say("signs_out_itself")}>
+    <Page title={say("your_account")} lead={say("signs_out_itself")}>
+      <Details summary={say("name")}>{say("signed_in_as", { name: input.house.name })}</Details>
       <div class="actions">
         <a class="button main" href="/">
           {say("to_pages")}

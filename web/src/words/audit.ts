@@ -58,7 +58,7 @@ export const { say, tell, table } = wordsOf({
     "Requests to other hospitals do not name the patient here. They are grouped by doctor and time, and may concern another patient: ask the doctor if in doubt.",
     "发往外院的请求不会向本院透露患者身份，仅按医生和时间归入此处，可能涉及其他患者。如有疑问，请向医生核实。",
   ],
-  reviewed: ["{verdict}: {name}, {time}", "{verdict}：{name} 于 {time} 审核"],
+  reviewed: ["{verdict}: {name}, {time}", "{verdict}：{name} 审核于 {time}"],
   verdict: ["Your finding", "审核结论"],
   choose_verdict: ["Choose your finding first.", "请先选择审核结论。"],
   note: ["Note", "备注"],

@@ -21,6 +21,7 @@ export const { say, tell, table } = wordsOf({
     "医院给了您一个邀请码。它只能使用一次，会在医院的电脑上建立您的文件夹。",
   ],
 
+  your_account: ["Your account", "您的账户"],
   signed_in_as: ["You are signed in as {name}", "您已登录：{name}"],
   to_pages: ["To your pages", "前往您的页面"],
   signs_out_itself: [
