@@ -51,6 +51,7 @@ struct PatientTest : testing::Test {
     RecordNotice made{place, n, {doctor_id, hospital_id, {}, Sharing::now}, {}, {"visit " + std::to_string(place.index)}, {"text/plain"},
                       4,     {}};
     made.salt.fill(static_cast<Byte>(place.index));
+    made.salt.front() ^= static_cast<Byte>(place.index >> 8U);
     made.emr = {{'e', 'm', 'r', static_cast<Byte>(place.index)}};
     made.terms.record = record_hash(made.salt, made.emr->value);
     return made;

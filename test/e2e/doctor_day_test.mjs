@@ -40,7 +40,10 @@ async function expectClicks(person, most, work) {
 }
 
 async function fromYesToChart(person) {
+  const { identity } = await net.of(patient, 'patient', 'status', '--offline');
+  await net.of('h4', 'hospital', 'name-patient', '--patient', identity, '--known-as', 'As Registered');
   await person.page.setInputFiles('input[type=file]', net.card);
+  await person.sees('As Registered');
   await person.sees('Allergies not known');
   await look(person, 'new', false);
   await person.follow('Ask for records');
@@ -59,7 +62,7 @@ async function fromYesToChart(person) {
     await person.seesNoMore('Records not fetched');
   });
   const [{ summary: read }, own] = [await agent('chart'), await net.of(patient, 'patient', 'summary')];
-  for (const key of ['allergies', 'medicines', 'problems', 'results']) {
+  for (const key of ['allergies', 'medicines', 'problems', 'results', 'vital_signs']) {
     assert.deepEqual(read[key].map((one) => one.headline).sort(), own[key].map((one) => one.headline).sort(), key);
   }
   await look(person, 'summary');

@@ -231,7 +231,15 @@ async function theRole() {
   assert.equal((await post(mei, 'files', Buffer.from('text'))).status(), 403);
   const [{ emergency }] = (await hospital('emergencies')).emergencies;
   assert.match(await (await post(mei, 'hospital/review', { emergency, verdict: 'justified', reviewer: 'Ann' })).text(), /who is signed in/);
-  for (const path of [['today'], ['today', 'members'], ['patients'], ['patients', identity], ['patients', 'invite'], ['doctors'], ['records']]) {
+  for (const path of [
+    ['today'],
+    ['today', 'members'],
+    ['patients'],
+    ['patients', identity],
+    ['patients', 'invite'],
+    ['doctors'],
+    ['records'],
+  ]) {
     await mei.go(...path);
     await mei.look();
     const offered = await mei.page.locator('main :is(button, a.button)').allInnerTexts();

@@ -5,13 +5,15 @@
 namespace caduceus {
 
 std::shared_ptr<const DoctorChart> ChartCache::get(const std::string& scope, std::string key, Time now,
-                                                   const std::function<DoctorChart()>& make) {
+                                                   const std::function<DoctorChart(const DoctorChart* earlier)>& make) {
   expire(now);
   const std::scoped_lock lock(mutex_);
   const auto found = std::ranges::find(kept_, scope, &Kept::scope);
   if (found != kept_.end() && found->key == key) return found->chart;
-  if (found != kept_.end()) kept_.erase(found);
-  kept_.push_front({scope, std::move(key), now, std::make_shared<const DoctorChart>(make())});
+  const bool is_first = found == kept_.end();
+  kept_.push_front({scope, std::move(key), is_first ? now : found->made,
+                    std::make_shared<const DoctorChart>(make(is_first ? nullptr : found->chart.get()))});
+  if (!is_first) kept_.erase(found);
   if (kept_.size() > most_charts) kept_.pop_back();
   return kept_.front().chart;
 }

@@ -20,9 +20,9 @@ class ChartCache {
   static constexpr std::size_t most_charts = 4;
   static constexpr std::uint64_t life = 600'000;  // ms; medicines also end by their dates
 
-  // Returns the kept chart, or else makes it. It replaces an older one of the same scope.
+  // Returns the kept chart, or else makes it. One that is made from an earlier one of its scope expires when that would have.
   [[nodiscard]] std::shared_ptr<const DoctorChart> get(const std::string& scope, std::string key, Time now,
-                                                       const std::function<DoctorChart()>& make);
+                                                       const std::function<DoctorChart(const DoctorChart* earlier)>& make);
   void expire(Time now);
 
  private:

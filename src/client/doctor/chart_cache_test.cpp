@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "client/doctor/doctor_chart.h"
+#include "test/temporary_folder.h"
 
 namespace caduceus {
 namespace {
@@ -11,7 +12,7 @@ TEST(chart_cache, makes_a_chart_again_only_when_it_has_changed_aged_or_given_way
   ChartCache cache;
   const auto is_made = [&](const std::string& scope, const std::string& key, std::uint64_t now) {
     bool was_asked = false;
-    EXPECT_TRUE(cache.get(scope, key, Time(now), [&] {
+    EXPECT_TRUE(cache.get(scope, key, Time(now), [&](const DoctorChart* /*earlier*/) {
       was_asked = true;
       return DoctorChart{};
     }));
@@ -24,6 +25,22 @@ TEST(chart_cache, makes_a_chart_again_only_when_it_has_changed_aged_or_given_way
   EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
   for (std::size_t i = 0; i < ChartCache::most_charts; ++i) EXPECT_TRUE(is_made(std::to_string(i), "", ChartCache::life));
   EXPECT_TRUE(is_made("bo", "two records", ChartCache::life));
+}
+
+TEST(chart_cache, one_more_record_is_all_that_is_read_and_one_less_is_forgotten) {
+  const TemporaryFolder folder;
+  for (const std::size_t size : {20U, 200U}) {
+    std::vector<ReadableRecord> records(size + 1);
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      records[i].file = folder.path() / (std::to_string(i) + ".json");
+      std::ofstream(records[i].file) << R"({"resourceType":"Bundle","entry":[{"resource":{"resourceType":"CarePlan"}}]})";
+    }
+    const DoctorChart first = chart_of({records.begin(), records.end() - 1}, Language::english, Time(0));
+    const DoctorChart next = chart_of({records.begin() + 1, records.end()}, Language::english, Time(0), {}, &first);
+    EXPECT_EQ(next.chart.entries.size(), size);
+    EXPECT_EQ(next.read.size(), size);
+    EXPECT_EQ(std::ranges::count_if(next.read, [](const auto& one) { return one.second.use_count() == 1; }), 1);
+  }
 }
 
 TEST(chart_cache, a_brief_chart_is_as_long_for_ten_times_the_visits) {

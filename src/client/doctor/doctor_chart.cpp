@@ -1,7 +1,9 @@
 // caduceus doctor chart, show: what the doctor holds of a patient, and one record as it was written.
 #include "client/doctor/doctor_chart.h"
 
+#include <future>
 #include <set>
+#include <thread>
 
 #include "client/doctor/card_input.h"
 #include "client/doctor/case_lists.h"
@@ -20,7 +22,7 @@
 namespace caduceus {
 namespace {
 
-clinical::Source source_of(const ReadableRecord& record) {
+clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir = false) {
   const std::string first = record.title.substr(0, record.title.find(' '));
   const RecordPlace place = record.place.value_or(RecordPlace{UINT32_MAX, 1});
   clinical::Source source{record.name(),
@@ -33,11 +35,12 @@ clinical::Source source_of(const ReadableRecord& record) {
   source.id = record.htxm ? to_hex(*record.htxm) : "";
   source.keywords = record.keywords;
   source.hospital_name = record.hospital_name;
+  source.is_own = record.is_own;
   if (record.is_withdrawal) {
     source.content = clinical::Content::notice;
   } else if (record.file.empty()) {
     source.content = clinical::Content::not_fetched;
-  } else if (media_type_of_record(record.file, record.key) != "application/fhir+json") {
+  } else if (!is_known_as_fhir && media_type_of_record(record.file, record.key) != "application/fhir+json") {
     source.content = clinical::Content::document;
   }
   return source;
@@ -70,13 +73,35 @@ std::vector<clinical::Coverage> coverage_in(const std::vector<HospitalStanding>&
   return all;
 }
 
+std::string file_key(const ReadableRecord& record) {
+  std::error_code gone;
+  return record.file.string() + " " + std::to_string(std::filesystem::last_write_time(record.file, gone).time_since_epoch().count());
+}
+
+using ReadEntries = std::vector<std::shared_ptr<const clinical::RecordEntries>>;
+
+// Reads the sources that feed the chart and have no entries yet, on a few threads.
+void read_missing(const DoctorChart& made, const clinical::ChartInput& input, ReadEntries& all) {
+  constexpr std::size_t most_threads = 4, records_for_a_thread = 32;
+  std::atomic<std::size_t> next = 0;
+  const auto work = [&] {
+    for (std::size_t i = next++; i < all.size(); i = next++) {
+      if (all[i] || !input.sources[i].feeds_chart() || input.sources[i].content != clinical::Content::fhir) continue;
+      all[i] = std::make_shared<const clinical::RecordEntries>(clinical::record_entries(made.json_of(i), input.language, input.now));
+    }
+  };
+  const auto threads = std::min<std::size_t>({most_threads, std::thread::hardware_concurrency(), all.size() / records_for_a_thread});
+  std::vector<std::future<void>> others;
+  while (others.size() + 1 < threads) others.push_back(std::async(std::launch::async, work));
+  work();
+  for (std::future<void>& one : others) one.get();
+}
+
 // Describes all that a chart takes from a record, without reading its file.
 std::string cache_key(const ReadableRecord& one) {
-  std::error_code gone;
-  const auto changed = std::filesystem::last_write_time(one.file, gone).time_since_epoch().count();
   const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
-  return one.name() + one.title + one.hospital_name + one.file.string() + std::to_string(changed) + std::string(name_of(one.status)) +
-         std::to_string(standing) + std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
+  return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
+         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
 }
 
 std::shared_ptr<const DoctorChart> cached_chart(DoctorSession& session, const Identity& patient, const std::string& scope,
@@ -91,8 +116,8 @@ std::shared_ptr<const DoctorChart> cached_chart(DoctorSession& session, const Id
     key += cache_key(one);
   }
   for (const clinical::Coverage& one : coverage) key += one.text;
-  return session.charts.get(scope, std::move(key), session.now(), [&] {
-    DoctorChart made = chart_of(std::move(records), language, session.now(), std::move(coverage));
+  return session.charts.get(scope, std::move(key), session.now(), [&](const DoctorChart* earlier) {
+    DoctorChart made = chart_of(std::move(records), language, session.now(), std::move(coverage), earlier);
     label_by_chart(session, patient, made.chart);
     return made;
   });
@@ -163,7 +188,8 @@ std::string DoctorChart::json_of(std::size_t source) const {
   return bytes ? std::string(as_text(bytes->expose())) : std::string();
 }
 
-DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now, std::vector<clinical::Coverage> coverage) {
+DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now, std::vector<clinical::Coverage> coverage,
+                     const DoctorChart* earlier) {
   DoctorChart made{std::move(records), {}};
   std::set<TransactionHash> held;
   std::size_t unverified = 0;
@@ -172,11 +198,18 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
     if (one.fetched && !(one.fetched->on_chain && one.fetched->on_chain->is_final)) ++unverified;
   }
   if (unverified > 0) coverage.push_back({say(language, Phrase::chart_unverified, {std::to_string(unverified)}), false});
-  clinical::ChartInput input{{}, [&](std::size_t source) { return made.json_of(source); }, std::move(coverage), language, seconds_at(now)};
+  clinical::ChartInput input{{}, {}, std::move(coverage), language, seconds_at(now)};
+  std::vector<std::string> keys;
+  ReadEntries entries;
   for (const ReadableRecord& one : made.records) {
-    input.sources.push_back(source_of(one));
+    const std::string& key = keys.emplace_back(file_key(one));
+    const bool is_read = earlier != nullptr && earlier->chart.language == language && earlier->read.contains(key);
+    entries.push_back(is_read ? earlier->read.at(key) : nullptr);
+    input.sources.push_back(source_of(one, is_read));
     input.sources.back().lacks_correction = one.corrected_by && !held.contains(*one.corrected_by);
   }
+  read_missing(made, input, entries);
+  input.read = [&](std::size_t source) { return *(made.read[keys[source]] = entries[source]); };
   made.chart = clinical::chart_of(std::move(input));
   return made;
 }

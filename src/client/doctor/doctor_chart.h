@@ -13,14 +13,15 @@ namespace caduceus {
 struct DoctorChart {
   std::vector<ReadableRecord> records;  // the chart's sources, in their order
   clinical::Chart chart;
+  std::map<std::string, std::shared_ptr<const clinical::RecordEntries>> read{};  // by file and its time of change
 
   // Returns a record's JSON; empty if its file is gone or was changed.
   [[nodiscard]] std::string json_of(std::size_t source) const;
 };
 
-// REQUIRES: the records are one patient's.
+// Files that an `earlier` chart has read are not read again. REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
-                                   std::vector<clinical::Coverage> coverage = {});
+                                   std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);
 // Covers all that the doctor may read of a patient now.
 [[nodiscard]] std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identity& patient);
 // Covers every record that the emergency names, and counts those that have not been fetched.

@@ -94,6 +94,8 @@ void ask_register(DoctorSession& session, const std::optional<Identity>& patient
     step.put(roles::named_systems, Byte{0}, known->systems);
   if (patient && step.get(roles::registered_births, *patient).value_or(Text<0, 10>{}) != known->born)
     step.put(roles::registered_births, *patient, known->born);
+  if (patient && !known->name.value.empty() && !shown_name(step, *patient))
+    step.put(roles::patient_labels, *patient, {known->name, {}, false});
   // A disk that fails is noticed by whatever is written next.
   if (!step.writes().empty()) static_cast<void>(session.write(step));
 }

@@ -13,7 +13,7 @@ namespace caduceus {
 // Returns the id of a patient's Patient resource at the agent.
 [[nodiscard]] std::string patient_id(const Identity& patient);
 
-// Asks the doctor's hospital for its identifier systems, and for the birth date in its register. If it does not answer,
+// Asks the doctor's hospital for its identifier systems, and for the name and birth date in its register. If it does not answer,
 // what it said before counts.
 void ask_register(DoctorSession& session, const std::optional<Identity>& patient);
 

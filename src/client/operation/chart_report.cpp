@@ -73,7 +73,9 @@ std::vector<ChartLine> section_lines(const ChartPresenter& presenter, Section se
   const bool is_cut = extent == ChartExtent::brief && section > Section::vital_signs;
   std::vector<ChartLine> all;
   for (const clinical::Line& line : presenter.chart().lines(section)) {
-    if (!is_cut || presenter.shown(line).tone == clinical::Tone::danger) all.push_back(chart_line(presenter, line, extent));
+    const bool is_recent_note = section == Section::documents && all.size() < 3;
+    if (!is_cut || is_recent_note || presenter.shown(line).tone == clinical::Tone::danger)
+      all.push_back(chart_line(presenter, line, extent));
   }
   return all;
 }

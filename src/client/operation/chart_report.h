@@ -8,7 +8,7 @@
 namespace caduceus {
 
 // A brief chart does not grow with the number of records. It has no earlier entries, `set_aside` or `left_out`, and of
-// the sections of rank "more" only vital signs and lines that are dangerous.
+// the sections of rank "more" only vital signs, the last three documents, and lines that are dangerous.
 enum class ChartExtent : std::uint8_t { whole, brief };
 [[nodiscard]] ChartSummary chart_summary(const clinical::ChartPresenter& presenter, ChartExtent extent = ChartExtent::whole);
 // Adds the chart as lines for people: the patient first, then what the chart covers, then its sections.

@@ -51,34 +51,37 @@ void label_strangers(Chart& chart) {
   }
 }
 
-void read_source(Chart& chart, std::size_t source, const std::string& json, std::vector<Person>& people) {
-  const Resources record(json);
-  if (!record.is_fhir()) {
-    chart.sources[source].content = Content::unreadable;
-    return;
-  }
-  const Formatter format(chart.language);
+void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vector<Person>& people) {
+  if (!record.is_fhir) chart.sources[source].content = Content::unreadable;
   const std::size_t first = chart.entries.size();
-  for (Entry& entry : entries_of(record, format, chart.now)) {
+  for (Entry& entry : record.entries) {
     entry.source = source;
-    entry.attachments.clear();
     for (std::size_t& member : entry.members) member += first;
+    if (entry.person) people.push_back(*entry.person);
     chart.entries.push_back(std::move(entry));
   }
-  for (std::size_t i = 0; i < record.all().size(); ++i) {
-    const Value& resource = *record.all()[i].value;
-    const bool is_patient = resource["resourceType"].raw() == "Patient" && chart.entries[first + i].is_whole_resource;
-    if (!is_patient) continue;
-    people.push_back(person_of(resource));
-    chart.entries[first + i].person = people.back();
-    for (std::string& warning : warnings_about(format, resource)) {
-      if (std::ranges::find(chart.patient_warnings, warning) == chart.patient_warnings.end())
-        chart.patient_warnings.push_back(std::move(warning));
-    }
+  for (std::string& warning : record.patient_warnings) {
+    if (std::ranges::find(chart.patient_warnings, warning) == chart.patient_warnings.end())
+      chart.patient_warnings.push_back(std::move(warning));
   }
 }
 
 }  // namespace
+
+RecordEntries record_entries(std::string_view json, Language language, Seconds now) {
+  const Resources record(json);
+  if (!record.is_fhir()) return {};
+  const Formatter format(language);
+  RecordEntries read{true, entries_of(record, format, now), {}};
+  for (Entry& entry : read.entries) entry.attachments.clear();
+  for (std::size_t i = 0; i < record.all().size(); ++i) {
+    const Value& resource = *record.all()[i].value;
+    if (resource["resourceType"].raw() != "Patient" || !read.entries[i].is_whole_resource) continue;
+    read.entries[i].person = person_of(resource);
+    for (std::string& warning : warnings_about(format, resource)) read.patient_warnings.push_back(std::move(warning));
+  }
+  return read;
+}
 
 Seconds Chart::time_of(const Entry& entry) const {
   const Source& source = sources[entry.source];
@@ -97,7 +100,8 @@ Chart chart_of(ChartInput input) {
                     [&](std::size_t i) { return std::tie(chart.sources[i].written, chart.sources[i].sequence, chart.sources[i].name); });
   std::vector<Person> people;
   for (const std::size_t i : order) {
-    if (chart.sources[i].feeds_chart() && chart.sources[i].content == Content::fhir) read_source(chart, i, input.json_of(i), people);
+    if (chart.sources[i].feeds_chart() && chart.sources[i].content == Content::fhir)
+      add_source(chart, i, input.read ? input.read(i) : record_entries(input.json_of(i), input.language, input.now), people);
   }
   choose_patient(chart, people);
   label_strangers(chart);

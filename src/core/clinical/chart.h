@@ -36,6 +36,7 @@ struct Source {
   std::string id{};               // the same for every reader; empty if it is not known
   Texts keywords{};               // what the emergency index says of it
   std::string hospital_name{};  // for people; without it, texts cite `name`
+  bool is_own = false;  // the chart's reader wrote it, and knows its text
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the record holds, and has to be read by itself.
@@ -107,6 +108,14 @@ struct Chart {
   [[nodiscard]] Seconds time_of(const Entry& entry) const;
 };
 
+// What a chart takes from one record. Reading it is most of the work, and needs no other record.
+struct RecordEntries {
+  bool is_fhir = false;
+  std::vector<Entry> entries;  // without attachments
+  Texts patient_warnings;
+};
+[[nodiscard]] RecordEntries record_entries(std::string_view json, Language language, Seconds now);
+
 struct ChartInput {
   std::vector<Source> sources;
   // Returns the JSON of a source whose content is FHIR. Each is asked for at most once, and is not kept.
@@ -114,6 +123,7 @@ struct ChartInput {
   std::vector<Coverage> coverage;
   Language language = Language::english;
   Seconds now = 0;
+  std::function<RecordEntries(std::size_t source)> read{};  // in place of json_of, for a caller that has read them
 };
 [[nodiscard]] Chart chart_of(ChartInput input);
 

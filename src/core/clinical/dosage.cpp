@@ -37,12 +37,14 @@ class DosageWriter {
 
   [[nodiscard]] Facts parts() const {
     Facts all;
+    const bool is_free_text = !dosage_["text"].is_null() && amount().empty() && how_often() == bounds();
+    if (is_free_text) format_.add(all, {"Directions", "用法"}, notes());
     format_.add(all, {"Amount", "剂量"}, amount());
-    format_.add(all, {"How often", "频次"}, how_often());
+    format_.add(all, is_free_text ? Wording{"How long", "疗程"} : Wording{"How often", "频次"}, how_often());
     format_.add(all, {"Route", "途径"},
                 format_.list({format_.name(dosage_["route"]), format_.name(dosage_["site"]), format_.name(dosage_["method"])}));
     format_.add(all, {"Limit", "限量"}, limit());
-    format_.add(all, {"Notes", "说明"}, notes());
+    if (!is_free_text) format_.add(all, {"Notes", "说明"}, notes());
     return all;
   }
 

@@ -74,6 +74,8 @@ inline constexpr std::string_view update_tag = "caduceus:updates";
 // The same for a medicine or problem that a doctor saw in the chart and ended, whichever hospital had recorded it.
 inline constexpr std::string_view ending_tag = "caduceus:ends";
 
+inline constexpr std::string_view note_code = "34109-9";  // LOINC's, for a note that a doctor has typed
+
 // A result, or a component of one, as numbers for a graph. A bound such as "<5" is none.
 struct Measure {
   std::string part;  // the component's name; empty for the result itself

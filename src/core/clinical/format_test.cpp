@@ -99,8 +99,8 @@ TEST(doses, that_follow_each_other_are_numbered) {
         medicine("Request", "X", "'dosageInstruction':[{'sequence':" + first + ",'text':'a'},{'sequence':" + second + ",'text':'b'}]"),
         "medicines");
   };
-  EXPECT_THAT(shown("0", "1"), ElementsAre("X — step: 0; notes: a | step: 1; notes: b"));
-  EXPECT_THAT(shown("2", "2"), ElementsAre("X — notes: a | notes: b"));
+  EXPECT_THAT(shown("0", "1"), ElementsAre("X — step: 0; directions: a | step: 1; directions: b"));
+  EXPECT_THAT(shown("2", "2"), ElementsAre("X — directions: a | directions: b"));
 }
 
 TEST(narrative, becomes_text) {

@@ -33,6 +33,8 @@ constexpr auto headings = std::to_array<SectionHeading>({
 });
 static_assert(headings.size() == section_count);
 
+bool is_note(const Entry& entry) { return std::ranges::count(entry.codes, note_code, &Code::code) > 0; }
+
 Tone tone_of(const ShownEntry& shown) {
   const Entry& entry = *shown.entry;
   if (entry.status == Status::forbidden) return Tone::danger;
@@ -195,7 +197,8 @@ void ChartPresenter::account_for_entries() {
     const Entry& entry = chart_.entries[i];
     in_error += chart_.fates[i] == Fate::in_error ? 1U : 0U;
     if (chart_.fates[i] > Fate::merged) continue;
-    unread += entry.has_unread_text ? 1U : 0U;
+    const bool is_own_note = chart_.sources[entry.source].is_own && is_note(entry);
+    unread += entry.has_unread_text && !is_own_note ? 1U : 0U;
     const bool may_mention = entry.kind != Kind::allergy && entry.status <= Status::not_done && !is_allergy_mentioned_;
     if (may_mention && mentions_allergy(words_in(entry)))
       is_allergy_mentioned_ = !is_denial_phrase(entry.name) && !is_denial_phrase(entry.value);

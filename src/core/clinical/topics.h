@@ -14,7 +14,7 @@ inline constexpr std::array<std::string_view, 10> topic_keys{"allergies", "alert
 
 using Topics = std::uint16_t;  // a bit for each
 [[nodiscard]] constexpr Topics bit_of(Topic topic) { return static_cast<Topics>(1U << static_cast<unsigned>(topic)); }
-inline constexpr Topics summary_topics = bit_of(Topic::vitals) - 1, all_topics = (1U << topic_keys.size()) - 1;
+inline constexpr Topics summary_topics = bit_of(Topic::procedures) - 1, all_topics = (1U << topic_keys.size()) - 1;
 
 struct Scope {
   Topics topics = summary_topics;

@@ -132,7 +132,7 @@ TEST(merging, shows_a_disagreement_as_a_conflict) {
               ElementsAre(HasSubstr("Conflict (h1:1")));
   const auto dosed = [](const std::string& dose) { return prescribed("X", "active", "'dosageInstruction':[{'text':'" + dose + "'}]"); };
   EXPECT_THAT(charted({dosed("5 mg"), {dosed("10 mg"), "h2"}}),
-              ElementsAre("medicines: X — notes: 10 mg — Conflict (h1:1, 2026-10-01): X — notes: 5 mg."));
+              ElementsAre("medicines: X — directions: 10 mg — Conflict (h1:1, 2026-10-01): X — directions: 5 mg."));
   EXPECT_THAT(charted({dosed("5 mg"), prescribed("X", "active", "'doNotPerform':true")}),
               ElementsAre("alerts: X (must not be given)", HasSubstr("X (must not be given).")));
   EXPECT_THAT(charted({dosed("5 mg"), medicine("Statement", "X", "'status':'completed'")}), ElementsAre(HasSubstr("X (completed).")));

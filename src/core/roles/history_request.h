@@ -137,7 +137,8 @@ struct AskRegister {
 struct Register {
   IdentifierSystems systems;
   Text<0, 10> born;  // of the patient, if the admin console knows it
-  static auto fields(auto& self, auto visit) { return visit(self.systems, self.born); }
+  Text<0, 256> name{};
+  static auto fields(auto& self, auto visit) { return visit(self.systems, self.born, self.name); }
 };
 
 }  // namespace caduceus::roles

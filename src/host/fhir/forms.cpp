@@ -53,7 +53,7 @@ json resolved_problem(const FormContext& context, const clinical::Entry& entry, 
 
 std::string note_resource(const FormContext& context, const std::string& title, const std::string& text) {
   const json attachment{{"contentType", "text/plain;charset=utf-8"}, {"title", title}, {"data", to_base64(as_bytes(text))}};
-  const json type{{"coding", just({{"system", "http://loinc.org"}, {"code", "34109-9"}, {"display", "Note"}})}};
+  const json type{{"coding", just({{"system", "http://loinc.org"}, {"code", clinical::note_code}, {"display", "Note"}})}};
   return resource_text({{"resourceType", "DocumentReference"},
                         {"status", "current"},
                         {"docStatus", "final"},

@@ -106,7 +106,10 @@ void RecordHistory::on(RecordCall call, const roles::AskRegister& ask) {
   if (!allowed) return context_.refuse(call, allowed.error());
   const roles::WriteSet step = context_.step();
   roles::Register known{step.get(roles::identifier_systems, Byte{0}).value_or(roles::IdentifierSystems{}), {}};
-  if (const auto name = ask.patient ? step.get(roles::names_of_patients, *ask.patient) : std::nullopt) known.born = name->born;
+  if (const auto name = ask.patient ? step.get(roles::names_of_patients, *ask.patient) : std::nullopt) {
+    known.born = name->born;
+    known.name.value = name->known_as.value;
+  }
   context_.answer(call, known);
 }
 

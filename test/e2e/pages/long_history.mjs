@@ -24,7 +24,7 @@ export function repeatedHistory(visits) {
             .slice(0, 8) + id.slice(8);
     return JSON.parse(events.replace(/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, renamed).replace(/(?<=")\d{4}-\d\d-\d\d/g, moved));
   });
-  shared[0].resource.birthDate = '2003-11-06';
+  Object.assign(shared[0].resource, { birthDate: '2003-11-06', identifier: [{ system: 'urn:example:mrn', value: `V-${visits}` }] });
   const allergy = {
     resourceType: 'AllergyIntolerance',
     patient: { reference: shared[0].fullUrl },

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { Button, Details, Facts, Form, Icon, List, Notice, Progress, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
+import { say as sayChart } from "../words/chart.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
 import { Requests } from "./ask.tsx";
@@ -64,7 +65,14 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
       {isFirstTab && isLoaded && current.length === 0 && (
         <div class="offer">
           <span>{say(isWaiting ? "no_answer_yet" : ended.length > 0 ? "access_ended" : "no_consent")}</span>
-          <EmergencyLink patient={patient} />
+          <div class="actions">
+            {!isWaiting && (
+              <a class="button main" href={addressOf("patients", patient, "ask")}>
+                {sayChart("ask")}
+              </a>
+            )}
+            <EmergencyLink patient={patient} />
+          </div>
         </div>
       )}
       {isFirstTab && isWaiting && current.length > 0 && <p class="quiet">{say("no_answer_yet")}</p>}

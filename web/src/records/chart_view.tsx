@@ -145,6 +145,7 @@ function Lines({ id, of: lines, sourceAddress }: { id: string; of: readonly Line
 const visibleEarlierValues = 3;
 
 export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress: SourceAddress }) {
+  const dating = line.facts.find(([, value]) => value === line.when); // "Since", which would repeat the date
   const visible = line.earlier.slice(0, line.value ? visibleEarlierValues : 0);
   const folded = line.earlier.slice(visible.length);
   return (
@@ -155,12 +156,12 @@ export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress
           <Labels of={line} />
           <span class="hint">
             {line.range && <>{tell("range_is", { range: line.range })} · </>}
-            {[whenOf(line), hospitalName(line.hospital)].filter(Boolean).join(" · ")}
+            {[dating ? `${dating[0]} ${whenOf(line)}` : whenOf(line), hospitalName(line.hospital)].filter(Boolean).join(" · ")}
           </span>
         </span>
         <Icon name="forward" />
       </a>
-      <LineDetails of={line} />
+      <LineDetails of={{ ...line, facts: line.facts.filter((fact) => fact !== dating) }} />
       {visible.length > 0 && <Earlier of={visible} sourceAddress={sourceAddress} />}
       {folded.length > 0 && (
         <Details summary={say("other_entries", { n: folded.length })}>

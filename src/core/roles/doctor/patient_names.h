@@ -55,7 +55,7 @@ void forget_facts(WriteSet& step, const Identity& patient, const TransactionHash
 struct PatientLabel {
   Text<0, 256> name;
   Text<0, 10> birth_date;
-  bool is_from_records = false;  // otherwise the doctor typed it
+  bool is_from_records = false;  // otherwise the doctor, a colleague or the front desk gave it
 
   static auto fields(auto& self, auto visit) { return visit(self.name, self.birth_date, self.is_from_records); }
   friend bool operator==(const PatientLabel&, const PatientLabel&) = default;

@@ -1,7 +1,7 @@
 // The note and the short forms. One is open at a time, beside the chart, and stays open while the doctor looks things up.
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
-import { Button, Choice, Form, Icon, Notice, TextField, Tick } from "../../parts/index.ts";
+import { Button, Choice, Dialog, Form, Icon, Notice, TextField, Tick } from "../../parts/index.ts";
 import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
 import { say as sayDoctor } from "../../words/doctor.ts";
@@ -69,6 +69,7 @@ export function Drafts({ scope: { patient } }: { scope: Scope }) {
 export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?: DoctorSummary }) {
   const { drafts, panel } = usePanel(patient);
   const { name, isKnown } = usePatient(patient);
+  const [isDiscarding, setDiscarding] = useState(false);
   const box = useRef<HTMLElement>(null);
   useEffect(() => {
     if (!panel.takesFocus || !box.current) return;
@@ -81,7 +82,7 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
   const kept = drafts.find((one) => one.form === form && (!about || one.fields.entry === about.entry));
   const draft = { patient, form, fields: kept?.fields ?? about ?? {} };
   const change = (changed: Fields) => editDraft({ ...draft, fields: { ...draft.fields, ...changed, time: undefined } });
-  const beside = <Button onPress={() => discard(draft)}>{say("discard")}</Button>;
+  const beside = <Button onPress={() => (draft.fields.text ? setDiscarding(true) : discard(draft))}>{say("discard")}</Button>;
   return (
     <section class="card form-panel no-print" ref={box} aria-label={say(form)}>
       <div class="heading">
@@ -111,6 +112,13 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
         <Notice tone="warning">{say("draft_not_saved")}</Notice>
       ) : (
         <p class="hint">{kept && say(kept.state === "saved" ? "draft_saved" : "draft_saving")}</p>
+      )}
+      {isDiscarding && (
+        <Dialog title={say("discard_title")} onClose={() => setDiscarding(false)}>
+          <Form send={say("discard")} kind="danger" onSend={() => discard(draft).then(() => setDiscarding(false))}>
+            <p>{say("discard_why")}</p>
+          </Form>
+        </Dialog>
       )}
     </section>
   );

@@ -49,7 +49,7 @@ export function ChartPage({ scope, path: [tab = "summary", ...rest], news, acces
   return (
     <div class="page patient-chart">
       <Banner of={chart} scope={scope} />
-      {chart && <Completeness of={chart} />}
+      {chart && (chart.read > 0 || !chart.is_complete) && <Completeness of={chart} />}
       <Troubles of={{ error }} />
       {news}
       <div class="toolbar no-print">

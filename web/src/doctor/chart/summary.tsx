@@ -1,4 +1,4 @@
-// The chart's first tab: what holds now. Only results and vital signs are cut short, and no abnormal one is.
+// The chart's first tab: what holds now. Only notes, and results and vital signs that are normal, are cut short.
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
 import { Guard } from "../../parts/index.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
@@ -7,7 +7,7 @@ import { openForm } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
-const second: readonly Key[] = ["problems", "results", "vital_signs"];
+const second: readonly Key[] = ["problems", "documents", "results", "vital_signs"];
 const mostNormal = 6;
 
 export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
@@ -21,7 +21,7 @@ export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope 
   return (
     <div class="chart columns">
       {cards(chart.sections.filter((one) => one.rank !== "more" && !second.includes(one.key)))}
-      {cards(chart.sections.filter((one) => second.includes(one.key)))}
+      {cards(second.flatMap((key) => chart.sections.filter((one) => one.key === key)))}
     </div>
   );
 }
@@ -39,6 +39,11 @@ function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSec
           <button type="button" class="plain" onClick={() => openForm(scope.patient, adds)}>
             {say(adds)}
           </button>
+        )}
+        {key === "documents" && (
+          <a class="button plain" href={scope.address("timeline")}>
+            {say("older_ones")}
+          </a>
         )}
         {isMeasured && (
           <a class="button plain" href={scope.address("results")}>
