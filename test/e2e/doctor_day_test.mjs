@@ -76,7 +76,7 @@ async function tenYearsOfOneTest(person) {
   await expectClicks(person, 2, async () => {
     await person.follow('Results');
     await look(person, 'results');
-    await person.page.getByRole('link', { name: test.code.text, exact: true }).first().click();
+    await person.page.getByRole('link', { name: test.code.text }).first().click();
     await person.page.locator('.trend svg').waitFor();
   });
   assert.equal(await person.page.locator('.trend circle').count(), like(test).length);
@@ -190,7 +190,25 @@ async function afterRevocation(person) {
   await person.follow('Summary');
   await person.sees("The patient's consent has ended");
   await person.seesNoMore(allergen);
+  await person.page.locator('.patient-banner').getByText('Only your own records').waitFor();
   await look(person, 'ended');
+}
+
+async function whenItCannotBeDelivered(person) {
+  await assert.rejects(
+    net.of(doctor, 'doctor', 'note', '--patient', net.path('pat-b', 'card'), '--text', 'Seen.'),
+    /ask the patient to add Harbour/,
+  );
+  await net.daemon('h4').stop();
+  await person.press('Add an allergy');
+  await person.fill('Allergic to', 'Iodine');
+  await person.press('Sign');
+  await person.sees('Signed and kept');
+  await person.page.reload();
+  await person.sees('not sent yet');
+  await net.start('h4');
+  await person.seesNoMore('not sent yet');
+  assert.equal((await agent('timeline', '--search', 'iodine')).records.length, 1);
 }
 
 await runAndReset(net, async () => {
@@ -206,6 +224,7 @@ await runAndReset(net, async () => {
     for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, printChart]) await step(person);
     await inChineseOnAPhone(browser);
     await afterRevocation(person);
+    await whenItCannotBeDelivered(person);
     assert.deepEqual(wrong, []);
   } catch (error) {
     for (const page of browser.contexts().flatMap((one) => one.pages()))

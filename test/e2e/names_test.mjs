@@ -71,7 +71,7 @@ async function onPages(browser) {
     await clerk.page.getByRole('dialog').waitFor({ state: 'detached' });
     await clerk.sees(text);
   }
-  await reader.sees(`${markup} of Quay Hospital read 1 record`);
+  await reader.sees(`${markup} (account: Okafor) of Quay Hospital read 1 record`);
   await reader.look();
 
   await reader.go('records');

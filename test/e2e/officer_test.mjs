@@ -230,6 +230,7 @@ async function theRole() {
   }
   assert.equal((await post(mei, 'files', Buffer.from('text'))).status(), 403);
   const [{ emergency }] = (await hospital('emergencies')).emergencies;
+  assert.match(await (await post(ann, 'hospital/review', { emergency, verdict: 'justified' })).text(), /only a privacy officer/);
   assert.match(await (await post(mei, 'hospital/review', { emergency, verdict: 'justified', reviewer: 'Ann' })).text(), /who is signed in/);
   for (const path of [
     ['today'],
@@ -305,10 +306,19 @@ async function afterARestore() {
   ]);
 }
 
+// The dispute goes to h4, and h1 has to hear of it.
+async function aLateDispute() {
+  const { htxu } = (await patient('accesses')).accesses.find((one) => one.kind === 'read' && one.doctor.includes('dr-okafor'));
+  await patient('dispute', '--htxu', htxu, '--words', 'I was awake.');
+  await until('the justified emergency is open again', async () =>
+    (await hospital('emergencies', '--open')).emergencies.some((one) => one.disputed && one.doctor.includes('dr-okafor')),
+  );
+}
+
 await runAndReset(net, async () => {
   browser = await openBrowser();
   try {
-    for (const step of [aMonthsWork, byCommands, reviewing, exporting, theRole, inviting, everyPage, afterARestore]) {
+    for (const step of [aMonthsWork, byCommands, reviewing, exporting, theRole, inviting, everyPage, afterARestore, aLateDispute]) {
       await step();
       for (const context of browser.contexts()) await context.close();
       console.log(`ok      ${step.name}`);

@@ -125,15 +125,15 @@ onEvent((heard) => {
   if (heard.news !== undefined) underWay.clear();
 });
 
-async function askOnce(key: string, ask: () => Promise<Answer<object>>): Promise<void> {
+async function askOnce(key: string, what: string, ask: () => Promise<Answer<object>>): Promise<void> {
   const mine = ++order;
   const asking = underWay.get(key) ?? ask().then((answer) => ({ order: mine, answer }));
   underWay.set(key, asking);
   try {
     const found = await asking;
-    if (found.order < (kept.get(key)?.order ?? 0)) return;
-    kept.delete(key);
-    kept.set(key, found);
+    if (found.order < (kept.get(what)?.order ?? 0)) return;
+    kept.delete(what);
+    kept.set(what, found);
     if (kept.size > mostKept) kept.delete(kept.keys().next().value!);
   } finally {
     if (underWay.get(key) === asking) underWay.delete(key);
@@ -147,7 +147,9 @@ const busy = 429;
 export function reports<All extends Operations>(party: Party) {
   const call = client<All>(party);
   return function useReport<Name extends keyof All & string>(name: Name, input: All[Name]["input"] | undefined): Live<All[Name]["report"]> {
-    const key = JSON.stringify([language(), party, name, input]);
+    // An answer stays until that in another language is there: a page that went blank would lose what was typed or ticked.
+    const what = JSON.stringify([party, name, input]);
+    const key = language() + what;
     const [failure, setFailure] = useState({ key, error: "" });
     const [, draw] = useState(0);
     const shown = useRef<string | undefined>(key);
@@ -157,7 +159,7 @@ export function reports<All extends Operations>(party: Party) {
       if (!input) return;
       let error = "";
       try {
-        await askOnce(key, () => call(name, input));
+        await askOnce(key, what, () => call(name, input));
       } catch (reason) {
         const status = reason instanceof CallError ? reason.status : undefined;
         // While the program does not answer, the whole page says so, and there is news when it does.
@@ -183,7 +185,7 @@ export function reports<All extends Operations>(party: Party) {
       return look();
     }, [look]);
 
-    const answer = kept.get(key)?.answer as Answer<All[Name]["report"]> | undefined;
+    const answer = kept.get(what)?.answer as Answer<All[Name]["report"]> | undefined;
     return {
       report: answer?.report,
       troubles: answer?.troubles ?? [],

@@ -11,6 +11,7 @@ export const plainId = (identity: string) => identity.replace(/^[^:]*:/, "").rep
 export let directory: DirectoryOutput = { identity: "", version: "", hospitals: [], doctors: [] };
 let hospitals = new Map<string, DirectoryHospital>();
 let doctors = new Map<string, DirectoryDoctor>();
+let nameCounts = new Map<string, number>(); // of doctors
 let redraw = () => {};
 
 export function onNames(listener: () => void): void {
@@ -27,6 +28,9 @@ export function setDirectory(next: DirectoryOutput): void {
   directory = next;
   hospitals = indexed(next.hospitals, (one) => one.hospital);
   doctors = indexed(next.doctors, (one) => one.doctor);
+  nameCounts = new Map();
+  for (const name of next.doctors.flatMap((one) => [...new Set([one.name.en, one.name.zh])]))
+    nameCounts.set(name, (nameCounts.get(name) ?? 0) + 1);
   redraw();
 }
 
@@ -55,15 +59,40 @@ const inLanguage = (text?: BilingualText) => (text ? text[language()] || text.en
 // Returns "St Mary" of "st-mary".
 const asWords = (id: string) => id.replace(/[.-]+/g, " ").replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
 
+const squeezed = (name: string) =>
+  name
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+
+// Two hospitals that publish one name are told apart by their accounts.
 export function hospitalName(identity: string): string {
-  return inLanguage(listedHospital(identity)?.name) || (identity && say("unnamed_hospital", { name: asWords(plainId(identity)) }));
+  const name = inLanguage(listedHospital(identity)?.name);
+  const account = asWords(plainId(identity));
+  if (!name) return identity && say("unnamed_hospital", { name: account });
+  const isShared = directory.hospitals.some(
+    (one) => plainId(one.hospital) !== plainId(identity) && squeezed(inLanguage(one.name)) === squeezed(name),
+  );
+  return isShared ? say("with_account", { name, account }) : name;
+}
+
+function accountOf(doctor: string): string {
+  const id = plainId(doctor).replace(/\.([^.]+)$/, (ending, hospital: string) => (listedHospital(hospital) ? "" : ending));
+  return asWords(id.replace(/^dr[.-]/, ""));
 }
 
 export function doctorName(identity: string): string {
   const published = inLanguage(listedDoctor(identity)?.name);
   if (published || !identity) return published;
-  const id = plainId(identity).replace(/\.([^.]+)$/, (ending, hospital: string) => (listedHospital(hospital) ? "" : ending));
-  return say("unnamed_doctor", { name: asWords(id.replace(/^dr[.-]/, "")) });
+  return say("unnamed_doctor", { name: accountOf(identity) });
+}
+
+// Names a doctor in a log. A published name can be changed afterwards, and an account cannot: it is added if they differ.
+export function loggedName(identity: string): string {
+  const [name, account] = [doctorName(identity), accountOf(identity)];
+  const published = squeezed(listedDoctor(identity)?.name.en || name);
+  const isShared = nameCounts.has(name) && nameCounts.get(name) !== 1;
+  return isShared || account.split(" ").some((word) => !published.includes(squeezed(word))) ? say("with_account", { name, account }) : name;
 }
 
 // For a list that has both hospitals and doctors.

@@ -64,11 +64,11 @@ test("a section that is not a list neither breaks the chart nor reads as empty",
 test("labels, warnings and the parts of a dose are never folded", () => {
   assertInOrder(drawChart(chart).text, [
     "can be life-threatening",
-    "h2 says that this was stopped.",
     "Amount",
     "15 mg",
     "How often",
     "every Monday",
+    "h2 says that this was stopped.",
   ]);
 });
 

@@ -74,7 +74,7 @@ HousePerson clerk(const ClerkFolder& own, const fs::path& hospital, const std::s
     settings.folder = own.path;
     settings.who = desk->self();
     settings.person = own.person();
-    desk->sign_in(settings.person);
+    desk->sign_in(settings.person, own.may_change());
     // A session loses rights at once, and never gains any.
     settings.may_change = [own, at_first = own.may_change()] { return at_first && own.may_change(); };
     settings.always_allowed = {"review"};

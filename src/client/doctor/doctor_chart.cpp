@@ -211,6 +211,10 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Tim
   read_missing(made, input, entries);
   input.read = [&](std::size_t source) { return *(made.read[keys[source]] = entries[source]); };
   made.chart = clinical::chart_of(std::move(input));
+  for (clinical::Entry& entry : made.chart.entries) {
+    const ReadableRecord& record = made.records[entry.source];
+    if (record.is_own && !record.place) entry.labels.push_back(say(language, Phrase::chart_not_sent));
+  }
   return made;
 }
 
@@ -263,6 +267,7 @@ DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent ex
   DoctorSummary summary{chart_summary(presenter, extent)};
   for (const clinical::Source& one : chart.chart.sources) {
     if (one.feeds_chart() && one.content == clinical::Content::fhir) ++summary.read;
+    if (one.feeds_chart() && one.content == clinical::Content::fhir && one.is_own) ++summary.own;
     if (one.is_left_out() && one.content != clinical::Content::not_fetched) ++summary.other;
   }
   say_chart(presenter, report, extent);

@@ -44,7 +44,8 @@ struct DoctorSummary {
   Flattened<ChartSummary> chart;
   std::uint64_t read = 0;  // FHIR records that it sums up
   std::uint64_t other = 0;  // records that have to be read by themselves
-  CADUCEUS_KEYS(DoctorSummary, chart, read, other);
+  std::uint64_t own = 0;  // of those that it sums up, the doctor wrote so many
+  CADUCEUS_KEYS(DoctorSummary, chart, read, other, own);
 };
 // Returns the chart for programs, and adds it to the report for people.
 [[nodiscard]] DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent extent = ChartExtent::whole);

@@ -106,6 +106,8 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   TRY_VOID(open_chart(session, chart, sources, false));
   auto written = write_records(session, chart, sources.records, Repeats::left_out);
   if (!written) {
+    if (written.error().message.find(name(Reject::visit_unknown)) != std::string::npos)
+      return session.fail(Phrase::form_not_linked, {session.display_name(session.self().hospital())});
     // What is signed and waits for the hospital must not be typed again.
     TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
     if (planned.front().before) written = write_records(session, chart, sources.records, Repeats::left_out);

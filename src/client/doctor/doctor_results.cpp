@@ -12,7 +12,8 @@ struct ResultMeasure {
   std::string unit;
   std::optional<double> low;
   std::optional<double> high;
-  CADUCEUS_KEYS(ResultMeasure, part, amount, unit, low, high);
+  std::string comparator;
+  CADUCEUS_KEYS(ResultMeasure, part, amount, unit, low, high, comparator);
 };
 struct ResultValue {
   std::string record;
@@ -35,7 +36,9 @@ struct ResultSeries {
   std::vector<std::string> warnings;
   ResultValue latest;  // the last that has a value
   std::vector<ResultValue> values;  // the newest first
-  CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values);
+  std::vector<std::string> other_names{};  // that other values were recorded under
+  std::string search_words{};  // all of its names and codes
+  CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values, other_names, search_words);
 };
 struct ChartResults {
   std::vector<ResultSeries> series;
@@ -68,7 +71,8 @@ ResultValue result_value(const clinical::ChartPresenter& presenter, const clinic
                    {}};
   made.remarks.insert(made.remarks.end(), entry.notes.begin(), entry.notes.end());
   if (entry.status != clinical::Status::current || !entry.not_understood.empty() || !made.seconds) return made;
-  for (const clinical::Measure& one : entry.measures) made.measures.push_back({one.part, one.amount, one.unit, one.low, one.high});
+  for (const clinical::Measure& one : entry.measures)
+    made.measures.push_back({one.part, one.amount, one.unit, one.low, one.high, one.comparator});
   return made;
 }
 
@@ -80,6 +84,17 @@ ResultSeries series_of(const clinical::ChartPresenter& presenter, const clinical
   ResultSeries made{name, name, head.kind == clinical::Kind::vital_sign, std::move(shown.warnings), result_value(presenter, head), {}};
   made.values.push_back(made.latest);
   for (const std::size_t i : line.merged) made.values.push_back(result_value(presenter, chart.entries[i]));
+  std::set<std::string> names, words{name};
+  const auto add_names = [&](const clinical::Entry& entry) {
+    if (entry.is_named && entry.name != shown.name) names.insert(entry.name);
+    words.insert(entry.name);
+    words.insert(entry.synonyms.begin(), entry.synonyms.end());
+    for (const clinical::Code& one : entry.codes) words.insert(one.code);
+  };
+  add_names(head);
+  for (const std::size_t i : line.merged) add_names(chart.entries[i]);
+  made.other_names.assign(names.begin(), names.end());
+  made.search_words = clinical::joined({words.begin(), words.end()}, " ");
   std::ranges::stable_sort(made.values, std::greater(), &ResultValue::seconds);
   return made;
 }
@@ -96,7 +111,7 @@ Result<Reported<ChartResults>> show_results(DoctorSession& session, const Result
     for (const clinical::Line& line : chart->chart.lines(section)) {
       ResultSeries series = series_of(presenter, line);
       if (const std::size_t count = ++namesakes[series.name]; count > 1) series.id += " " + std::to_string(count);
-      if (clinical::folded_text(series.name).find(wanted) == std::u32string::npos) continue;
+      if (clinical::folded_text(series.search_words).find(wanted) == std::u32string::npos) continue;
       std::vector<std::vector<std::string>> rows;
       rows.reserve(series.values.size());
       for (const ResultValue& one : series.values) {

@@ -107,7 +107,11 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
     const clinical::Source& source = chart->chart.sources[i];
     // The title of a withdrawn record may be another patient's.
     if (record.file.empty() && !record.is_own && !source.feeds_chart()) continue;
-    TimelineRecord row = timeline_record(session, record, source, entries[i]);
+    // The chart has not read a record that has ended. Its author may see what it was about.
+    const bool is_read_here = record.is_own && !source.feeds_chart() && source.content == clinical::Content::fhir;
+    const auto ended =
+        is_read_here ? clinical::record_entries(chart->json_of(i), session.language(), chart->chart.now) : clinical::RecordEntries();
+    TimelineRecord row = timeline_record(session, record, source, is_read_here ? ended.entries : entries[i]);
     if (record.corrected_by && names.contains(to_hex(*record.corrected_by))) row.corrected_by = names[to_hex(*record.corrected_by)];
     if (clinical::RecordSearch search(input.search); !search.is_match()) {
       search.add_heading(clinical::joined({row.date, row.title, row.contents, source.hospital_name}, " "));

@@ -31,7 +31,11 @@ class Desk final : public Session {
   [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
   // Names the person who is signed in at the staff portal. It is empty for commands and for a console opened by its link.
   [[nodiscard]] const std::string& signed_in() const { return signed_in_; }
-  void sign_in(std::string person) { signed_in_ = std::move(person); }
+  [[nodiscard]] bool is_clerk() const { return is_clerk_; }
+  void sign_in(std::string person, bool as_clerk) {
+    signed_in_ = std::move(person);
+    is_clerk_ = as_clerk;
+  }
 
   // Fails before `hospital init`. desk_operations() says it for every operation that asks the node.
   [[nodiscard]] Result<void> check_node() const;
@@ -57,6 +61,7 @@ class Desk final : public Session {
   MemberSecrets member_;
   DirectoryCache directory_{folder_.path(), member_.known.authority.parameters.signing};
   std::string signed_in_;
+  bool is_clerk_ = false;
   sup::Genesis genesis_;
   Network network_;
   std::optional<SupReader> sup_;  // a desk with a node has it

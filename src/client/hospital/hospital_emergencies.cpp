@@ -60,8 +60,9 @@ struct HospitalEmergencyRow {
   std::size_t records_here = 0, records_elsewhere = 0;
   std::vector<ReviewedRequestRow> requests{};
   std::vector<EmergencyReviewRow> reviews{};  // the oldest first
+  bool disputed = false;
   CADUCEUS_KEYS(HospitalEmergencyRow, emergency, time, doctor, doctor_hospital, state, patients, reasons, records_here, records_elsewhere,
-                requests, reviews);
+                requests, reviews, disputed);
 };
 struct EmergenciesOfDoctor {
   std::string doctor;
@@ -92,6 +93,7 @@ HospitalEmergencyRow emergency_row(const Desk& desk, const roles::EmergencyEpiso
     const std::string reason = audited_reason(desk, act.reason);
     if (!reason.empty() && std::ranges::count(row.reasons, reason) == 0) row.reasons.push_back(reason);
     for (const roles::AuditedRecord& one : act.records.items) places.insert(one.place);
+    row.disputed = row.disputed || act.is_disputed;
     row.records_elsewhere += act.records_elsewhere;
     row.requests.push_back({to_hex(act.htxu), act.time, act.kind, act.is_logged, identity_texts(act.patients.items),
                             audited_record_rows(act.records), act.records_elsewhere});
@@ -136,6 +138,7 @@ Result<Reported<HospitalEmergencies>> show_emergencies(Desk& desk, const Emergen
 
 Result<Reported<KeptReview>> keep_review(Desk& desk, const ReviewInput& input) {
   if (!desk.signed_in().empty() && !input.reviewer.empty()) return desk.fail(Phrase::review_own_name);
+  if (desk.is_clerk() && input.verdict == "justified") return desk.fail(Phrase::review_needs_officer);
   const std::string reviewer = desk.signed_in().empty() ? one_line(input.reviewer) : desk.signed_in();
   if (reviewer.empty()) return desk.fail(Phrase::review_needs_name);
   const auto id = from_hex(trimmed_id(input.emergency));

@@ -140,7 +140,7 @@ std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, co
   const auto& licence = entry.licence;
   return {std::to_string(entry.number),
           local_time_text(entry.time),
-          std::string(AuditKindName(entry.kind).text()),
+          (is_emergency(entry.kind) ? "emergency_" : "") + std::string(AuditKindName(entry.kind).text()),
           licence ? spreadsheet_text(desk.display_name(licence->doctor)) : "",
           licence ? spreadsheet_text(desk.display_name(licence->hospital)) : "",
           spreadsheet_text(patient.known_as.value),

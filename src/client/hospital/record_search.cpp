@@ -7,6 +7,7 @@
 #include <charconv>
 #include <chrono>
 
+#include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
 #include "client/operation/operation.h"
@@ -64,12 +65,29 @@ struct HospitalRecordRow {
   std::string title;
   std::uint64_t size = 0;
   bool erased = false;
-  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased);
+  Omittable<Time> erased_at{};
+  Omittable<std::string> erased_because{};
+  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, erased_at, erased_because);
 };
 struct HospitalRecords {
   std::vector<HospitalRecordRow> records;
   CADUCEUS_KEYS(HospitalRecords, records);
 };
+
+// A node of an earlier release does not say when and why.
+void add_erasures(Desk& desk, std::vector<HospitalRecordRow>& rows) {
+  std::map<std::string, HospitalRecordRow*> erased;
+  for (HospitalRecordRow& row : rows) {
+    if (row.erased) erased.emplace(row.htxm, &row);
+  }
+  if (erased.empty()) return;
+  for (const auto& receipt : ConsoleClient(desk).list(roles::ListErasures{}).value_or(std::vector<roles::ErasureReceipt>())) {
+    const auto found = erased.find(to_hex(receipt.htxm));
+    if (found == erased.end()) continue;
+    found->second->erased_at = receipt.time;
+    found->second->erased_because = receipt.reason.value;
+  }
+}
 
 Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input) {
   RecordFilter search = input.search;
@@ -89,6 +107,7 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
                     plain_name(one.doctor), desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
   }
+  add_erasures(desk, report.output.records);
   report.say_in_columns(rows);
   if (rows.empty()) report.say(desk.say(Phrase::desk_no_records));
   return report;
@@ -163,8 +182,9 @@ struct HospitalErasure {
 };
 
 Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
+  const std::string by = desk.signed_in().empty() || input.reason.empty() ? "" : " (" + desk.signed_in() + ")";
   using Reason = Text<1, 256>;
-  TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason)));
+  TRY(Reason reason, (words_in<1, 256>(desk, "--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
   TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
   const auto* const refusal = std::get_if<Refusal>(&response);

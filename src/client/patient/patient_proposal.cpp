@@ -5,6 +5,7 @@
 #include "client/patient/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/proposal.h"
+#include "core/clinical/record_heading.h"
 #include "core/roles/consent_request.h"
 #include "core/roles/patient/patient_history.h"
 
@@ -94,6 +95,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
   const PatientSummary summary = summary_of(step, std::move(long_records), language, now);
   const auto& scoped = request.scoped.value;
   auto proposals = propose(summary.chart, scoped ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive_sources(step, summary));
+  const auto entries = entries_by_source(summary.chart);
   std::vector<ProposedRecord> all;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const clinical::Source& source = summary.chart.sources[i];
@@ -103,7 +105,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
     const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
     ProposedRecord row{source.name,
                        short_name(record.hospital),
-                       source.title,
+                       record_heading(clinical::Formatter(language), source, entries[i]).title,
                        source.date,
                        std::move(one.contents),
                        one.fits,
@@ -112,7 +114,9 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
                        is_unread,
                        {},
                        {}};
-    row.note = proposal_note(language, row);
+    row.note = clinical::joined({proposal_note(language, row), one.has_text ? say(language, Phrase::proposal_has_text) : ""}, " ");
+    row.problems = std::move(one.problems);
+    row.dangers = std::move(one.dangers);
     for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);
     all.push_back(std::move(row));
   }

@@ -18,7 +18,9 @@ struct ProposedRecord {
   bool unread = false;
   std::string note;  // why it is or is not proposed, where that is not obvious
   std::vector<std::string> updated_by;
-  CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by);
+  std::vector<std::string> problems{}, dangers{};
+  CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
+                dangers);
 };
 
 // Lists the current records that may answer the request, the newest first. A request for one hospital has no topics, so

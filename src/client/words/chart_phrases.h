@@ -36,6 +36,9 @@
   X(form_no_line, "the chart has no such current entry; it may have changed or ended meanwhile: look at the chart again",                                                                                                         \
     "病历摘要中没有这一现行条目，它可能已变更或结束：请重新查看摘要")                                                                                                                                                             \
   X(form_several_lines, "several entries match; give the id of one:{0}", "有多个条目匹配，请指定其中一个的编号：{0}")                                                                                                             \
+  X(chart_not_sent, "not sent yet: only you see this", "尚未送达：仅您可见")                                                                                                                                                      \
+  X(form_not_linked, "nothing was written: ask the patient to add {0} in their app, then sign again",                                                                                                                             \
+    "未写入：请患者先在其应用中添加{0}，然后重新签名")                                                                                                                                                                            \
   X(chart_whose, "say whose chart: --known, --patient or --case", "请用 --known、--patient 或 --case 指定患者")                                                                                                                   \
   X(chart_no_record, "you hold no record {0} of this patient, or your right to it has ended: doctor chart lists those that you hold",                                                                                             \
     "您没有该患者的病历 {0}，或查看权限已终止：doctor chart 会列出您持有的病历")                                                                                                                                                  \

@@ -29,6 +29,7 @@
     "需调查（审核人：{0}）") \
   X(review_needs_name, "give the reviewer's name", \
     "请填写审核人姓名") \
+  X(review_needs_officer, "only a privacy officer can mark an emergency as justified", "只有隐私专员才能将急诊访问标记为合理") \
   X(review_own_name, "a review carries the name of the person who is signed in, and no other", \
     "审核只能以当前登录者的名义提交") \
   X(review_unknown, "there is no such emergency: choose one from the current list", \

@@ -76,12 +76,13 @@ inline constexpr std::string_view ending_tag = "caduceus:ends";
 
 inline constexpr std::string_view note_code = "34109-9";  // LOINC's, for a note that a doctor has typed
 
-// A result, or a component of one, as numbers for a graph. A bound such as "<5" is none.
+// A result, or a component of one, as numbers for a graph.
 struct Measure {
   std::string part;  // the component's name; empty for the result itself
   double amount = 0;
   std::string unit;
   std::optional<double> low, high;  // the normal range, if it is in the same unit
+  std::string comparator;  // "<" if the amount is only a bound
 };
 
 struct Entry {

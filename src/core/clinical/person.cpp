@@ -223,6 +223,13 @@ bool is_same_name(std::string_view one, std::string_view other) {
   return a[0] == b[0] || a[1] == b[0] || a[0] == b[1];
 }
 
+bool is_similar_name(std::string_view one, std::string_view other) {
+  std::vector<std::u32string> fewer = words_of(one), more = words_of(other);
+  if (fewer.size() > more.size()) fewer.swap(more);
+  const bool is_part = !fewer.empty() && std::ranges::all_of(fewer, [&](const auto& word) { return std::ranges::count(more, word) > 0; });
+  return is_part || is_same_name(one, other) || name_key(one) == name_key(other);
+}
+
 std::u32string name_key(std::string_view name) {
   std::vector<std::u32string> words = words_of(name);
   if (!is_east_asian_name(name)) std::ranges::sort(words);

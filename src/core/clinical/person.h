@@ -44,6 +44,9 @@ struct Person {
 // The order of Chinese, Japanese and Korean characters within a word does.
 [[nodiscard]] bool is_same_name(std::string_view one, std::string_view other);
 
+// Also says so if one name has all words of the other, as with a middle name. It is for warnings, never for matching.
+[[nodiscard]] bool is_similar_name(std::string_view one, std::string_view other);
+
 // Returns a name in a form that is the same however case, accents, spaces and the order of its words were typed. It is
 // empty if the name has no letter. Lookup handles are made of it, so it must never change.
 [[nodiscard]] std::u32string name_key(std::string_view name);

@@ -8,6 +8,12 @@ namespace {
 Person subject_in(std::string_view name) { return subjects_of(Resources(input(name))).at(0); }
 Person patient_with(const std::string& members) { return person_of(Value::parse(resource("Patient", members))); }
 
+TEST(similar_names, include_a_part_of_the_words) {
+  EXPECT_TRUE(is_similar_name("Maria Elena García", "garcia maria"));
+  EXPECT_TRUE(is_similar_name("王小明", "Tai Løke 王小明"));
+  EXPECT_FALSE(is_similar_name("Maria Garcia", "Elena Garcia"));
+}
+
 TEST(patient_names, are_compared_as_people_write_them) {
   EXPECT_TRUE(is_same_name("Johnnie679 Hermiston71", "HERMISTON, Johnnie"));
   EXPECT_TRUE(is_same_name("José Núñez", "Nunez Jose"));

@@ -266,6 +266,15 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   if (entry.kind <= Kind::allergy) shown.facts = earlier_notes(format_, chart_, line);
   shown.name = first_of({joined(names, " / "), entry.name});
   for (const std::size_t i : line.conflicts) shown.warnings.push_back(conflict_text(entry, chart_.entries[i]));
+  // Why a medicine was stopped, such as a bleed, still matters when it is given again.
+  const bool is_given = entry.kind == Kind::medicine && entry.status <= Status::planned;
+  std::set<std::string> reasons{""};
+  for (const std::size_t i : line.conflicts) reasons.insert(chart_.entries[i].reason);
+  for (const std::size_t i : line.merged) {
+    const Entry& other = chart_.entries[i];
+    if (is_given && other.status == Status::stopped && reasons.insert(other.reason).second)
+      shown.warnings.push_back(format_.say({"Stopped before: {0}.", "曾因以下原因停药：{0}。"}, {other.reason}));
+  }
   if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
     shown.warnings.push_back(
         entry.kind == Kind::allergy && is_allergy_mentioned_

@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "core/clinical/presentation.h"
+
 namespace caduceus::clinical {
 namespace {
 
@@ -49,6 +51,7 @@ class Proposer {
     mark_sensitive(sensitive);
     link_versions();
     link_endings();
+    name_disclosures();
     link_documents();
     link_denials();
     for (const std::vector<Line>& section : chart_.sections) {
@@ -102,6 +105,30 @@ class Proposer {
       if (!names.empty()) clauses.push_back(topic_name(format, topic) + format.say({": ", "："}) + format.list(names));
     }
     return format.clauses(clauses);
+  }
+
+  void name_disclosures() {
+    std::map<std::string, std::string> problems;  // their names, by the same in lower case
+    std::vector<std::string> words(all_.size());
+    for (const Entry& entry : chart_.entries) {
+      if (entry.kind == Kind::problem && !entry.is_denial) problems.emplace(lower_case(without_tag(entry.name)), without_tag(entry.name));
+      words[entry.source] += lower_case(words_in(entry)) + " ";
+      all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
+    }
+    for (std::size_t source = 0; source < all_.size(); ++source) {
+      for (const auto& [key, name] : problems) {
+        if (words[source].find(key) != std::string::npos) all_[source].problems.push_back(name);
+      }
+    }
+    for (const Section section : {Section::alerts, Section::implants, Section::allergies}) {
+      for (const Line& line : chart_.lines(section)) {
+        if (at(line.entry).is_denial) continue;
+        all_[at(line.entry).source].dangers.push_back(at(line.entry).name);
+        for (const std::size_t i : line.merged) {
+          if (at(i).status == at(line.entry).status) all_[at(i).source].dangers.push_back(at(line.entry).name);
+        }
+      }
+    }
   }
 
   // The record that stops a medicine names it, too.

@@ -15,6 +15,9 @@ struct SourceProposal {
   bool is_sensitive = false;
   bool is_proposed = false;
   std::set<std::size_t> updated_by;  // the sources without which this one misleads
+  Texts problems;  // that it would disclose, as an entry or as the reason for one
+  Texts dangers;  // the allergies and alerts in it that are in force
+  bool has_text = false;  // a letter or note, which `contents` does not cover
 };
 
 // Returns one for each of the chart's sources. `sensitive` has indexes of sources.

@@ -19,7 +19,7 @@ std::string finding_of(const Formatter& format, const Entry& entry) {
   if (entry.kind == Kind::allergy && !entry.is_denial && !mentions_allergy(name)) name = format.say({"{0} allergy", "{0}过敏"}, {name});
   const bool is_doubted = entry.certainty >= Certainty::unconfirmed && entry.certainty <= Certainty::differential;
   const bool needs_labels = (is_doubted || (entry.status != Status::current && entry.status != Status::past)) && !entry.labels.empty();
-  return needs_labels ? format.say({"{0} ({1})", "{0}（{1}）"}, {name, format.list(entry.labels)}) : name;
+  return needs_labels ? format.say({"{0} ({1})", "{0}（{1}）"}, {name, format.labelled(format.list(entry.labels), entry.reason)}) : name;
 }
 
 // Returns the stored title without its date. One that an import made up for lack of a visit is empty.

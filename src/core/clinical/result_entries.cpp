@@ -94,8 +94,9 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
   entry.range = first_of({shown_range(range), range["text"].text()});
   const Value& quantity = measurement["valueQuantity"];
   const auto amount = number_of(quantity.is_null() ? measurement["valueInteger"] : quantity["value"]);
-  if (amount && std::isfinite(*amount) && quantity["comparator"].is_null())
-    entry.measures.push_back({"", *amount, entry.unit, limit_of(quantity, range, "low"), limit_of(quantity, range, "high")});
+  if (amount && std::isfinite(*amount))
+    entry.measures.push_back(
+        {"", *amount, entry.unit, limit_of(quantity, range, "low"), limit_of(quantity, range, "high"), quantity["comparator"].text()});
   entry.flag = interpretation.list().empty() ? computed_flag(quantity, range) : stated_flag(interpretation);
   entry.labels.push_back(format_.say(wording_of(entry.flag)));
   for (const Value& one : interpretation.list()) {

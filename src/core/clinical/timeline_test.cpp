@@ -57,7 +57,7 @@ TEST(record_search, says_what_it_could_not_read) {
   EXPECT_TRUE(searched("青霉素", {attached("text/plain", "\xc7\xe0\xc3\xb9\xcb\xd8")}).has_skipped());
 }
 
-TEST(measures, a_bound_is_no_point_and_a_range_in_another_unit_is_no_band) {
+TEST(measures, a_bound_says_so_and_a_range_in_another_unit_is_no_band) {
   const auto measures = [](const std::string& quantity) {
     const std::string range = "'referenceRange':[{'low':{'value':3.5,'unit':'mmol/L'}}]";
     return chart_from({observation("'code':{'text':'Glucose'},'valueQuantity':{" + quantity + "}," + range)}).entries.at(0).measures;
@@ -65,7 +65,7 @@ TEST(measures, a_bound_is_no_point_and_a_range_in_another_unit_is_no_band) {
   EXPECT_EQ(measures("'value':4.5,'unit':'mmol/L'").at(0).amount, 4.5);
   EXPECT_EQ(measures("'value':4.5,'unit':'mmol/L'").at(0).low, 3.5);
   EXPECT_FALSE(measures("'value':81,'unit':'mg/dL'").at(0).low);
-  EXPECT_THAT(measures("'value':2,'comparator':'<','unit':'mmol/L'"), IsEmpty());
+  EXPECT_EQ(measures("'value':2,'comparator':'<','unit':'mmol/L'").at(0).comparator, "<");
   EXPECT_THAT(measures("'value':'NaN'"), IsEmpty());
 }
 

@@ -99,6 +99,11 @@ std::optional<DisputeRecord> SupState::dispute(const TransactionHash& dispute) c
   return record_in<DisputeRecord>(state_, StateKey::dispute(dispute));
 }
 
+void SupState::for_each_dispute(const TransactionHash& first, const std::function<bool(const DisputeTerms&)>& visit) const {
+  for_each_in(state_, StateKey::dispute(first),
+              [&](ByteView /*key*/, ByteView value) { return visit(as_record<DisputeRecord>(value).terms); });
+}
+
 bool SupState::is_revoked(const Identity& hospital, const Identity& doctor) const {
   return revocations_.get(revocation_key(hospital, doctor)).has_value() || departure(hospital);
 }

@@ -34,6 +34,8 @@ class SupState final : public LedgerState {
   // by their marks.
   void for_each_emergency(Height since, const std::function<bool(const TransactionHash& htxu, const EmergencyRecord& record)>& visit) const;
   [[nodiscard]] std::optional<DisputeRecord> dispute(const TransactionHash& dispute) const;
+  // Visits disputes in the order of their hashes, from `first` on, while `visit` returns true.
+  void for_each_dispute(const TransactionHash& first, const std::function<bool(const DisputeTerms&)>& visit) const;
 
   // Says whether the doctor is on his hospital's revocation list, or that hospital is gone. prove_revocation() proves the
   // list to who has only the root (verify_revocation()).

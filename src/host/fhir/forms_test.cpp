@@ -75,7 +75,7 @@ TEST(forms, a_medicine_can_be_started_again_with_another_dose) {
   const Written first = signed_form(fhir::order_resource(form_at("09:00"), "Warfarin", "5 mg", "", 0));
   const Written again = signed_form(fhir::order_resource(form_at("10:01"), "Warfarin", "2 mg", "", 0));
   EXPECT_THAT(all_texts(chart_with_ids({first, ending_of({first}, Section::medicines), again})),
-              ElementsAre(testing::AllOf(testing::StartsWith("medicines:"), testing::EndsWith("2 mg"))));
+              ElementsAre(testing::AllOf(testing::StartsWith("medicines:"), testing::EndsWith("2 mg — Stopped before: a bleed."))));
 }
 
 TEST(forms, a_stop_is_shared_with_its_order_and_is_as_sensitive) {

@@ -82,7 +82,8 @@ void RecordAdmin::on(RecordCall call, const roles::AskConsole& ask) {
   const sup::SupState& state = context_.chains().sup();
   const roles::ConsoleChain chain{[&](Height since, const roles::ConsoleChain::Visit& visit) { state.for_each_emergency(since, visit); },
                                   [&](const TransactionHash& htxu) { return state.emergency(htxu); },
-                                  [&](const Identity& who) { return state.account(who).has_value(); }};
+                                  [&](const Identity& who) { return state.account(who).has_value(); },
+                                  [&](const TransactionHash& first, const auto& visit) { state.for_each_dispute(first, visit); }};
   roles::WriteSet step = context_.step();
   roles::ConsoleAnswer answer = roles::answer_console(step, context_.self(), chain, *question, context_.now());
   context_.write(step, [this, call, answer = std::move(answer)] { context_.answer(call, answer); });

@@ -124,7 +124,13 @@ async function allow(she) {
   expect(!(await box(markup).isChecked()), 'a note is proposed for the summary');
   await she.sees('For 1 week');
   for (let i = 0; i < 2; ++i) await she.type(box('Select all'), 'Space'); // all, then none
-  for (const title of ['First visit, allergy', markup]) await she.type(box(title), 'Space');
+  await she.type(box(markup), 'Space');
+  await she.page.locator('.notice.warning', { hasText: 'Penicillin' }).waitFor();
+  for (let i = 0; i < 2; ++i) await she.reportOf('proposal', () => she.page.locator('header button[lang]').click()); // keeps the choice
+  await she.page.locator('.pickable', { hasText: markup }).getByRole('button').click();
+  await she.sees('She sleeps badly.');
+  await she.page.keyboard.press('Escape');
+  await she.type(box('First visit, allergy'), 'Space');
   await she.look();
   await she.type(she.button(new RegExp(she.reads('Let .*Okafor read 2 records'))), 'Enter');
   await she.sees('You can take it back at any time.');

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
 import { cardInFile, cardInText, plainName, type ShownCard } from "../doctor/identity.ts";
 import { formatTime } from "../format.ts";
-import { doctorName } from "../names.ts";
+import { directory, doctorName, listedDoctor } from "../names.ts";
 import { Button, Choice, Details, Dialog, FileField, Form, Guard, Icon, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
 import { ScanButton } from "../parts/scan_button.tsx";
 import { addressOf, useKept } from "../route.ts";
@@ -59,6 +59,8 @@ export function InviteDoctor() {
   const [invitation, setInvitation] = useState<Invitation>();
   const [typed, setTyped] = useState("");
   const name = doctorsName(typed);
+  const isAlike = (doctor: string) => doctorsName(listedDoctor(doctor)?.name.en ?? "").replace(/^dr\W+/, "") === name.replace(/^dr\W+/, "");
+  const namesake = name && directory.doctors.find((one) => one.hospital === directory.identity && isAlike(one.doctor));
   const [edited, setEdited] = useState<DoctorProfile>();
   const profile = edited ?? { "full-name": typed === name ? "" : typed };
   const invite = async () => {
@@ -73,6 +75,7 @@ export function InviteDoctor() {
       <Form send={say("make_invitation")} onSend={invite}>
         <TextField label={say("his_name")} hint={say("his_name_hint")} required value={typed} onValue={setTyped} />
         {name && name !== typed && <p>{tell("will_be_called", { name: <strong>{name}</strong> })}</p>}
+        {namesake && <Notice tone="warning">{tell("doctor_exists", { name: doctorName(namesake.doctor) })}</Notice>}
         <DoctorProfileFields value={profile} onValue={setEdited} />
       </Form>
     </Page>

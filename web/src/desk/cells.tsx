@@ -1,7 +1,7 @@
 // How the console's tables show a time, a doctor, a patient and records.
 import type { AuditedRecordRow } from "../api_types.ts";
 import { formatClock, formatDate, formatDay } from "../format.ts";
-import { doctorName, hospitalName } from "../names.ts";
+import { hospitalName, loggedName } from "../names.ts";
 import { Details } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
@@ -20,7 +20,7 @@ export function DoctorCell({ of }: { of: { doctor: string; doctor_hospital: stri
   if (!of.doctor) return null;
   return (
     <>
-      <bdi>{doctorName(of.doctor)}</bdi> <bdi class="hint">{hospitalName(of.doctor_hospital)}</bdi>
+      <bdi>{loggedName(of.doctor)}</bdi> <bdi class="hint">{hospitalName(of.doctor_hospital)}</bdi>
     </>
   );
 }

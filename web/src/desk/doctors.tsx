@@ -61,6 +61,7 @@ export function Doctors() {
 
 function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
   const mayChange = useMayChange();
+  const isInvited = useReport("invitations", {}).report?.invitations.some((one) => one.identity === of.doctor);
   const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
     <Card
@@ -83,7 +84,7 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
       }
     >
       {doctorSpeciality(of.doctor) && <p dir="auto">{doctorSpeciality(of.doctor)}</p>}
-      <p>{say(of.state, { end })}</p>
+      <p>{isInvited && of.state === "in_force" ? say("only_invited") : say(of.state, { end })}</p>
       <Details summary={sayCommon("technical_details")}>
         <code>{of.name}</code>
       </Details>

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import type { HospitalEmergencyRow } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
-import { doctorName } from "../names.ts";
+import { loggedName } from "../names.ts";
 import { Loading, Page, Select, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
@@ -37,7 +37,7 @@ export function Emergencies() {
             step={5}
             empty=""
             columns={[
-              [sayDesk("doctor"), (one) => <bdi>{doctorName(one.doctor)}</bdi>],
+              [sayDesk("doctor"), (one) => <bdi>{loggedName(one.doctor)}</bdi>],
               [say("emergencies"), (one) => one.emergencies],
               [say("open"), (one) => one.open],
             ]}
@@ -66,7 +66,7 @@ export function EmergencyTable({ of, people, ...table }: EmergencyTableInput) {
   const review = (one: HospitalEmergencyRow) => (
     <button
       type="button"
-      aria-label={say("review_this", { doctor: doctorName(one.doctor), time: formatTime(one.time) })}
+      aria-label={say("review_this", { doctor: loggedName(one.doctor), time: formatTime(one.time) })}
       onClick={() => setChosen(one)}
     >
       {say("review")}
@@ -89,7 +89,15 @@ export function EmergencyTable({ of, people, ...table }: EmergencyTableInput) {
           [sayDesk("action"), review, "action"],
         ]}
       />
-      {chosen && <Review of={chosen} people={people} close={() => setChosen(undefined)} />}
+      {chosen && (
+        <Review
+          of={chosen}
+          now={of.find((one) => one.emergency === chosen.emergency)}
+          onNewer={setChosen}
+          people={people}
+          close={() => setChosen(undefined)}
+        />
+      )}
     </>
   );
 }
@@ -110,7 +118,10 @@ function ReviewState({ of }: { of: HospitalEmergencyRow }) {
   return (
     <>
       <Badge tone={tones[of.state]}>{say(of.state)}</Badge>
-      {last && <bdi class="hint">{of.state === "unreviewed" ? say("new_since") : last.reviewer}</bdi>}
+      {of.disputed && <Badge tone="bad">{say("disputed")}</Badge>}
+      {last && !(of.disputed && of.state === "unreviewed") && (
+        <bdi class="hint">{of.state === "unreviewed" ? say("new_since") : last.reviewer}</bdi>
+      )}
     </>
   );
 }

@@ -1,8 +1,8 @@
 // The filters of the emergencies and of the audit log. They apply at once.
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
-import { doctorName } from "../names.ts";
+import { loggedName } from "../names.ts";
 import { Button, Select, TextField } from "../parts/index.ts";
+import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { useReport } from "./operations.ts";
@@ -56,18 +56,20 @@ interface ChoiceOfPerson {
 }
 
 export function DoctorSelect({ among, ...choice }: ChoiceOfPerson & { among: readonly string[] }) {
-  const doctors = among.map((one) => ({ value: one, label: doctorName(one) })).sort((a, b) => a.label.localeCompare(b.label));
+  const doctors = among.map((one) => ({ value: one, label: loggedName(one) })).sort((a, b) => a.label.localeCompare(b.label));
   return <Select label={sayDesk("doctor")} options={[{ value: "", label: say("all") }, ...doctors]} {...choice} />;
 }
 
 const mostSuggested = 6;
+const nobody = "nobody"; // until a patient is chosen; no patient's id begins so
 
-function PatientSearch({ people, value, onValue }: ChoiceOfPerson & { people: People }) {
-  const [text, setText] = useState("");
+function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { people: People }) {
+  const value = filter === nobody ? "" : filter;
+  const [text, setText] = useKept("patient", "");
   const found = whoIsMeant(people, text);
   const type = (typed: string) => {
     setText(typed);
-    if (value) onValue("");
+    onValue(typed.trim() ? nobody : "");
   };
   return (
     <>

@@ -94,6 +94,15 @@ function titleOf(record: KeptRecord): string {
   return titled(record.title).title || say("untitled");
 }
 
+function Erased({ of }: { of: KeptRecord }) {
+  return (
+    <>
+      <Badge>{say("erased")}</Badge>
+      {of.erased_at && <bdi class="hint">{`${formatTime(of.erased_at)}: ${of.erased_because}`}</bdi>}
+    </>
+  );
+}
+
 function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people: People; erase: (record: KeptRecord) => void }) {
   const mayChange = useMayChange();
   const eraser = (one: KeptRecord) =>
@@ -110,7 +119,7 @@ function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people:
       step={Infinity}
       empty={say("no_records")}
       columns={[
-        [say("title"), (one) => (one.erased ? <Badge>{say("erased")}</Badge> : <bdi>{one.title || say("untitled")}</bdi>)],
+        [say("title"), (one) => (one.erased ? <Erased of={one} /> : <bdi>{one.title || say("untitled")}</bdi>)],
         [say("patient"), (one) => <PatientCell patient={one.patient} people={people} />],
         [say("doctor"), (one) => <bdi>{doctorName(one.doctor)}</bdi>],
         [say("written"), (one) => formatDate(one.written), "short"],

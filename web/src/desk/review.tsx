@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import type { HospitalEmergencyRow, ReviewedRequestRow } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
-import { Choice, Dialog, Facts, Form, TextField } from "../parts/index.ts";
+import { Button, Choice, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
 import { say, tell } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { useAccount } from "./account.ts";
@@ -30,7 +30,16 @@ function whatHappened(request: ReviewedRequestRow, people: People) {
   return tell("search_found", { names: formatList(request.patients.map((one) => nameIn(people, one))) || say("nobody_found") });
 }
 
-export function Review({ of, people, close }: { of: HospitalEmergencyRow; people: People; close: () => void }) {
+interface ReviewInput {
+  of: HospitalEmergencyRow;
+  now?: HospitalEmergencyRow;
+  onNewer: (now: HospitalEmergencyRow) => void;
+  people: People;
+  close: () => void;
+}
+
+export function Review({ of, now = of, onNewer, people, close }: ReviewInput) {
+  const reviewed = of.reviews.at(-1)?.time ?? Infinity;
   return (
     <Dialog title={say("review_title")} onClose={close}>
       <Facts
@@ -43,7 +52,9 @@ export function Review({ of, people, close }: { of: HospitalEmergencyRow; people
       <ol class="events">
         {of.requests.map((one) => (
           <li key={one.htxu}>
-            <span class="hint">{formatTime(one.time)}</span>
+            <span class="hint">
+              {formatTime(one.time)} {one.time > reviewed && <strong>{say("new_since")}</strong>}
+            </span>
             <strong>{whatHappened(one, people)}</strong>
             <RecordsCell of={one.records} most={8} />
           </li>
@@ -56,13 +67,20 @@ export function Review({ of, people, close }: { of: HospitalEmergencyRow; people
           {one.note && <blockquote dir="auto">{one.note}</blockquote>}
         </div>
       ))}
+      {now.disputed && <Notice tone="warning">{say("disputed_why")}</Notice>}
+      {now.requests.length !== of.requests.length && (
+        <Notice tone="warning">
+          <Button onPress={() => onNewer(now)}>{say("show_newer")}</Button>
+        </Notice>
+      )}
       <ReviewForm of={of} close={close} />
     </Dialog>
   );
 }
 
 function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void }) {
-  const person = useAccount()?.person;
+  const { person, read_only: isOfficer } = useAccount() ?? {};
+  const mayJustify = !person || isOfficer;
   const [verdict, setVerdict] = useState<"" | "justified" | "investigate">("");
   const [note, setNote] = useState("");
   const [name, setName] = useState("");
@@ -71,10 +89,16 @@ function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void
     await call("review", { emergency: of.emergency, requests: of.requests.length, verdict, note, reviewer: person ? undefined : name });
     close();
   };
-  const verdicts = (["justified", "investigate"] as const).map((one) => ({ value: one, label: say(one) }));
+  const verdicts = (["justified", "investigate"] as const).slice(mayJustify ? 0 : 1).map((one) => ({ value: one, label: say(one) }));
   return (
     <Form send={say("save_review")} onSend={send}>
-      <Choice label={say("verdict")} value={verdict} options={verdicts} onValue={setVerdict} />
+      <Choice
+        label={say("verdict")}
+        hint={!mayJustify && say("officers_justify")}
+        value={verdict}
+        options={verdicts}
+        onValue={setVerdict}
+      />
       <TextField label={say("note")} rows={2} required={false} mostBytes={1024} value={note} onValue={setNote} />
       {person ? (
         <p class="hint">{tell("saved_as", { name: person })}</p>

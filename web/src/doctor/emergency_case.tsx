@@ -5,6 +5,7 @@ import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
 import type { Path } from "../route.ts";
+import { say as sayChart } from "../words/chart.ts";
 import { say } from "../words/doctor.ts";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
@@ -90,28 +91,40 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const askedAt = askedAgain.get(of.case);
   const isAccess = path[0] === "access";
   const opened = path[0] === "record" && timeline && !isBusy && of.entries.map(nameOf).find((one) => one === path[1] && !have.includes(one));
-  const mayAsk = !isBusy && (isAccess || of.hospitals.some((one) => one.state === "no_answer"));
+  const letters = timeline && !isBusy ? of.entries.filter((one) => !one.for_summary).map(nameOf).filter((one) => !have.includes(one)) : [];
+  const asOf = Math.min(Date.now(), ...of.hospitals.map((one) => one.as_of ?? of.opened));
+  const troubles = openingTroubles.get(of.case) ?? [];
+  const [wantsPin, setWantsPin] = useState(false);
+  const hasPin = useReport("status", { offline: true }).report?.has_pin;
+  const withPin = (work: () => unknown) => () => (hasPin && !pins.get(of.case) ? setWantsPin(true) : work());
   const news = (
     <>
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
-      <Troubles of={{ error, troubles: openingTroubles.get(of.case) }} />
+      <Troubles of={{ error }} />
       {!of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
-      {reading && (
-        <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
-      )}
-      {needsPin && (unread.length > 0 || mayAsk || opened) && <PinField id={of.case} />}
+      {needsPin && (isAccess || wantsPin || !!reading?.missing.length || !!error) && <PinField id={of.case} />}
       <div class="actions">
         {unread.length > 0 && (
-          <Button kind="danger" onPress={() => readRecords(of.case, unread)}>
+          <Button kind="danger" onPress={withPin(() => readRecords(of.case, unread))}>
             {say("complete_summary", { n: unread.length })}
           </Button>
         )}
         {opened && (
-          <Button kind="danger" onPress={() => readRecords(of.case, [opened])}>
+          <Button kind="danger" onPress={withPin(() => readRecords(of.case, [opened]))}>
             {say("read_this")}
           </Button>
         )}
-        {mayAsk && <Button onPress={() => askHospitalsAgain(of.case, have)}>{say("ask_hospitals_again")}</Button>}
+        {letters.length > 0 && !opened && (
+          <Button onPress={withPin(() => readRecords(of.case, letters))}>{sayChart("retrieve_letters", { n: letters.length })}</Button>
+        )}
+        {!isBusy && (isAccess || unread.length === 0) && (
+          <Button onPress={withPin(() => askHospitalsAgain(of.case, have))}>{say("ask_hospitals_again")}</Button>
+        )}
+        {!isAccess && (troubles.length > 0 || !!reading?.missing.length) && (
+          <a class="button plain" href={scope.address("access")}>
+            {say("what_failed")}
+          </a>
+        )}
       </div>
     </>
   );
@@ -121,10 +134,14 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
         {say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
       <HospitalAnswers of={of.hospitals} />
+      <Troubles of={{ troubles }} />
+      {reading && (
+        <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
+      )}
       {timeline && <Records of={of} have={have} isBusy={isBusy} />}
     </>
   );
-  return <ChartPage scope={scope} path={path} news={news} access={access} />;
+  return <ChartPage scope={scope} path={path} basis={sayChart("as_of", { time: formatTime(asOf) })} news={news} access={access} />;
 }
 
 // After the page was loaded anew the PIN is gone, and each reading needs it.

@@ -16,8 +16,11 @@ import { Missing, useReading } from "./reading.tsx";
 
 export function PatientPage({ patient, path }: { patient: string; path: Path }) {
   const isFirstTab = (path[0] ?? "summary") === "summary";
+  const { current, questions } = useGrants(patient);
+  const scopes = new Set(current.flatMap((grant) => questions.find((one) => one.question === grant.question)?.scope ?? []));
+  const basis = scopes.size > 0 ? sayChart("asked_for", { scope: [...scopes].join(" · ") }) : "";
   const news = <ConsentNews patient={patient} isFirstTab={isFirstTab} />;
-  return <ChartPage scope={scopeOf(patient)} path={path} news={news} access={<Access patient={patient} />} />;
+  return <ChartPage scope={scopeOf(patient)} path={path} basis={basis} news={news} access={<Access patient={patient} />} />;
 }
 
 function useGrants(patient: string) {

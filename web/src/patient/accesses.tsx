@@ -1,7 +1,7 @@
 // The first screen: who asks now, what she should do, and who read what.
 import { useEffect, useState } from "preact/hooks";
 import { formatClock, formatTime } from "../format.ts";
-import { doctorName, doctorSpeciality, hospitalName } from "../names.ts";
+import { loggedName, doctorSpeciality, hospitalName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Dialog, Empty, Form, List, Loading, Messages, Notice, Page, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, useKept } from "../route.ts";
@@ -48,7 +48,7 @@ function Requests() {
         <RequestCard key={request.question} of={request} />
       ))}
       {report?.agreeing.map((doctor) => (
-        <Notice key={doctor}>{tell("agreeing", { doctor: doctorName(doctor) })}</Notice>
+        <Notice key={doctor}>{tell("agreeing", { doctor: loggedName(doctor) })}</Notice>
       ))}
     </>
   );
@@ -112,7 +112,7 @@ export function RequestCard({ of: request }: { of: DoctorsRequest }) {
   return (
     <Card
       tone="good"
-      title={tell("asks_now", { doctor: doctorName(request.doctor), hospital: hospitalName(request.works_at) })}
+      title={tell("asks_now", { doctor: loggedName(request.doctor), hospital: hospitalName(request.works_at) })}
       actions={
         <a class="button main" href={addressOf("sharing", "answer", request.question)}>
           {say("answer")}
@@ -120,7 +120,7 @@ export function RequestCard({ of: request }: { of: DoctorsRequest }) {
       }
     >
       <p>{tell("for_purpose", { purpose: request.purpose })}</p>
-      {request.passed_by && <p>{tell("request_passed_by", { doctor: doctorName(request.passed_by) })}</p>}
+      {request.passed_by && <p>{tell("request_passed_by", { doctor: loggedName(request.passed_by) })}</p>}
       {request.words && (
         <blockquote dir="auto" class="cut">
           {request.words}
@@ -143,7 +143,7 @@ const reasons = {
 } as const;
 
 function sentenceOf(access: Access) {
-  const who = { doctor: doctorName(access.doctor), hospital: hospitalName(access.doctor_of) };
+  const who = { doctor: loggedName(access.doctor), hospital: hospitalName(access.doctor_of) };
   const n = access.records.length;
   if (access.kind === "consented") return tell("read_consented", { ...who, n });
   if (access.kind === "looked_up") return tell("looked_up", who);

@@ -22,9 +22,10 @@ import {
   Tick,
   Troubles,
 } from "../parts/index.ts";
-import { addressOf, go } from "../route.ts";
+import { addressOf, go, useKept } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
+import { Disclosures } from "./disclosures.tsx";
 import { call, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
 import { kindOf } from "./records.tsx";
@@ -77,9 +78,9 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const { hours, question, uses } = request;
   const doctor = doctorName(request.doctor);
   const { report, ...rest } = useProposal(question);
-  const [ownChoice, setChosen] = useState<Chosen>();
+  const [ownChoice, setChosen] = useKept<Chosen | undefined>("chosen", undefined);
   const [waived, setWaived] = useState<readonly string[]>([]);
-  const [terms, setTerms] = useState<Terms>({ hours, uses });
+  const [terms, setTerms] = useKept<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
@@ -113,6 +114,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
           beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
         >
           <RecordPicker of={records} hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")} chosen={chosen} onChoose={setChosen} />
+          <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
           {lacking.length > 0 && (
             <Notice tone="warning" title={sayConsent("outdated")}>
               <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />

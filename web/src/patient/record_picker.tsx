@@ -4,9 +4,11 @@ import { useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Details, TextField, Tick } from "../parts/index.ts";
+import { Details, Dialog, Loading, TextField, Tick } from "../parts/index.ts";
+import { RecordContent } from "../records/record_content.tsx";
 import { say as sayConsent } from "../words/consent.ts";
 import { say } from "../words/patient.ts";
+import { call, nameOfRecord, useReport } from "./operations.ts";
 import { kinds } from "./records.tsx";
 
 export type Chosen = ReadonlySet<string>; // names of records
@@ -44,8 +46,23 @@ export function RecordWords({ of: record }: { of: Pickable }) {
   );
 }
 
+function Preview({ of: { record, title } }: { of: Pickable }) {
+  const held = useReport("records", { offline: true }).report?.records.find((one) => nameOfRecord(one) === record);
+  if (!held) return <Loading />;
+  return (
+    <RecordContent
+      what={record}
+      title={title}
+      mediaType={held.media_type}
+      status={held.status}
+      interpret={() => call("show", { record })}
+    />
+  );
+}
+
 export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInput) {
   const [text, setText] = useState("");
+  const [opened, setOpened] = useState<Pickable>();
   const found = records
     .filter((one) => [one.title, one.contents, hospitalName(one.hospital)].join(" ").toLowerCase().includes(text.trim().toLowerCase()))
     .sort((a, b) => b.date.localeCompare(a.date));
@@ -67,7 +84,15 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
       some.length > 0 && <Tick key={key} label={label} isTicked={n === some.length} isMixed={n > 0 && n < some.length} onTick={choose} />
     );
   };
-  const each = (some: readonly Pickable[]) => some.map((one) => tick(one.record, <RecordWords of={one} />, [one]));
+  const each = (some: readonly Pickable[]) =>
+    some.map((one) => (
+      <div key={one.record} class="pickable">
+        {tick(one.record, <RecordWords of={one} />, [one])}
+        <button type="button" class="plain" onClick={() => setOpened(one)}>
+          {sayConsent("preview")}
+        </button>
+      </div>
+    ));
   const ofKind = (kind: keyof typeof kindNames) => {
     const some = usual.filter((one) => one.kind === kind);
     return tick(kind, say(kindNames[kind], { n: some.length }), some);
@@ -92,7 +117,9 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
     <fieldset class="picker" onKeyDown={keepEnter}>
       <legend>{say("which_records")}</legend>
       {hint && <p class="hint">{hint}</p>}
-      {records.length > few && <TextField type="search" label={sayConsent("find")} value={text} onValue={setText} />}
+      {records.length > few && (
+        <TextField type="search" label={sayConsent("find")} hint={sayConsent("find_hint")} value={text} onValue={setText} />
+      )}
       {found.length === 0 && <p>{text ? say("nothing_found", { text }) : say("no_records")}</p>}
       <div class="kinds">
         {usual.length > 1 && tick("all", <strong>{sayConsent("all_shown", { n: usual.length })}</strong>, usual)}
@@ -107,6 +134,11 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
         >
           {each(apart)}
         </Details>
+      )}
+      {opened && (
+        <Dialog title={opened.title} onClose={() => setOpened(undefined)}>
+          <Preview of={opened} />
+        </Dialog>
       )}
     </fieldset>
   );

@@ -68,13 +68,13 @@ export function hasDetails(line: Line): boolean {
 export function LineDetails({ of: line }: { of: Line }) {
   return (
     <>
-      <Warnings of={line.warnings} />
       {line.doses.map((dose, i) => (
         <div class="dose">
           {line.doses.length > 1 && <p class="hint">{say("dosage", { n: i + 1, all: line.doses.length })}</p>}
           <Facts of={dose} />
         </div>
       ))}
+      <Warnings of={line.warnings} />
       <Facts of={line.facts} />
       {line.notes.map((note) => (
         <p class="written" dir="auto">

@@ -1,7 +1,7 @@
 // Draws the values of one test over time, each against the reference range that came with it.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ResultSeries } from "../api_types.ts";
-import { formatDate, formatNumber, formatTime } from "../format.ts";
+import { formatNumber } from "../format.ts";
 import { say } from "../words/records.ts";
 import { extentOf, type Plot, type Point, plotsOf, scaleOf, ticksOf } from "./trend_scale.ts";
 
@@ -22,8 +22,8 @@ export function Trend({ of: series }: { of: ResultSeries }) {
 
 type TimeMark = { time: number; text: string; anchor: "start" | "middle" | "end" };
 
-function timeMarks(times: readonly number[], most: number): TimeMark[] {
-  const [first, last] = extentOf(times);
+function timeMarks(points: readonly Point[], most: number): TimeMark[] {
+  const [first, last] = extentOf(points.map((one) => one.time));
   const from = new Date(first).getUTCFullYear() + 1;
   const years = new Date(last).getUTCFullYear() - from + 1;
   const step = Math.ceil(years / most);
@@ -33,8 +33,9 @@ function timeMarks(times: readonly number[], most: number): TimeMark[] {
       text: String(year),
       anchor: "middle",
     }));
-  if (first === last) return [{ time: first, text: formatDate(first), anchor: "middle" }];
-  const format = last - first < 3 * 86_400_000 ? formatTime : formatDate;
+  // As in the table, a time stays in the zone in which it was recorded.
+  const format = (time: number) => points.find((one) => one.time === time)?.of.when.slice(0, last - first < 3 * 86_400_000 ? 16 : 10) ?? "";
+  if (first === last) return [{ time: first, text: format(first), anchor: "middle" }];
   return [
     { time: first, text: format(first), anchor: "start" },
     { time: last, text: format(last), anchor: "end" },
@@ -89,7 +90,7 @@ function Graph({ of: plot, name, lacksRange }: { of: Plot; name: string; lacksRa
             </text>
           </g>
         ))}
-        {timeMarks(times, width / 70).map(({ time, text, anchor }) => (
+        {timeMarks(all, width / 70).map(({ time, text, anchor }) => (
           <g key={time}>
             <line x1={x(time)} x2={x(time)} y1={top} y2={bottom + 5} />
             <text x={x(time)} y={bottom + 20} text-anchor={anchor}>
@@ -105,6 +106,14 @@ function Graph({ of: plot, name, lacksRange }: { of: Plot; name: string; lacksRa
                 <title>{[one.of.when, one.of.value, ...one.of.labels].join(" · ")}</title>
               </circle>
             ))}
+            {points.map(
+              (one) =>
+                one.comparator && (
+                  <text class="bound" x={x(one.time) - 8} y={y(one.amount) + 4} text-anchor="end">
+                    {one.comparator + formatNumber(one.amount, 12)}
+                  </text>
+                ),
+            )}
           </g>
         ))}
       </svg>

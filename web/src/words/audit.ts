@@ -41,6 +41,13 @@ export const { say, tell, table } = wordsOf({
   unreviewed: ["Not reviewed", "待审核"],
   justified: ["Justified", "合理"],
   investigate: ["To be looked into", "需调查"],
+  disputed: ["Disputed", "有异议"],
+  disputed_why: [
+    "This access was disputed. The patient's words go to the doctor's hospital, which answers them.",
+    "此次访问已被提出异议。患者的陈述会发送至医生所在医院，由该院答复。",
+  ],
+  show_newer: ["The doctor has read more: show it", "医生又读取了病历：显示最新情况"],
+  officers_justify: ["Only a privacy officer can mark it as justified.", "只有隐私专员才能标记为合理。"],
   new_since: ["New access since the review", "审核后又有新的访问"],
   records_here: ["{n} here", "本院 {n} 份"],
   records_elsewhere: ["{n} elsewhere", "外院 {n} 份"],

@@ -8,14 +8,25 @@ export const { say, tell, table } = wordsOf({
   everywhere: ["{scope}, from all your hospitals", "您在所有医院的{scope}"],
   records_at: ["records at {hospital}", "{hospital} 的病历"],
   suggested: [
-    "The records that fit are selected for you. Each is shared whole. The doctor is not told what you leave out.",
-    "已为您勾选符合请求的病历，每份病历均整份共享。未勾选的内容不会告知医生。",
+    "The records that fit are selected for you. Each is shared whole. The doctor is not told what you leave out, but may notice that something is missing.",
+    "已为您勾选符合请求的病历，每份病历均整份共享。未勾选的内容不会告知医生，但医生可能察觉有所缺失。",
   ],
   none_suggested: [
     "Select the records that you want to share. The doctor is not told what you leave out.",
     "请勾选您愿意共享的病历。未勾选的内容不会告知医生。",
   ],
   find: ["Search these records", "搜索这些病历"],
+  discloses: ["The doctor will learn of these conditions", "医生将得知以下健康问题"],
+  discloses_hint: [
+    "Untick one to leave out the records that name it. A letter, a medicine or a result may still point to it.",
+    "取消勾选即不共享写明该问题的病历，但文书、用药或检查结果仍可能反映出该问题。",
+  ],
+  dangers_left_out: [
+    "You are leaving out an allergy or a warning: {names}. Without it, you may be given a treatment that harms you.",
+    "您未共享以下过敏或警示：{names}。医生不知情时，可能采用对您有害的治疗。",
+  ],
+  find_hint: ["The text of letters and notes is not searched.", "不检索文书和备注的正文。"],
+  preview: ["Open", "查看"],
   all_shown: ["Select all ({n})", "全选（{n} 份）"],
   own_choice: ["Only if you choose them: {n} of {all} chosen", "须由您主动选择：已选 {n}/{all}"],
   outdated: ["The doctor would see outdated information", "医生会看到过时的信息"],

@@ -80,6 +80,8 @@ export const { say, tell, table } = wordsOf({
   invite_anyway: ["Invite anyway", "仍然邀请"],
   make_invitation: ["Make the invitation", "生成邀请"],
   invite_doctor_why: ["The invitation lets a doctor work for this hospital.", "医生凭邀请即可在本院工作。"],
+  doctor_exists: ["{name} already has an account here.", "{name} 在本院已有账户。"],
+  only_invited: ["Invited, and has not started yet.", "已邀请，尚未开始使用。"],
   his_name: ["Doctor's name", "医生姓名"],
   his_name_hint: ["In Latin letters", "请用拼音或英文字母"],
   letters_wanted: ["Write the name in Latin letters", "请用拼音或英文字母填写姓名"],

@@ -40,7 +40,7 @@ export const { say, tell, table } = wordsOf({
   dangerous: ["dangerous", "危险"],
   trend_of: ["Graph of {name} over time. The table has the same values.", "{name} 随时间变化的曲线图，数值见表格。"],
   no_range: ["The records state no reference range.", "病历未注明参考范围。"],
-  not_drawn: ["{n} {n|value is|values are} only in the table: a text, a limit such as <5, or not usable.", "有 {n} 个结果仅见于表格：文字、“<5”之类的界值，或不可用的结果。"],
+  not_drawn: ["{n} {n|value is|values are} only in the table: text, undated, or not usable.", "有 {n} 个结果仅见于表格：文字结果、日期不详或不可用的结果。"],
   several_units: ["These values have different units, so each unit has its own graph.", "这些结果的单位不同，因此按单位分别绘图。"],
   see_warning: ["see warning", "有警示"],
   coverage: ["What this chart covers", "摘要涵盖的范围"],

@@ -13,9 +13,10 @@ struct ConsoleProgress {
   std::optional<Identity> last_named;  // up to whom older names are in patients_by_birth
   bool has_all_names = false;
   std::uint64_t revision = 0;
+  TransactionHash next_dispute{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.entries, self.next_block, self.last_named, self.has_all_names, self.revision);
+    return visit(self.entries, self.next_block, self.last_named, self.has_all_names, self.revision, self.next_dispute);
   }
 };
 
@@ -48,7 +49,21 @@ class ConsoleService {
     if (std::holds_alternative<PendingInvitation>(question) || std::holds_alternative<ListInvitations>(question)) return true;
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
     if (const auto* const search = std::get_if<SearchLog>(&question)) return index_log(search->chain);
-    return index_log(LogChain::accesses) && index_sup();
+    if (std::holds_alternative<ListErasures>(question)) return true;
+    if (!index_log(LogChain::accesses) || !index_sup()) return false;
+    sweep_disputes();
+    return true;
+  }
+
+  // SUP does not list disputes by time, so each question looks at the next few, round and round.
+  void sweep_disputes() {
+    std::size_t left = most_work;
+    chain_.for_each_dispute(std::exchange(progress_.next_dispute, {}), [&](const DisputeTerms& dispute) {
+      const auto record = chain_.emergency(dispute.htxu);
+      if (record && note_disputed(step_, record->terms.doctor, dispute.htxu, record->committed.time)) ++progress_.revision;
+      if (--left == 0) progress_.next_dispute = hash_of(dispute);
+      return left > 0;
+    });
   }
 
   bool index_names() {
@@ -129,6 +144,12 @@ class ConsoleService {
   ReviewOutcome on(const ReviewEmergency& order) { return review_emergency(step_, order, ++progress_.revision, now_); }
   [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const { return progress_.revision; }
 
+  ConsolePage<ErasureReceipt> on(const ListErasures& list) {
+    ConsolePage<ErasureReceipt> page;
+    for (auto& row : read_page(step_, erasure_receipts, {}, list.cursor, page.next)) page.rows.items.push_back(std::move(row.second));
+    return page;
+  }
+
   Done on(const PendingInvitation& invitation) {
     step_.put(pending_invitations, invitation.newcomer, invitation.expires);
     ++progress_.revision;
@@ -157,7 +178,7 @@ class ConsoleService {
       const auto known = step_.get(names_of_patients, patient);
       if (!known || known->born != list.name.born) continue;  // the date was corrected
       const std::string& other = known->known_as.value;
-      if (clinical::is_same_name(other, wanted) || clinical::name_key(other) == clinical::name_key(wanted)) {
+      if (clinical::is_similar_name(other, wanted)) {
         page.rows.items.push_back({patient, *known});
       }
     }

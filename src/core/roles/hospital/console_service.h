@@ -39,9 +39,17 @@ struct AskRevision {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
+struct ListErasures {
+  using Row = ErasureReceipt;
+
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+};
+
 // A question that has a Row is answered by a ConsolePage of those.
 using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
-                                     ListNamesakes, AskRevision>;
+                                     ListNamesakes, AskRevision, ListErasures>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {
@@ -50,6 +58,7 @@ struct ConsoleChain {
   std::function<void(Height since, const Visit&)> for_each_emergency;
   std::function<std::optional<sup::EmergencyRecord>(const TransactionHash&)> emergency;
   std::function<bool(const Identity&)> has_account;
+  std::function<void(const TransactionHash& first, const std::function<bool(const DisputeTerms&)>&)> for_each_dispute{};
 };
 
 // The answer is empty while an index is still behind: the caller writes the step and asks again.

@@ -66,7 +66,8 @@ struct ConsoleWorld final : Tables {
       for (std::size_t i = since.value(); i < requests.size() && visit(htxu_of(i), requests[i]); ++i) ++rows_read;
     };
     const ConsoleChain chain{each, [&](const Bytes32& htxu) { return std::optional(requests[htxu[0] * 256U + htxu[1]]); },
-                             [](const Identity& who) { return who.name.value.starts_with("lee"); }};
+                             [](const Identity& who) { return who.name.value.starts_with("lee"); },
+                             [](const auto& /*first*/, const auto& /*visit*/) {}};
     for (;;) {
       rows_read = 0;
       WriteSet step(*this);

@@ -49,6 +49,12 @@ std::vector<EpisodeKey> keys_in_period(const WriteSet& step, const EpisodeList& 
   return keys;
 }
 
+std::vector<EpisodeKey> keys_around(const WriteSet& step, const Identity& doctor, Time time) {
+  constexpr std::uint64_t reach = longest_episode + 2 * emergency_life;  // the log's time of a request is later than SUP's
+  const Time from(time.value() - std::min(time.value(), reach));
+  return keys_in_period(step, {doctor, false}, from, time + reach, {});
+}
+
 enum class EpisodeFit : Byte { none, by_time, by_patient };
 
 EpisodeFit fit_of(const EmergencyEpisode& episode, const EmergencyAct& act) {
@@ -127,10 +133,8 @@ std::vector<Identity> EmergencyEpisode::patients() const {
 }
 
 void note_emergency_act(WriteSet& step, const Identity& doctor, const Identity& hospital, const EmergencyAct& act) {
-  constexpr std::uint64_t reach = longest_episode + 2 * emergency_life;  // the log's time of a request is later than SUP's
-  const Time from(act.time.value() - std::min(act.time.value(), reach));
   std::vector<EmergencyAct> acts;
-  for (const EpisodeKey& key : keys_in_period(step, {doctor, false}, from, act.time + reach, {})) {
+  for (const EpisodeKey& key : keys_around(step, doctor, act.time)) {
     EmergencyEpisode episode = episode_at(step, key);
     erase_episode(step, episode);
     std::ranges::move(episode.acts.items, std::back_inserter(acts));
@@ -139,6 +143,19 @@ void note_emergency_act(WriteSet& step, const Identity& doctor, const Identity& 
   known == acts.end() ? acts.push_back(act) : merge_act(*known, act);
   for (const EmergencyEpisode& episode : group_acts(doctor, hospital, std::move(acts))) put_episode(step, episode);
   note_audited(step, doctor);
+}
+
+bool note_disputed(WriteSet& step, const Identity& doctor, const Bytes32& htxu, Time time) {
+  for (const EpisodeKey& key : keys_around(step, doctor, time)) {
+    EmergencyEpisode episode = episode_at(step, key);
+    const auto act = std::ranges::find(episode.acts.items, htxu, &EmergencyAct::htxu);
+    if (act == episode.acts.items.end() || act->is_disputed) continue;
+    act->is_disputed = true;
+    act->state = std::max(act->state, ReviewState::unreviewed);
+    put_episode(step, episode);
+    return true;
+  }
+  return false;
 }
 
 ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListEmergencies& list) {

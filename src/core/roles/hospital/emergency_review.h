@@ -22,10 +22,11 @@ struct EmergencyAct {
   std::uint32_t records_elsewhere = 0;
   ReviewState state = ReviewState::unreviewed;
   std::optional<std::uint16_t> reason{};  // read from SUP for each answer
+  bool is_disputed = false;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.htxu, self.time, self.kind, self.is_logged, self.patients, self.records, self.records_elsewhere, self.state,
-                 self.reason);
+                 self.reason, self.is_disputed);
   }
 };
 
@@ -56,6 +57,9 @@ struct EmergencyEpisode {
 
 // Adds a request, or what is new about one, in any order. Regroups the doctor's emergencies around its time.
 void note_emergency_act(WriteSet& step, const Identity& doctor, const Identity& hospital, const EmergencyAct& act);
+
+// Marks a request of this time as disputed, and opens its review again. Returns false if it is not listed here, or is marked.
+bool note_disputed(WriteSet& step, const Identity& doctor, const Bytes32& htxu, Time time);
 
 struct ListEmergencies {
   using Row = EmergencyEpisode;

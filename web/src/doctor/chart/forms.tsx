@@ -143,6 +143,8 @@ function FormFields({
     mostBytes: 1024,
     autocomplete: "off",
   });
+  const drug = /\p{Script=Han}{2,3}|\p{L}{4,}/u.exec(fields.medicine?.toLowerCase() ?? "")?.[0];
+  const allergy = drug && chart?.allergies.find((one) => one.name.toLowerCase().includes(drug));
   if (form === "note")
     return (
       <>
@@ -171,6 +173,7 @@ function FormFields({
     return (
       <>
         <TextField {...text("medicine", true)} />
+        {allergy && <Notice tone="bad">{tell("allergic", { name: allergy.headline })}</Notice>}
         <TextField {...text("dosage", true)} />
         <TextField {...bound("days")} label={say("days")} type="number" min={1} max={3650} required={false} />
         <TextField {...text("reason")} />

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
-import { formatDay } from "../../format.ts";
+import { formatDay, formatTime } from "../../format.ts";
 import { Button, Details, Icon, Loading, Troubles } from "../../parts/index.ts";
 import { ChartView } from "../../records/chart_view.tsx";
 import { Glance } from "../../records/glance.tsx";
@@ -25,13 +25,14 @@ import { Timeline } from "./timeline.tsx";
 interface Input {
   scope: Scope;
   path: Path; // below the chart's address
+  basis: string; // what was asked for, or when
   news: ComponentChildren; // what is being fetched, or did not come
   access: ComponentChildren; // the tab on the doctor's right to read
 }
 
 const tabs = ["summary", "results", "timeline", "all", "access"] as const;
 
-export function ChartPage({ scope, path: [tab = "summary", ...rest], news, access }: Input) {
+export function ChartPage({ scope, path: [tab = "summary", ...rest], basis, news, access }: Input) {
   const { report, error } = useReport("chart", { ...scope.input, brief: true });
   const chart = error ? undefined : report?.summary;
   const { patient } = scope;
@@ -49,7 +50,7 @@ export function ChartPage({ scope, path: [tab = "summary", ...rest], news, acces
   return (
     <div class="page patient-chart">
       <Banner of={chart} scope={scope} />
-      {chart && (chart.read > 0 || !chart.is_complete) && <Completeness of={chart} />}
+      {chart && (chart.read > 0 || !chart.is_complete) && <Completeness of={chart} basis={basis} />}
       <Troubles of={{ error }} />
       {news}
       <div class="toolbar no-print">
@@ -102,7 +103,17 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     return () => watcher.disconnect();
   }, []);
   useEffect(() => {
-    document.title = `${[name, born, say("chart")].filter(Boolean).join(" · ")} · Caduceus`; // browsers print it on each sheet
+    document.title = `${[name, born, say("chart")].filter(Boolean).join(" · ")} · Caduceus`;
+    const headSheets = () =>
+      document.documentElement.style.setProperty(
+        "--sheet",
+        JSON.stringify([name, born, say("printed", { time: formatTime(Date.now()) })].filter(Boolean).join(" · ")),
+      );
+    addEventListener("beforeprint", headSheets);
+    return () => {
+      removeEventListener("beforeprint", headSheets);
+      document.documentElement.style.removeProperty("--sheet");
+    };
   }, [name, born, say("chart")]);
   const isEmergency = "case" in scope.input;
   return (
@@ -121,6 +132,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
         {isEmergency && <span class="label danger">{say("emergency_access")}</span>}
       </div>
       {chart && <Warnings of={chart.patient.warnings} />}
+      {chart && chart.read > 0 && chart.read === chart.own && <p class="caution">{say("only_own")}</p>}
       {chart &&
         (chart.read > 0 || chart.unread_keywords.length > 0 ? (
           <Glance of={chart} sourceAddress={scope.source} />
@@ -132,12 +144,12 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
 }
 
 // What is missing is said in full. What is there is counted, and explained in the fold.
-function Completeness({ of: chart }: { of: DoctorSummary }) {
+function Completeness({ of: chart, basis }: { of: DoctorSummary; basis: string }) {
   const line = (
     <>
       <Icon name={chart.is_complete ? "info" : "warning"} />
       <span dir="auto">
-        {say("made_of", { n: chart.read })} {chart.is_complete ? say("may_have_others") : chart.gaps.join(" ")}
+        {say("made_of", { n: chart.read })} {chart.gaps.join(" ")} {basis} {say("may_have_others")}
       </span>
     </>
   );

@@ -16,7 +16,7 @@ export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
   if (!report || error) return error ? <Troubles of={{ error }} /> : <Loading />;
   const series = report.series.find((one) => one.id === chosen);
   if (series) return <OverTime of={series} scope={scope} />;
-  const found = report.series.filter((one) => one.name.toLowerCase().includes(text.trim().toLowerCase()));
+  const found = report.series.filter((one) => one.search_words.toLowerCase().includes(text.trim().toLowerCase()));
   return (
     <>
       <TextField label={say("find_test")} type="search" value={text} onValue={setText} />
@@ -65,7 +65,7 @@ function Latest({ title, of: all, scope }: { title: string; of: ResultSeries[]; 
             <tr key={one.id} class={toneOf(one.latest)}>
               <th scope="row">
                 <a href={scope.address("results", one.id)} dir="auto">
-                  {one.name}
+                  {[one.name, ...one.other_names].join(" / ")}
                 </a>
               </th>
               <td>
@@ -89,7 +89,7 @@ function OverTime({ of: series, scope }: { of: ResultSeries; scope: Scope }) {
   return (
     <section class="panel">
       <div class="heading">
-        <h2 dir="auto">{series.name}</h2>
+        <h2 dir="auto">{[series.name, ...series.other_names].join(" / ")}</h2>
         <a class="button plain no-print" href={scope.address("results")}>
           {say("all_tests")}
         </a>

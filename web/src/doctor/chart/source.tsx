@@ -77,9 +77,11 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
       ) : (
         <Notice tone="warning">
           <p>{say(record.is_own ? "no_own_copy" : "not_fetched_why")}</p>
-          <a class="button" href={scope.address("access")}>
-            {say("access")}
-          </a>
+          {"known" in scope.input && (
+            <a class="button" href={scope.address("access")}>
+              {say("access")}
+            </a>
+          )}
         </Notice>
       )}
       {isWithdrawing && <Withdraw patient={scope.patient} record={record} close={() => setWithdrawing(false)} />}

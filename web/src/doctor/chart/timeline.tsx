@@ -1,7 +1,7 @@
 // The records of all hospitals, the newest first, and the search in their contents.
 import { useEffect, useState } from "preact/hooks";
 import type { TimelineRecord } from "../../api_types.ts";
-import { formatDay } from "../../format.ts";
+import { formatClock, formatDate, formatDay } from "../../format.ts";
 import { doctorName, hospitalName } from "../../names.ts";
 import { List, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
 import { StatusLabel } from "../../records/status.tsx";
@@ -58,7 +58,10 @@ export const originOf = (record: TimelineRecord) =>
 function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
   return (
     <a href={scope.source(record.record)}>
-      <span class="quiet">{dayOf(record)}</span>
+      <span class="quiet">
+        {dayOf(record)}
+        {record.written && formatDate(record.written) === dayOf(record) && <span class="hint">{formatClock(record.written)}</span>}
+      </span>
       <span>
         <bdi class="headline">{titleOf(record)}</bdi>
         <StatusLabel status={record.status} />{" "}
