@@ -84,9 +84,9 @@ export type PatientInputs = {
   "grant": {
     /** the request that you answer: its number in caduceus patient requests, or its id */
     "question"?: string;
-    /** without a request: the doctor's name, or his public file */
+    /** without a request: the doctor's name, or their public file */
     "doctor"?: string;
-    /** the same: what the doctor gave you, his public file or his licence */
+    /** the same: what the doctor gave you, their public file or licence */
     "card"?: string;
     /** without a request: where the records lie */
     "hospital"?: string;
@@ -106,7 +106,7 @@ export type PatientInputs = {
     "seconds"?: number;
     /** how often; without it, as often as the doctor asked for, or once */
     "uses"?: number;
-    /** also to a doctor whose hospital has dismissed him */
+    /** also to a doctor whose hospital has dismissed them */
     "yes"?: boolean;
   };
   /** what you granted, how often it was used, and what has ended */
@@ -271,7 +271,7 @@ export type DoctorInputs = {
   "check": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** whose card it is; without it, the name that came with the first records written for it */
     "patient-name"?: string;
@@ -294,7 +294,7 @@ export type DoctorInputs = {
   "write": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** whose card it is; without it, the name that came with the first records written for it */
     "patient-name"?: string;
@@ -319,7 +319,7 @@ export type DoctorInputs = {
   "written": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** ask nobody: show what this computer has */
     "offline"?: boolean;
@@ -328,7 +328,7 @@ export type DoctorInputs = {
   "correct": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** whose card it is; without it, the name that came with the first records written for it */
     "patient-name"?: string;
@@ -353,7 +353,7 @@ export type DoctorInputs = {
   "withdraw": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** whose card it is; without it, the name that came with the first records written for it */
     "patient-name"?: string;
@@ -361,14 +361,14 @@ export type DoctorInputs = {
     "yes"?: boolean;
     /** the record that is wrong: 1.2, as doctor written lists it */
     "record": string;
-    /** why it does not hold, for the patient and her doctors */
+    /** why it does not hold, for the patient and their doctors */
     "reason": string;
   };
   /** ask a patient to let you read records */
   "ask": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** ask for one hospital's records only: h2; without it, for all of the patient's hospitals */
     "hospital"?: string;
@@ -390,7 +390,7 @@ export type DoctorInputs = {
     "uses"?: number;
     /** with --wait: the folder that the records go to */
     "out"?: string;
-    /** wait for her answer, and fetch the records when she says yes */
+    /** wait for the answer, and fetch the records when the patient says yes */
     "wait"?: boolean;
     /** with --wait: give up after so many; without it when the request ends */
     "minutes"?: number;
@@ -417,7 +417,7 @@ export type DoctorInputs = {
   "emergency-open": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** which finger it is: right-index, left-thumb, … */
     "finger"?: string;
@@ -477,14 +477,14 @@ export type DoctorInputs = {
   "emergency-locks": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
   };
   /** sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results */
   "chart": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** instead of a patient: an emergency, as emergency open gave it */
     "case"?: string;
@@ -497,7 +497,7 @@ export type DoctorInputs = {
   "show": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** which record: h2:1.2 */
     "record": string;
@@ -513,7 +513,7 @@ export type DoctorInputs = {
   "meet": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** what your list calls the patient until records give a name */
     "name"?: string;
@@ -524,7 +524,7 @@ export type DoctorInputs = {
   "note": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
     "time"?: string;
@@ -537,7 +537,7 @@ export type DoctorInputs = {
   "allergy": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
     "time"?: string;
@@ -554,7 +554,7 @@ export type DoctorInputs = {
   "prescribe": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
     "time"?: string;
@@ -571,7 +571,7 @@ export type DoctorInputs = {
   "stop": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
     "time"?: string;
@@ -584,7 +584,7 @@ export type DoctorInputs = {
   "resolve": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
     "time"?: string;
@@ -597,7 +597,7 @@ export type DoctorInputs = {
   "draft-save": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** the form that the draft is of */
     "form": "note" | "allergy" | "prescribe" | "stop" | "resolve";
@@ -615,7 +615,7 @@ export type DoctorInputs = {
   "results": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** instead of a patient: an emergency, as emergency open gave it */
     "case"?: string;
@@ -628,7 +628,7 @@ export type DoctorInputs = {
   "timeline": {
     /** the patient's card */
     "patient"?: string;
-    /** instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her */
+    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
     "known"?: string;
     /** instead of a patient: an emergency, as emergency open gave it */
     "case"?: string;
@@ -657,7 +657,7 @@ export type DoctorInputs = {
     "name": string;
     /** what it may do: read, write records, ask patients; several with commas between them */
     "may": ("read" | "write" | "ask")[];
-    /** only for this patient, by name or id, as doctor patients lists her; give it once for each */
+    /** only for this patient, by name or id, as doctor patients lists them; give it once for each */
     "known"?: string[];
   };
   /** which programs have a token, what for, and when it was used */
@@ -723,7 +723,7 @@ export type HospitalInputs = {
   "hire": {
     /** the doctor's public file */
     "doctor": string;
-    /** which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for his first */
+    /** which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for the first */
     "device"?: number;
     /** for how long it is valid */
     "days"?: number;
@@ -802,13 +802,13 @@ export type HospitalInputs = {
     "speciality"?: string;
     /** the doctor's speciality in Chinese */
     "speciality-zh"?: string;
-    /** the version of his keys: one more than before, when he enrols again */
+    /** the version of the keys: one more than before, for somebody who enrols again */
     "version"?: number;
     /** for how long a doctor's licence is valid; 365 by default */
     "days"?: number;
     /** a patient's name, for this hospital's own lists: nobody else learns it */
     "known-as"?: string;
-    /** her date of birth, for the same lists: 1950-03-02 */
+    /** the patient's date of birth, for the same lists: 1950-03-02 */
     "born"?: string;
     /** a file for the invitation, which the newcomer gets by a safe way */
     "out"?: string;
@@ -882,18 +882,18 @@ export type HospitalInputs = {
   };
   /** say as whom this hospital knows a patient */
   "name-patient": {
-    /** the patient's whole name in the network, as her card has it */
+    /** the patient's whole name in the network, as their card has it */
     "patient": string;
-    /** as whom this hospital knows her: nobody else learns it */
+    /** the patient's name, for this hospital's staff */
     "known-as": string;
-    /** her date of birth: 1950-03-02 */
+    /** the patient's date of birth: 1950-03-02 */
     "born"?: string;
   };
   /** find records by patient, doctor, day or title */
   "records": {
-    /** only of this patient: the beginning of her name */
+    /** only of this patient: the beginning of their name */
     "patient"?: string;
-    /** only by this doctor: the beginning of his name */
+    /** only by this doctor: the beginning of their name */
     "doctor"?: string;
     /** only what was written from this day on: 2026-12-01 */
     "since"?: string;
@@ -908,7 +908,7 @@ export type HospitalInputs = {
   "erase": {
     /** its place, like 1.24, with --patient; or its htxM, of which the beginning is enough */
     "record"?: string;
-    /** whose record it is: the beginning of her name */
+    /** whose record it is: the beginning of the patient's name */
     "patient"?: string;
     /** on whose order, and why: it stands in the receipt that the patient gets */
     "reason": string;
@@ -962,13 +962,13 @@ export type HospitalInputs = {
     /** the answer: the patient gets it, and SUP its hash */
     "words": string;
   };
-  /** let a patient in again who lost her keys, and stands at the desk */
+  /** let a patient in again who lost their keys, and is at the front desk */
   "readmit": {
-    /** who she is from now on: the name on her card */
+    /** the patient's identity from now on, as their card has it */
     "patient": string;
-    /** who she was, if she has enrolled anew: the beginning of that name is enough */
+    /** the earlier identity of a patient who has enrolled anew: its beginning is enough */
     "before"?: string;
-    /** how you know her, and what happened: it stands in the notice that she gets */
+    /** how you identified the patient, and what happened: it appears in their notice */
     "reason": string;
   };
   /** who belongs to the consortium, who is about to, and what has changed */
@@ -1511,6 +1511,7 @@ export type DoctorSummary = {
   other_entries: ChartLine[];
   read: number;
   other: number;
+  own: number;
 };
 
 export type DraftRow = {
@@ -1706,6 +1707,7 @@ export type HospitalEmergencyRow = {
   records_elsewhere: number;
   requests: ReviewedRequestRow[];
   reviews: EmergencyReviewRow[];
+  disputed: boolean;
 };
 
 export type HospitalErasure = {
@@ -1760,6 +1762,8 @@ export type HospitalRecordRow = {
   title: string;
   size: number;
   erased: boolean;
+  erased_at?: number;
+  erased_because?: string;
 };
 
 export type HospitalRecords = {
@@ -2192,6 +2196,8 @@ export type ProposedRecord = {
   unread: boolean;
   note: string;
   updated_by: string[];
+  problems: string[];
+  dangers: string[];
 };
 
 export type PublishIndexOutput = {
@@ -2267,6 +2273,7 @@ export type ResultMeasure = {
   unit: string;
   low: number | null;
   high: number | null;
+  comparator: string;
 };
 
 export type ResultSeries = {
@@ -2276,6 +2283,8 @@ export type ResultSeries = {
   warnings: string[];
   latest: ResultValue;
   values: ResultValue[];
+  other_names: string[];
+  search_words: string;
 };
 
 export type ResultValue = {

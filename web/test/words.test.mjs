@@ -15,6 +15,7 @@ for (const file of await readdir(folder)) {
     for (const [key, [english, chinese]] of Object.entries(table)) {
       assert.ok(english && chinese, `${key} is empty in a language`);
       assert.match(chinese, /[\u4e00-\u9fff]|English/, `${key} has no Chinese`);
+      assert.doesNotMatch(english, /\b(s?he|hers?|hi[ms])\b/i, `${key} assumes a gender`);
       assert.deepEqual(places(chinese), places(english), `${key} does not have the same values in both languages`);
     }
   });

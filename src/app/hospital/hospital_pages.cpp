@@ -227,7 +227,8 @@ void PagesOptions::declare(const Command& command) {
                                   "PEM file of the house's certificate, its own first; it may be renewed any time");
   const auto secret = command.add_option("--pages-key", key, "PEM file of its private key").needs(chain);
   chain.needs(pages).needs(secret);
-  command.add_option("--doctors", doctors, "a folder with those of doctors who sign in here, each by his folder's name").needs(pages);
+  command.add_option("--doctors", doctors, "a directory with one subdirectory for each doctor who signs in here, named after the login")
+      .needs(pages);
 }
 
 Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& options, const fs::path& hospital,
@@ -331,7 +332,7 @@ std::string ClerkFolder::person() const {
 void add_hospital_people(const Command& hospital) {
   add_command<ClerkOptions>(hospital, "clerk", "let a clerk sign in to the desk's pages from any computer in the house",
                             "hospital clerk --dir h1 --name ann", run_clerk);
-  add_command<LostKeyOptions>(hospital, "lost-key", "let somebody who lost his security key sign in by passphrase alone",
+  add_command<LostKeyOptions>(hospital, "lost-key", "let somebody who lost their security key sign in by passphrase alone",
                               "hospital lost-key --of doctors/dr-lee.h1", run_lost_key);
 }
 

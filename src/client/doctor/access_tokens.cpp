@@ -72,7 +72,7 @@ struct MakeTokenInput : OfflineInput {
         .required()
         .delimiter(',')
         .one_of({"read", "write", "ask"});
-    command.add_option("--known", known, "only for this patient, by name or id, as doctor patients lists her; give it once for each")
+    command.add_option("--known", known, "only for this patient, by name or id, as doctor patients lists them; give it once for each")
         .one_each_time();
   }
 };

@@ -55,7 +55,7 @@ Result<Identity> parse_identity(const DoctorSession& session, const std::string&
 void CardInput::declare(const Command& command) {
   const auto by_card = command.add_option("--patient", card, "the patient's card");
   command
-      .add_option("--known", known, "instead of her card: a patient whose card you were shown, by name or id, as doctor patients lists her")
+      .add_option("--known", known, "instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them")
       .excludes(by_card);
 }
 

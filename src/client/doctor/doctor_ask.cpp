@@ -76,8 +76,9 @@ struct AskInput {
     command.add_option("--hours", hours, "for how long").range(std::uint64_t{1}, std::uint64_t{87'600});
     command.add_option("--uses", uses, "how often").range(1U, Policy::most_uses);
     const Option folder = command.add_option("--out", out, "with --wait: the folder that the records go to").makes_file();
-    const Option waits =
-        command.add_flag("--wait", wait, "wait for her answer, and fetch the records when she says yes").needs(folder).excludes(passed_on);
+    const Option waits = command.add_flag("--wait", wait, "wait for the answer, and fetch the records when the patient says yes")
+                             .needs(folder)
+                             .excludes(passed_on);
     command.add_option("--minutes", minutes, "with --wait: give up after so many; without it when the request ends")
         .range(std::uint64_t{1}, std::uint64_t{100'000})
         .needs(waits);

@@ -116,7 +116,7 @@ struct WithdrawInput : WrongRecordInput {
 
   void declare(const Command& command) {
     WrongRecordInput::declare(command);
-    command.add_option("--reason", reason, "why it does not hold, for the patient and her doctors").required();
+    command.add_option("--reason", reason, "why it does not hold, for the patient and their doctors").required();
   }
 };
 

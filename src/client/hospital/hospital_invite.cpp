@@ -172,9 +172,9 @@ struct NameInput {
   roles::PatientName name;
 
   void declare(const Command& command) {
-    command.add_option("--patient", patient, "the patient's whole name in the network, as her card has it").required();
-    command.add_option("--known-as", name.known_as.value, "as whom this hospital knows her: nobody else learns it").required();
-    command.add_option("--born", name.born.value, "her date of birth: 1950-03-02");
+    command.add_option("--patient", patient, "the patient's whole name in the network, as their card has it").required();
+    command.add_option("--known-as", name.known_as.value, "the patient's name, for this hospital's staff").required();
+    command.add_option("--born", name.born.value, "the patient's date of birth: 1950-03-02");
   }
 };
 
@@ -206,9 +206,9 @@ struct ReadmitInput {
   std::string reason;
 
   void declare(const Command& command) {
-    command.add_option("--patient", patient, "who she is from now on: the name on her card").required();
-    command.add_option("--before", before, "who she was, if she has enrolled anew: the beginning of that name is enough");
-    command.add_option("--reason", reason, "how you know her, and what happened: it stands in the notice that she gets").required();
+    command.add_option("--patient", patient, "the patient's identity from now on, as their card has it").required();
+    command.add_option("--before", before, "the earlier identity of a patient who has enrolled anew: its beginning is enough");
+    command.add_option("--reason", reason, "how you identified the patient, and what happened: it appears in their notice").required();
   }
 };
 
@@ -261,12 +261,12 @@ void InviteInput::declare(const Command& command) {
       .one_of({"doctor", "patient", "miner", "hospital"});
   command.add_option("--name", name, "the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random");
   doctor.declare(command);
-  command.add_option("--version", version, "the version of his keys: one more than before, when he enrols again").positive();
+  command.add_option("--version", version, "the version of the keys: one more than before, for somebody who enrols again").positive();
   command.add_option("--days", days, "for how long a doctor's licence is valid; 365 by default")
       .range(std::uint64_t{1}, std::uint64_t{3660});
   const auto known_as =
       command.add_option("--known-as", person.known_as.value, "a patient's name, for this hospital's own lists: nobody else learns it");
-  command.add_option("--born", person.born.value, "her date of birth, for the same lists: 1950-03-02").needs(known_as);
+  command.add_option("--born", person.born.value, "the patient's date of birth, for the same lists: 1950-03-02").needs(known_as);
   command.add_option("--out", out, "a file for the invitation, which the newcomer gets by a safe way").makes_file();
 }
 
@@ -355,7 +355,7 @@ void add_invitations(std::vector<Operation<Desk>>& table) {
 }
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "readmit", "let a patient in again who lost her keys, and stands at the desk",
+  table.push_back(operation(Effect::writes, "readmit", "let a patient in again who lost their keys, and is at the front desk",
                             "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
 }
 

@@ -25,7 +25,7 @@ struct HireInput {
     command.add_option("--doctor", doctor, "the doctor's public file").required();
     command
         .add_option("--device", device,
-                    "which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for his first")
+                    "which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for the first")
         .range(0, devices_per_signer - 1U);
     command.add_option("--days", days, "for how long it is valid").range(1, 3660).shows_default();
     command.add_option("--out", out, "the licence").required().makes_file();

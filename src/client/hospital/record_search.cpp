@@ -37,8 +37,8 @@ struct RecordsInput {
   std::optional<std::uint64_t> newest;
 
   void declare(const Command& command) {
-    command.add_option("--patient", search.patient, "only of this patient: the beginning of her name");
-    command.add_option("--doctor", search.doctor, "only by this doctor: the beginning of his name");
+    command.add_option("--patient", search.patient, "only of this patient: the beginning of their name");
+    command.add_option("--doctor", search.doctor, "only by this doctor: the beginning of their name");
     command.add_option("--since", since, "only what was written from this day on: 2026-12-01");
     command.add_option("--title", search.title, "only with this word in the title");
     command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
@@ -52,7 +52,7 @@ struct EraseInput {
 
   void declare(const Command& command) {
     command.add_option("--record,--htxm", record, "its place, like 1.24, with --patient; or its htxM, of which the beginning is enough");
-    command.add_option("--patient", patient, "whose record it is: the beginning of her name");
+    command.add_option("--patient", patient, "whose record it is: the beginning of the patient's name");
     command.add_option("--reason", reason, "on whose order, and why: it stands in the receipt that the patient gets").required();
   }
 };

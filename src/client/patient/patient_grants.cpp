@@ -74,8 +74,9 @@ struct GrantInput {
   void declare(const Command& command) {
     const auto asked = command.add_option("--question,question", question,
                                           "the request that you answer: its number in caduceus patient requests, or its id");
-    const auto by_name = command.add_option("--doctor", doctor, "without a request: the doctor's name, or his public file").excludes(asked);
-    command.add_option("--card", card, "the same: what the doctor gave you, his public file or his licence")
+    const auto by_name =
+        command.add_option("--doctor", doctor, "without a request: the doctor's name, or their public file").excludes(asked);
+    command.add_option("--card", card, "the same: what the doctor gave you, their public file or licence")
         .excludes(asked)
         .excludes(by_name);
     command.add_option("--hospital", hospital, "without a request: where the records lie").excludes(asked);
@@ -89,7 +90,7 @@ struct GrantInput {
         command.add_option("--hours", hours, "for how long; without it, as long as the doctor asked for").range(1, std::uint64_t{24} * 366);
     command.add_option("--seconds", seconds, "the same").excludes(in_hours).positive();
     command.add_option("--uses", uses, "how often; without it, as often as the doctor asked for, or once").range(1, Policy::most_uses);
-    command.add_flag("--yes", is_sure, "also to a doctor whose hospital has dismissed him");
+    command.add_flag("--yes", is_sure, "also to a doctor whose hospital has dismissed them");
   }
   [[nodiscard]] std::optional<Time> until(Time now) const {
     if (hours) return now + *hours * ms_an_hour;

@@ -172,12 +172,12 @@
   X(desk_answer_stands, "This dispute was answered before. The first answer stands, and the patient has it: nothing changed.",                                                                  \
     "此争议此前已答复，以第一次答复为准，患者已收到。本次未作任何更改。")                                                                                                                       \
   /* A patient who comes again. */                                                                                                                                                              \
-  X(desk_bad_patient, "\"{0}\" is no patient's name: take the whole one from her card", "“{0}”不是患者编号：请使用就诊卡上的完整编号")                                                          \
+  X(desk_bad_patient, "\"{0}\" is no patient's name: take the whole one from the card", "“{0}”不是患者编号：请使用就诊卡上的完整编号")                                                          \
   X(desk_several_patients, "no patient, or more than one, is \"{0}\" here: give more of the name",                                                                                              \
     "本院没有患者或有多位患者符合“{0}”：请提供更完整的编号")                                                                                                                                    \
-  X(desk_readmitted,                                                                                                                                                                            \
-    "{0} is re-admitted. Within 7 days she runs, on her own computer:", "患者 {0} 已重新登记。请她在 7 天内在自己的电脑上运行：")                                                               \
-  X(desk_then, "Then all her records here come to her anew, and what she granted of them has ended.",                                                                                           \
+  X(desk_readmitted, "{0} is re-admitted. Within 7 days the patient runs, on their own computer:",                                                                                              \
+    "患者 {0} 已重新登记。请她在 7 天内在自己的电脑上运行：")                                                                                                                                   \
+  X(desk_then, "Then all their records here are sent to them again, and their grants for these end.",                                                                                           \
     "之后她在本院的全部病历会重新发给她，此前的授权随之失效。")                                                                                                                                 \
   /* Invitations. */                                                                                                                                                                            \
   X(desk_no_authority, "where is the enrolment authority? Give its address by --authority", "注册机构在哪里？请用 --authority 指定地址")                                                        \

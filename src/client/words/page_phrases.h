@@ -154,7 +154,7 @@
   /* The public door. */                                                                                                                       \
   X(door_is_open, "both chains for everybody", "向所有人公开的两条链")                                                                         \
   X(door_has_wallet, "the wallet for patients' phones", "患者手机上的钱包")                                                                    \
-  X(door_invites, "On a phone she needs only this link: {0}", "在手机上只需打开此链接：{0}")                                                   \
+  X(door_invites, "On a phone the patient needs only this link: {0}", "在手机上只需打开此链接：{0}")                                           \
   X(door_wants_url, "\"{0}\" is no address for phones: write https://h1.example, without a path",                                              \
     "“{0}”不是可供手机访问的地址：请写成 https://h1.example，不带路径")                                                                        \
   X(door_cannot_open, "the door {0} cannot be opened: {1}", "无法开放 {0}：{1}")                                                               \
@@ -179,7 +179,7 @@
   X(try_patient, "{0}, a patient", "患者{0}")                                                                                 \
   X(try_doctor, "{0}, a doctor in the emergency room of hospital h4", "h4 医院急诊科 {0}")                                    \
   X(try_desk, "the admin console of {0}", "{0}管理台")                                                                        \
-  X(try_then, "While you look, a doctor asks, she says yes, and an emergency happens: it appears by itself.",                 \
+  X(try_then, "While you look, a doctor asks, the patient says yes, and an emergency happens: it appears by itself.",         \
     "浏览期间，会有医生提出请求、患者同意，还会发生一次急诊：页面会自动更新。")                                               \
   X(try_lived, "All of it has happened now. An emergency card and fingerprints for an emergency of your own: {0}",            \
     "以上均已发生。可用于自行模拟急诊的急救卡和指纹：{0}")                                                                    \

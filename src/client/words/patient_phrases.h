@@ -277,7 +277,7 @@
     "此钱包和有应答的医院都没有急诊目录的锁：请稍后再同步，或重新登记生物特征")                                                                                                                                                                  \
   /* To doctors. */                                                                                                                                                                                                                              \
   X(the_scan, "the scan", "扫描")                                                                                                                                                                                                                \
-  X(other_scan_count, "the patient enrolled {0} fingers or eyes, and {1} scans were given: give one of each, in her order",                                                                                                                      \
+  X(other_scan_count, "the patient enrolled {0} fingers or eyes, and {1} scans were given: give one of each, in the order of enrolment",                                                                                                         \
     "患者登记了 {0} 根手指或眼睛，而提供了 {1} 份扫描：请按登记顺序各提供一份")                                                                                                                                                                  \
   X(scan_differs, "{0}. Each scan takes a new emergency request, which the patient sees: open the emergency again with the new scan",                                                                                                            \
     "{0}。每次扫描都需要新的急诊请求，患者事后可以看到：请用新的扫描重新发起急诊")                                                                                                                                                               \
@@ -287,6 +287,6 @@
     "{0} hospitals have to compare the scan together, and fewer did; open the emergency again when more of them answer: {1}",                                                                                                                    \
     "须由 {0} 家医院共同比对扫描，但参与的医院不足；请在更多医院恢复后重新发起急诊：{1}")                                                                                                                                                        \
   X(openings_used_up,                                                                                                                                                                                                                            \
-    "today's emergency openings for this patient, or yours, are used up until midnight UTC; a doctor of another hospital can still open her index: {0}",                                                                                         \
+    "today's emergency openings for this patient, or yours, are used up until midnight UTC; a doctor of another hospital can still open the index: {0}",                                                                                         \
     "今天（UTC 午夜前）针对该患者或您本人的急诊开启次数已用完；其他医院的医生仍可打开她的目录：{0}")                                                                                                                                             \
   X(slot_not_had, "no hospital gave the patient's emergency key; try again in a moment: {0}", "没有医院提供患者的应急钥匙，请稍后重试：{0}")

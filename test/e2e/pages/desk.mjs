@@ -126,8 +126,8 @@ async function dismiss(clerk) {
   await clerk.press('Dismiss');
   await clerk.confirm('Dismiss');
   await clerk.sees('Dismissed, until');
-  await clerk.press('Let him work again');
-  await clerk.confirm('Let him work again');
+  await clerk.press('Reinstate');
+  await clerk.confirm('Reinstate');
   await clerk.sees('Works here, with a licence until');
 }
 

@@ -55,7 +55,7 @@ export const { say, tell, table } = wordsOf({
   // Emergencies.
   emergencies: ["Emergencies", "急诊"],
   emergencies_how: [
-    "When a patient is unconscious, a doctor can read without her word, and the hospitals' chain keeps that. Here are only the numbers; she sees each one in her own pages.",
+    "When a patient is unconscious, a doctor can read without consent, and the hospitals' chain records that. Here are only the numbers; patients see each access in their own app.",
     "患者昏迷时，医生可不经其同意查看病历，并记录在医院共用链上。这里只显示次数；患者可在自己的页面看到每一次。",
   ],
   no_emergencies: ["None in the last 7 days.", "最近 7 天没有。"],
