@@ -69,7 +69,7 @@ async function fromYesToChart(person) {
 }
 
 async function tenYearsOfOneTest(person) {
-  const tests = resources('Observation').filter((one) => one.category[0].coding[0].code === 'laboratory' && one.valueQuantity);
+  const tests = resources('Observation').filter((one) => one.category?.[0].coding[0].code === 'laboratory' && one.valueQuantity);
   const like = (test) => tests.filter((one) => one.code.coding[0].code === test.code.coding[0].code);
   const years = (test) => new Set(like(test).map((one) => Number(one.effectiveDateTime.slice(0, 4))));
   const test = tests.find((one) => Math.max(...years(one)) - Math.min(...years(one)) >= 9);
