@@ -7,7 +7,7 @@ install(FILES packaging/systemd/caduceus-backup@.service packaging/systemd/caduc
               packaging/systemd/caduceus-miner@.service packaging/systemd/caduceus-pkg@.service
         DESTINATION lib/systemd/system)
 install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus.conf)
-file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md docs/*)
+file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md CHANGELOG.md docs/*)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
   COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs
   DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${documents} VERBATIM)

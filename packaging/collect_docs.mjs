@@ -1,4 +1,4 @@
-// Copies the READMEs and docs/ into one folder, as the package installs them, and adapts their links to it.
+// Copies the READMEs, the changelog and docs/ into one folder, as the package installs them, and adapts their links to it.
 //   node collect_docs.mjs OUT
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -7,7 +7,8 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("..", import.meta.url));
 const out = process.argv[2];
 const docs = readdirSync(join(root, "docs"), { withFileTypes: true }).filter((one) => one.isFile());
-const sources = ["README.md", "README.zh-CN.md", ...docs.map((one) => `docs/${one.name}`), "packaging/debian/copyright"];
+// SECURITY.md is left out: in one folder it would differ from security.md by case alone.
+const sources = ["README.md", "README.zh-CN.md", "CHANGELOG.md", ...docs.map((one) => `docs/${one.name}`), "packaging/debian/copyright"];
 const installedAs = new Map([...sources.map((path) => [path, basename(path)]), ["LICENSE", "copyright"]]);
 
 // A link to a file that only the source tree has becomes plain text.

@@ -14,7 +14,7 @@ const isText = (path) => /(\.(h|cpp|mjs|js|ts|json|md|txt|cmake|sh|py|supp|servi
 const named = new RegExp('(?<![\\w./@$}~-])(?:(?:\\.ci|bench|cmake|docs|packaging|src|test|tools|web)/[\\w.@*{},/-]*[\\w*}]'
   + '|(?:app|core|host)/[\\w*{},/-]*\\.(?:h|cpp|\\{h,cpp\\}))', 'g');
 const page = /(?<![\w./@-])[\w-]+\.md\b/g;
-const link = /\]\((?!https?:|mailto:)([^)#\s]*)(?:#([^)\s]+))?\)/g;
+const link = /(?:\]\(|\b(?:src|href)=")(?!https?:|mailto:)([^)"#\s]*)(?:#([^)"\s]+))?[)"]/g;
 const heading = /(?<![\w-])([\w-]+\.md)(?:`|\)|\]\([^)\s]*\))?, "([^"\n]+)"/g;
 
 const headings = (text) => [...text.matchAll(/^#{1,6} (.+)$/gm)].map(([, title]) => title);
@@ -77,6 +77,7 @@ function selfTest() {
     ['a heading', '// docs/formats.md, "Letters"', 'has no "Letters"'],
     ['a heading after a link', 'see [formats.md](docs/formats.md), "Letters"', 'has no "Letters"'],
     ['a link', '[a](docs/gone.md)', 'no docs/gone.md', 'no docs/gone.md'],
+    ['a picture', '<img src="gone.webp" alt="">', 'no gone.webp'],
     ['an anchor', '[a](docs/formats.md#price)', 'has no #price'],
     ['names that differ by case', '', 'by case alone', { 'docs/Formats.md': '' }],
     ['good: files, folders, includes', '// src/a.h, core/sup/b.{h,cpp}; src/core/sup/. src/*/sup/NAME.h src/**/b.h'],

@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 
 const folder = process.argv[2];
 const installed = readdirSync(folder);
-for (const name of ['README.md', 'operations.md', 'security.md', 'fhir.md']) assert.ok(installed.includes(name), `${name} is missing`);
+const required = ['README.md', 'CHANGELOG.md', 'tour.md', 'operations.md', 'security.md', 'fhir.md'];
+for (const name of required) assert.ok(installed.includes(name), `${name} is missing`);
 
 let links = 0;
 for (const name of installed.filter((one) => one.endsWith('.md'))) {
