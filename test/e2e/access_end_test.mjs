@@ -116,7 +116,7 @@ async function dismissal() {
   await person.fill('Your name here', doctor);
   await person.fill('Your passphrase', passphrase());
   await person.press('Sign in');
-  await person.link('Okafor').first().waitFor();
+  await person.link('Lee').first().waitFor();
 
   await net.of('h1', 'hospital', 'revoke', '--doctor', `${doctor}.h1`);
   await sessionEnds(cookie, reason, '权限已终止');

@@ -3,7 +3,7 @@
 //   node fhir_test.mjs BUILD
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -228,6 +228,10 @@ async function silence(net, writer, reader, token, patient) {
     { resource: body, request: { method: 'POST', url: 'Observation' } }, { request: { method: 'GET', url: `Patient/${patient}` } }] } });
   const [kept, read] = batch.entry;
   expect(kept.response.outcome.issue[0].diagnostics.includes('Do not send it again') && read.resource.id === patient, JSON.stringify(batch));
+  // Authors read their own copy. Without one, as for a note written with an earlier release, the hospital is needed.
+  await writer.must(200, `Binary/${granted.id}`, { token });
+  const copy = readdirSync(net.path(writer.doctor), { recursive: true }).find((name) => name.endsWith(granted.id));
+  rmSync(net.path(writer.doctor, copy));
   await writer.refused(503, 'no node answered', `Binary/${granted.id}`, { token });
   const { body: part } = await writer.must(200, `Patient/${patient}/$everything`, { token });
   const issues = part.entry.filter(({ search }) => search.mode === 'outcome').flatMap(({ resource }) => resource.issue);

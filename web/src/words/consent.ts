@@ -18,8 +18,8 @@ export const { say, tell, table } = wordsOf({
   find: ["Search these records", "搜索这些病历"],
   discloses: ["The doctor will learn of these conditions", "医生将得知以下健康问题"],
   discloses_hint: [
-    "Untick one to leave out the records that name it. A letter, a medicine or a result may still point to it.",
-    "取消勾选即不共享写明该问题的病历，但文书、用药或检查结果仍可能反映出该问题。",
+    "Untick one to leave out the records that list it as a diagnosis or reason. Letters, notes and a medicine's directions may still name it.",
+    "取消勾选即不共享将其列为诊断或原因的病历，但文书、备注和用药说明中仍可能写有该问题。",
   ],
   dangers_left_out: [
     "You are leaving out an allergy or a warning: {names}. Without it, you may be given a treatment that harms you.",

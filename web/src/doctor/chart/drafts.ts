@@ -43,7 +43,8 @@ export async function saveDrafts(): Promise<void> {
 }
 
 function saveSoon(): void {
-  pause ??= setTimeout(() => {
+  if (pause !== undefined) return;
+  pause = setTimeout(() => {
     pause = undefined;
     void saveDrafts();
   }, 2000);
