@@ -230,7 +230,7 @@ async function silence(net, writer, reader, token, patient) {
   expect(kept.response.outcome.issue[0].diagnostics.includes('Do not send it again') && read.resource.id === patient, JSON.stringify(batch));
   // Authors read their own copy. Without one, as for a note written with an earlier release, the hospital is needed.
   await writer.must(200, `Binary/${granted.id}`, { token });
-  const copy = readdirSync(net.path(writer.doctor), { recursive: true }).find((name) => name.endsWith(granted.id));
+  const copy = readdirSync(net.path(writer.doctor), { recursive: true }).find((name) => name.includes(granted.id));
   rmSync(net.path(writer.doctor, copy));
   await writer.refused(503, 'no node answered', `Binary/${granted.id}`, { token });
   const { body: part } = await writer.must(200, `Patient/${patient}/$everything`, { token });

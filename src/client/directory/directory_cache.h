@@ -18,6 +18,7 @@ class KnownNames {
   explicit KnownNames(All all);
   KnownNames(const KnownNames&) = delete;
   KnownNames& operator=(const KnownNames&) = delete;
+  ~KnownNames() = default;
 
   [[nodiscard]] const All& all() const { return all_; }
   // Both return nullptr for who is not listed. A doctor whom several hospitals claim counts as not listed.
