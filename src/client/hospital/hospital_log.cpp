@@ -154,7 +154,13 @@ std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, co
 Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>& entries) {
   TRY(NamesOfPatients names, all_patient_names(desk));
   std::vector<std::vector<std::string>> rows{{""}};
-  for (const char letter : desk.say(Phrase::audit_columns)) letter == '|' ? rows[0].push_back({}) : rows[0].back().push_back(letter);
+  for (const char letter : desk.say(Phrase::audit_columns)) {
+    if (letter == '|') {
+      rows[0].emplace_back();
+    } else {
+      rows[0].back().push_back(letter);
+    }
+  }
   for (const AuditEntry& entry : entries) rows.push_back(csv_cells(desk, entry, names[entry.patient]));
   const std::string csv = to_csv(rows);
   Reported report(AuditLog{{}, csv});
