@@ -53,6 +53,7 @@ async function settle() {
   [held.labelled] = await write('dr-garcia', { ...problem('Depression'), meta: { security: [{ code: 'PSY' }] } });
   [held.excluded] = await write('dr-garcia', problem('Hepatitis'));
   await allArrived();
+  assert((await patient('records')).records.some((one) => one.heading === 'Warfarin (stopped)'));
   await patient('exclude', '--record', held.excluded, '--yes');
 }
 
@@ -90,10 +91,13 @@ async function keepsUpdatesWithTheirRecords() {
   const { question } = await ask(period);
   await assert.rejects(patient('grant', question, '--without', held.stop), /outdated information/);
   await assert.rejects(patient('grant', question, '--add', 'h2:99.1'), /record_unknown/);
-  const both = await patient('grant', question, '--add', held.labelled);
-  assert.deepEqual(recordsIn(both.grants), [held.start, held.stop, held.labelled]);
-  const one = await patient('grant', (await ask(period)).question, '--without', held.stop, '--without-updates');
+  const one = await patient('grant', question, '--without', held.stop, '--without-updates');
   assert.deepEqual(recordsIn(one.grants), [held.start]);
+  const second = (await ask(period)).question;
+  const withheld = (await patient('proposal', second)).records.find((row) => row.record === held.stop);
+  assert.deepEqual([withheld.proposed, withheld.note], [false, 'You did not share it with this doctor last time.']);
+  const both = await patient('grant', second, '--add', `${held.stop},${held.labelled}`);
+  assert.deepEqual(recordsIn(both.grants), [held.start, held.stop, held.labelled]);
   for (const { grant } of [both, one]) await patient('revoke', grant);
   const nothing = await ask(['--topics', 'immunizations']);
   await assert.rejects(patient('grant', nothing.question), /no record is chosen/);
@@ -150,13 +154,21 @@ async function answersForAThousand() {
   }
   await allArrived();
   const answer = async () => patient('grant', (await until('the request', async () => (await patient('requests')).requests[0])).question);
-  const [fetched, given] = await Promise.all([doctor(...asking, '--wait', '--minutes', '5', '--out', net.path('all')), answer()]);
+  const [fetched, given] = await Promise.all([doctor(...asking, '--uses', '1', '--wait', '--minutes', '5', '--out', net.path('all')), answer()]);
   assert.deepEqual(
     given.grants.map((one) => one.records.length),
     [256, 256, 90, 256, 142],
   );
   assert.equal(fetched.records.length, 1000);
-  await patient('revoke', given.grant);
+}
+
+// The doctor has fetched as often as was allowed, and still has the chart.
+async function takesBackAUsedUpConsent(person) {
+  await person.follow('Sharing');
+  await person.sees('can still read the copies');
+  await person.press('Take back');
+  await person.sees('can no longer read it.');
+  await until('the chart is gone', async () => (await doctor('chart', ...card)).summary.read === 0);
 }
 
 async function answersAReferralOnAPage(browser) {
@@ -172,6 +184,7 @@ async function answersAReferralOnAPage(browser) {
   for (const screen of [{ locale: 'zh-CN', width: 1280 }, { locale: 'en-GB' }]) {
     await person?.page.close();
     person = await Person.open(browser, net.linkOf('pat-a'), wrong, screen);
+    if (screen.locale === 'en-GB') await takesBackAUsedUpConsent(person);
     await person.follow('Answer');
     await person.sees('For 1 week');
     await look(`request-${screen.locale}`);

@@ -1288,6 +1288,7 @@ export type ChartSummary = {
   completeness: string[];
   gaps: string[];
   is_complete: boolean;
+  unread_allergies: string[];
   unread_keywords: string[];
   set_aside: SetAsideEntries[];
   left_out: LeftOutRecord[];
@@ -1485,6 +1486,7 @@ export type DoctorSummary = {
   completeness: string[];
   gaps: string[];
   is_complete: boolean;
+  unread_allergies: string[];
   unread_keywords: string[];
   set_aside: SetAsideEntries[];
   left_out: LeftOutRecord[];
@@ -1947,6 +1949,7 @@ export type OwnChart = {
   completeness: string[];
   gaps: string[];
   is_complete: boolean;
+  unread_allergies: string[];
   unread_keywords: string[];
   set_aside: SetAsideEntries[];
   left_out: LeftOutRecord[];
@@ -2069,6 +2072,7 @@ export type PatientRecordRow = {
   htxm: string;
   title: string;
   date: string;
+  heading: string;
   kind: string | null;
   media_type: string;
   size: number;

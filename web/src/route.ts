@@ -42,10 +42,13 @@ function entry(): string {
 
 export function usePath(): Path {
   const [hash, set] = useState(location.hash);
+  const drawn = useRef(hash);
+  drawn.current = hash;
   useEffect(() => {
     history.scrollRestoration = "manual";
     const changed = () => set(location.hash);
-    const scrolled = () => left.set(`${entry()} scroll`, scrollY);
+    // Between a change of address and its drawing, what scrolls is still the page before.
+    const scrolled = () => drawn.current === location.hash && left.set(`${entry()} scroll`, scrollY);
     addEventListener("hashchange", changed);
     addEventListener("scroll", scrolled, { passive: true });
     changed(); // the address may have changed since the page was drawn

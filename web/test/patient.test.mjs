@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { load } from "./load.mjs";
 
 const { byYear, kindOf, search } = await load("patient/records.tsx");
-const { datedTitle } = await load("patient/operations.ts");
+const { datedHeading } = await load("patient/operations.ts");
 const { tooLong } = await load("parts/form.tsx");
 const { Log } = await load("wallet/log.ts");
 
@@ -31,9 +31,7 @@ test("a record's kind is what it looks like", () => {
 });
 
 test("a title's date is written for people", () => {
-  assert.equal(datedTitle("2026-11-30 Check-up"), "Check-up, 30 Nov 2026");
-  assert.equal(datedTitle("2026-11-30"), "2026-11-30");
-  assert.equal(datedTitle("scan 2026-11-30"), "scan 2026-11-30");
+  assert.equal(datedHeading({ heading: "Check-up", date: "2026-11-30" }), "Check-up, 30 Nov 2026");
 });
 
 test("a text is as long as the protocol counts it", () => {

@@ -94,7 +94,7 @@ Result<void> ExamplePeople::invite(const std::string& folder) {
   const json& patient = find(all_->at("patients"), folder);
   TRY_VOID(network_.invite(folder, "patient", "h1",
                            {"--known-as", patient.at("known_as").get<std::string>(), "--born", patient.at("born").get<std::string>()}));
-  TRY_VOID(network_.run(folder, {"patient", "visit", "--hospital", "h2"}));
+  for (const char* const hospital : {"h2", "h4"}) TRY_VOID(network_.run(folder, {"patient", "visit", "--hospital", hospital}));
   return {};
 }
 

@@ -123,12 +123,13 @@ struct ChartSummary {
   std::vector<std::string> completeness;
   std::vector<std::string> gaps;
   bool is_complete = false;
-  std::vector<std::string> unread_keywords;
+  std::vector<std::string> unread_allergies, unread_keywords;
   std::vector<SetAsideEntries> set_aside;
   std::vector<LeftOutRecord> left_out;
   std::vector<ChartSection> sections;
   Flattened<ChartLines> lines;
-  CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, unread_keywords, set_aside, left_out, sections, lines);
+  CADUCEUS_KEYS(ChartSummary, patient, completeness, gaps, is_complete, unread_allergies, unread_keywords, set_aside, left_out, sections,
+                lines);
 };
 
 struct ViewAttachment {

@@ -175,6 +175,7 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
                    presenter.completeness(),
                    presenter.gaps(),
                    presenter.is_complete(),
+                   presenter.unread_allergies(),
                    presenter.unread_keywords(),
                    {},
                    {},
@@ -186,10 +187,10 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
     if (section < Section::allergies) all.sections.back().rank = "urgent";
     if (section > Section::not_understood) all.sections.back().rank = "more";
   }
-  if (extent == ChartExtent::brief) return all;
-  all.set_aside = set_aside_in(presenter.chart());
+  const bool is_brief = extent == ChartExtent::brief;
+  if (!is_brief) all.set_aside = set_aside_in(presenter.chart());
   for (const clinical::Source& one : presenter.chart().sources) {
-    if (!one.is_left_out()) continue;
+    if (!one.is_left_out() || (is_brief && one.content == clinical::Content::not_fetched)) continue;
     all.left_out.push_back({one.title, one.date, one.name, "document"});
     if (one.content == clinical::Content::not_fetched) all.left_out.back().reason = "not_fetched";
     if (one.content == clinical::Content::unreadable) all.left_out.back().reason = "unreadable";

@@ -9,6 +9,7 @@
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/clinical/record_heading.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_records.h"
@@ -32,6 +33,7 @@ struct RecordsInput : ListInput {
 
 struct PatientRecordRow {
   std::string place, hospital, htxm, title, date;
+  std::string heading;  // the title for people, without the date
   std::optional<std::string> kind;  // of FHIR: the main resource's type
   std::string media_type;
   std::uint64_t size = 0;
@@ -43,8 +45,8 @@ struct PatientRecordRow {
   bool withdrawn = false;
   OneOf<"current", "corrected", "withdrawn", "unknown"> status;
   bool excluded = false, indexed = false;
-  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, kind, media_type, size, doctor, written, state, height, replaced_by,
-                withdrawn, status, excluded, indexed);
+  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, written, state, height,
+                replaced_by, withdrawn, status, excluded, indexed);
 };
 
 struct PatientRecordsOutput {
@@ -61,8 +63,19 @@ std::optional<std::string> kind_of(const roles::WriteSet& step, const pat::HeldR
   return kind.empty() ? std::nullopt : std::optional(kind);
 }
 
+// Only a record that is no visit is parsed: an import makes up its title, and it is short.
+std::string heading_of(const roles::WriteSet& step, const pat::HeldRecord& record, bool is_parsed, Language language) {
+  clinical::Source source;
+  source.title = title_after_day(record.notice);
+  const auto bytes = is_parsed ? step.get(pat::record_bytes, record.htxm()) : std::nullopt;
+  const clinical::Formatter format(language);
+  if (!bytes) return record_heading(format, source, {}).title;
+  return record_heading(format, source, entries_of(clinical::Resources(as_text(bytes->value)), format, seconds_at(wall_clock()))).title;
+}
+
 PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections,
-                            roles::RecordState state, bool is_excluded) {
+                            roles::RecordState state, bool is_excluded, Language language) {
+  const auto kind = kind_of(step, record);
   const auto indexed = step.get(pat::indexed_records, record.htxm());
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
@@ -71,7 +84,8 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .htxm = to_hex(record.htxm()),
           .title = notice.title.value,
           .date = day_of(notice),
-          .kind = kind_of(step, record),
+          .heading = heading_of(step, record, kind && kind != "Encounter" && kind != "Composition", language),
+          .kind = kind,
           .media_type = notice.media_type.value,
           .size = notice.size,
           .doctor = short_name(notice.terms.doctor),
@@ -117,8 +131,8 @@ Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInpu
   const roles::Revisions revisions = pat::revisions_of(step);
   const std::set<TransactionHash> excluded = pat::excluded_records(step);
   for (const pat::HeldRecord& record : shown) {
-    report.output.records.push_back(
-        record_row(step, record, corrections, revisions.status_of(record.notice.terms).state, excluded.contains(record.htxm())));
+    report.output.records.push_back(record_row(step, record, corrections, revisions.status_of(record.notice.terms).state,
+                                               excluded.contains(record.htxm()), wallet.language()));
   }
 
   // People read a whole list to its end, where the newest stands.

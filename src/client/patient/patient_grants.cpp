@@ -246,7 +246,7 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
     const std::size_t used = uses[policy.id];
     const pat::GrantStanding standing = pat::standing_of(held[i], used, now);
     PatientGrantRow row{given_grant(wallet, held[i], numbers[i]), used, standing, held[i].revoked.has_value(), {}};
-    if (!input.is_offline && standing == pat::GrantStanding::in_force) {
+    if (!input.is_offline && standing <= pat::GrantStanding::used_up) {
       if (!dismissals.contains(policy.doctor)) dismissals[policy.doctor] = is_dismissed(wallet, policy.doctor, freshness.troubles);
       row.dismissed = dismissals[policy.doctor];
     }

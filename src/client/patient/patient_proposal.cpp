@@ -37,7 +37,31 @@ std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const Patie
   return all;
 }
 
-std::string proposal_note(Language language, const ProposedRecord& row) {
+// Returns the sources that the patient left out of an answer to this doctor, and has not shared with them since.
+std::set<std::size_t> withheld_sources(const roles::WriteSet& step, const PatientSummary& summary, const Identity& doctor) {
+  std::map<std::string, std::size_t> withheld;  // by the record's name
+  std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope;
+  std::set<pat::QuestionId> answered;
+  for (const pat::HeldGrant& grant : pat::grants_of(step)) {
+    if (grant.policy.doctor != doctor) continue;
+    const auto request = step.get(pat::questions, grant.question);
+    if (request && request->scoped.value && answered.insert(grant.question).second) {
+      const roles::RequestScope& scope = request->scoped.value->scope;
+      auto& offered = by_scope[encode(scope)];
+      if (offered.empty()) offered = propose(summary.chart, clinical_scope(scope), {});
+      for (std::size_t i = 0; i < offered.size(); ++i) {
+        if (offered[i].is_proposed && summary.records[i].notice.terms.written < grant.made) withheld[summary.chart.sources[i].name] = i;
+      }
+    }
+    for (const RecordPlace& place : grant.policy.records.items) withheld.erase(to_string(pat::RecordName{grant.policy.hospital, place}));
+  }
+  std::set<std::size_t> all;
+  for (const auto& [name, source] : withheld) all.insert(source);
+  return all;
+}
+
+std::string proposal_note(Language language, const ProposedRecord& row, bool was_withheld) {
+  if (was_withheld) return say(language, Phrase::proposal_withheld);
   if (row.sensitive) return say(language, Phrase::proposal_sensitive);
   if (row.unread) return say(language, Phrase::proposal_unread);
   return row.proposed && !row.fits ? say(language, Phrase::proposal_update) : "";
@@ -94,7 +118,10 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
                                          Language language, Time now) {
   const PatientSummary summary = summary_of(step, std::move(long_records), language, now);
   const auto& scoped = request.scoped.value;
-  auto proposals = propose(summary.chart, scoped ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive_sources(step, summary));
+  std::set<std::size_t> sensitive = sensitive_sources(step, summary), withheld = withheld_sources(step, summary, request.doctor);
+  std::erase_if(withheld, [&](std::size_t source) { return sensitive.contains(source); });
+  sensitive.insert(withheld.begin(), withheld.end());
+  auto proposals = propose(summary.chart, scoped ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive);
   const auto entries = entries_by_source(summary.chart);
   std::vector<ProposedRecord> all;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
@@ -114,7 +141,8 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
                        is_unread,
                        {},
                        {}};
-    row.note = clinical::joined({proposal_note(language, row), one.has_text ? say(language, Phrase::proposal_has_text) : ""}, " ");
+    row.note = clinical::joined(
+        {proposal_note(language, row, withheld.contains(i)), one.has_text ? say(language, Phrase::proposal_has_text) : ""}, " ");
     row.problems = std::move(one.problems);
     row.dangers = std::move(one.dangers);
     for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);

@@ -23,6 +23,7 @@
     "共享标有 [x] 的病历：caduceus patient grant {0}；可用 --add 或 --without 调整")                                                                           \
   X(proposal_has_text, "It also has a letter or note: open it to see what that says.", "其中还有文书或备注，请打开查看具体内容。")                             \
   X(proposal_sensitive, "Sensitive: shared only if you choose it.", "敏感病历：仅在您主动选择时共享。")                                                        \
+  X(proposal_withheld, "You did not share it with this doctor last time.", "上次您未向这位医生共享此病历。")                                                   \
   X(proposal_unread, "Its contents could not be read: please decide yourself.", "无法读取其内容，请自行决定。")                                                \
   X(proposal_update, "Updates another suggested record.", "更新了另一份建议共享的病历。")                                                                      \
   X(unread_not_shared, "{0} could not be read, and was not shared", "{0} 无法读取，未予共享")                                                                  \

@@ -177,7 +177,7 @@
   X(try_step, "  {0} … {1} s", "  {0}……{1} 秒")                                                                               \
   X(try_ready, "Open these links in a browser:", "请在浏览器中打开：")                                                        \
   X(try_patient, "{0}, a patient", "患者{0}")                                                                                 \
-  X(try_doctor, "{0}, a doctor in the emergency room of hospital h4", "h4 医院急诊科 {0}")                                    \
+  X(try_doctor, "{0}, an emergency doctor", "急诊科{0}")                                                                      \
   X(try_desk, "the admin console of {0}", "{0}管理台")                                                                        \
   X(try_then, "While you look, a doctor asks, the patient says yes, and an emergency happens: it appears by itself.",         \
     "浏览期间，会有医生提出请求、患者同意，还会发生一次急诊：页面会自动更新。")                                               \

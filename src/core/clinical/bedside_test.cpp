@@ -99,6 +99,21 @@ TEST(Bedside, WhatTheIndexSaysOfUnreadRecordsIsAmongTheGaps) {
   EXPECT_THAT(ChartPresenter(chart).gaps(), Contains("Unread records mention: Iodinated contrast; Do not resuscitate; Asthma."));
 }
 
+TEST(Bedside, EveryAllergyOfAnUnreadRecordIsNamedAsOne) {
+  constexpr std::size_t count = 20;
+  ChartInput made = chart_input(std::vector<Written>(count, bundle({})));
+  for (std::size_t i = 0; i < count; ++i) {
+    const std::string record = bundle({allergy("'code':{'text':'Drug " + std::to_string(i) + "'}"), condition("'code':{'text':'Gout'}")});
+    made.sources[i].keywords = keywords_of(chart_from({record}).entries);
+    made.sources[i].content = Content::not_fetched;
+  }
+  const Chart chart = chart_of(std::move(made));
+  const ChartPresenter presenter(chart);
+  EXPECT_THAT(presenter.unread_allergies(), testing::AllOf(testing::SizeIs(count), Contains("Allergy: Drug 19")));
+  EXPECT_THAT(presenter.unread_keywords(), ElementsAre("Gout"));
+  EXPECT_EQ(presenter.empty_text(Section::allergies), "Not known: some records are unread.");
+}
+
 TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
   const auto warfarin = [](const std::string& status) {
     return resource("MedicationRequest",

@@ -241,9 +241,14 @@ std::vector<Entry> entries_of(const Resources& record, const Formatter& format, 
 
 namespace {
 
-// A keyword is read by itself: it must not pass for something in force, and "Pregnancy status" says nothing without its value.
+// A keyword is read by itself: an allergen must not pass for a medicine, nor what has ended for something in force, and
+// "Pregnancy status" says nothing without its value.
 Texts own_keywords(const Entry& entry) {
   Texts all = entry.value.empty() ? entry.synonyms : Texts{entry.name + ": " + entry.value};
+  for (std::string& word : all) {
+    const bool is_chinese = std::ranges::any_of(word, [](unsigned char byte) { return byte >= 0xe4 && byte <= 0xe9; });
+    if (entry.kind == Kind::allergy && !mentions_allergy(word)) word.insert(0, is_chinese ? "过敏：" : "Allergy: ");
+  }
   if (entry.status == Status::current || entry.labels.empty()) return all;
   for (std::string& word : all) word.insert(0, "(" + entry.labels.front() + ") ");
   return all;

@@ -82,6 +82,15 @@ Texts names_only_in(const Chart& one, const Chart& other, Section section) {
   return names;
 }
 
+// Says what a later entry has made of an earlier one. Empty if both read the same.
+std::string change_text(const Formatter& format, const Chart& chart, std::size_t earlier, std::size_t later) {
+  const std::string now = shown_entry(format, chart.entries[later]).text;
+  if (now == shown_entry(format, chart.entries[earlier]).text) return {};
+  const Source& source = chart.sources[chart.entries[later].source];
+  const std::string where = source.hospital_name.empty() ? source.name : format.list({source.hospital_name, source.date});
+  return format.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {where, now});
+}
+
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
@@ -125,6 +134,9 @@ std::string words_in(const Entry& entry) {
   for (const std::string& synonym : entry.synonyms) words.append(" ").append(synonym);
   for (const std::string& note : entry.notes) words.append(" ").append(note);
   for (const Fact& fact : entry.facts) words.append(" ").append(fact.value);
+  for (const Facts& dose : entry.doses) {
+    for (const Fact& part : dose) words.append(" ").append(part.value);
+  }
   return words;
 }
 
@@ -172,7 +184,7 @@ void ChartPresenter::account_for_sources() {
        {"Records that their hospital has not confirmed as current: {0}.", "医院尚未确认仍然有效的病历：{0} 份。"}, true);
 }
 
-// Takes each record's first keyword before any second one, so that one long record does not crowd out the others.
+// Takes each record's first keyword before any second one, so that one long record does not crowd out the others. No allergy is cut off.
 void ChartPresenter::account_for_keywords() {
   constexpr std::size_t most = 16;
   std::vector<std::pair<std::size_t, const std::string*>> ranked;
@@ -181,13 +193,18 @@ void ChartPresenter::account_for_keywords() {
     for (std::size_t i = 0; is_unread && i < source.keywords.size(); ++i) ranked.emplace_back(i, &source.keywords[i]);
   }
   std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
+  std::set<std::string> seen;
   for (const auto& [rank, word] : ranked) {
-    if (std::ranges::find(unread_keywords_, *word) != unread_keywords_.end()) continue;
-    unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
-    if (unread_keywords_.size() > most) break;
+    if (!seen.insert(*word).second) continue;
+    if (mentions_allergy(*word)) {
+      unread_allergies_.push_back(*word);
+    } else if (unread_keywords_.size() <= most) {
+      unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
+    }
   }
-  if (unread_keywords_.empty()) return;
-  gaps_.push_back(format_.say({"Unread records mention: {0}.", "未读取的病历中提到：{0}。"}, {format_.clauses(unread_keywords_)}));
+  if (seen.empty()) return;
+  const std::string all = format_.clauses({format_.clauses(unread_allergies_), format_.clauses(unread_keywords_)});
+  gaps_.push_back(format_.say({"Unread records mention: {0}.", "未读取的病历中提到：{0}。"}, {all}));
   completeness_.push_back(gaps_.back());
 }
 
@@ -293,12 +310,7 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
     all.emplace(chart_.entries[i].position, Remark{chart_.entries[i].type, std::move(text)});
   };
   const auto add_later = [&](std::size_t i, std::size_t later) {
-    const Entry& entry = chart_.entries[later];
-    const std::string now = shown_entry(format_, entry).text;
-    if (now == shown_entry(format_, chart_.entries[i]).text) return;
-    const Source& source = chart_.sources[entry.source];
-    const std::string where = source.hospital_name.empty() ? source.name : format_.list({source.hospital_name, source.date});
-    add(i, format_.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {where, now}));
+    if (std::string text = change_text(format_, chart_, i, later); !text.empty()) add(i, std::move(text));
   };
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     if (!is_here(i) || chart_.entries[i].kind > Kind::other) continue;
@@ -321,6 +333,8 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
 
 std::string ChartPresenter::empty_text(Section section) const {
   if (section != Section::allergies && section != Section::medicines && section != Section::problems) return {};
+  if (section == Section::allergies && !(unread_allergies_.empty() && unread_keywords_.empty()))
+    return format_.say({"Not known: some records are unread.", "尚不明确：部分病历未读取。"});
   if (section == Section::allergies && is_allergy_mentioned_) {
     return format_.say({"None is recorded as such, but other entries mention an allergy.", "没有专门的过敏记录，但其他条目提到了过敏。"});
   }

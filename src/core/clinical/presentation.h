@@ -64,7 +64,8 @@ class ChartPresenter {
   [[nodiscard]] const Texts& completeness() const { return completeness_; }
   // Returns those of the sentences that say that something is missing.
   [[nodiscard]] const Texts& gaps() const { return gaps_; }
-  // Returns the first keywords of records that were not fetched. A record's allergies and alerts are its first.
+  // Returns the keywords of records that were not fetched: all that name an allergy, and the first of the others.
+  [[nodiscard]] const Texts& unread_allergies() const { return unread_allergies_; }
   [[nodiscard]] const Texts& unread_keywords() const { return unread_keywords_; }
   // Says whether every record was read and understood, and every hospital has answered.
   [[nodiscard]] bool is_complete() const { return gaps_.empty(); }
@@ -85,6 +86,7 @@ class ChartPresenter {
   Formatter format_;
   Texts completeness_;
   Texts gaps_;
+  Texts unread_allergies_;
   Texts unread_keywords_;
   bool is_allergy_mentioned_ = false;  // by an entry that is no allergy
 };

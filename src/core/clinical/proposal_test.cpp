@@ -78,6 +78,12 @@ TEST(proposal, links_grow_in_proportion_to_the_records) {
   }
 }
 
+TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_name) {
+  const Chart chart = chart_from({condition("'code':{'text':'Depression'}"),
+                                  medicine("Statement", "Sertraline", "'status':'active','dosage':[{'text':'50 mg for depression'}]")});
+  EXPECT_THAT(propose(chart, {}, {})[1].problems, testing::ElementsAre("Depression"));
+}
+
 TEST(proposal, any_label_but_a_harmless_one_is_sensitive) {
   for (const char* const members : {"'meta':{'security':[{'code':'N'},{'code':'HIV'}]}", "'securityLabel':[{'text':'private'}]",
                                     "'confidentiality':'V'", "'contained':[{'meta':{'\\u0073ecurity':[{'code':'R'}]}}]"}) {

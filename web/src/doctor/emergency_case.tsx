@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { CaseEntryRow, CaseHospitalRow, CaseRow, ReceivedRows } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Empty, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Button, Dialog, Empty, Form, Loading, Notice, Page, Progress, TextField, Tick, Troubles } from "../parts/index.ts";
 import type { Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say } from "../words/doctor.ts";
@@ -34,6 +34,7 @@ export function found(entries: readonly CaseEntryRow[], text: string): CaseEntry
 }
 
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
+const retyped = new Set<string>(); // the cases whose PIN was typed after a reload
 const askedAgain = new Map<string, number>(); // when a case's hospitals were last asked from this page
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
@@ -87,40 +88,43 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const unread = timeline && !isBusy ? unreadForSummary(of.entries, have) : [];
   // What the index says of a record that a hospital does not give may save a life, too.
   const keywords = new Map(of.entries.map((entry) => [nameOf(entry), keywordsOf(entry).join("; ")]));
-  const [needsPin] = useState(!pins.has(of.case)); // the page was reloaded
   const askedAt = askedAgain.get(of.case);
   const isAccess = path[0] === "access";
   const opened = path[0] === "record" && timeline && !isBusy && of.entries.map(nameOf).find((one) => one === path[1] && !have.includes(one));
   const letters = timeline && !isBusy ? of.entries.filter((one) => !one.for_summary).map(nameOf).filter((one) => !have.includes(one)) : [];
   const asOf = Math.min(Date.now(), ...of.hospitals.map((one) => one.as_of ?? of.opened));
   const troubles = openingTroubles.get(of.case) ?? [];
-  const [wantsPin, setWantsPin] = useState(false);
+  const [waiting, setWaiting] = useState<{ work: () => unknown }>();
   const hasPin = useReport("status", { offline: true }).report?.has_pin;
-  const withPin = (work: () => unknown) => () => (hasPin && !pins.get(of.case) ? setWantsPin(true) : work());
+  // The PIN is gone after a reload. One that was typed since then may have been wrong, if the reading failed.
+  const isPinInDoubt = !pins.has(of.case) || (retyped.has(of.case) && (!!error || !!reading?.missing.length));
+  const withPin = (work: () => unknown) => () => (hasPin && isPinInDoubt ? setWaiting({ work }) : work());
+  const retrieve = (records: readonly string[]) => void withPin(() => readRecords(of.case, records))();
+  const hasFailed = troubles.length > 0 || unread.length > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
   const news = (
     <>
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
       <Troubles of={{ error }} />
       {!of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
-      {needsPin && (isAccess || wantsPin || !!reading?.missing.length || !!error) && <PinField id={of.case} />}
+      {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">
         {unread.length > 0 && (
-          <Button kind="danger" onPress={withPin(() => readRecords(of.case, unread))}>
+          <Button kind="danger" onPress={() => retrieve(unread)}>
             {say("complete_summary", { n: unread.length })}
           </Button>
         )}
         {opened && (
-          <Button kind="danger" onPress={withPin(() => readRecords(of.case, [opened]))}>
+          <Button kind="danger" onPress={() => retrieve([opened])}>
             {say("read_this")}
           </Button>
         )}
         {letters.length > 0 && !opened && (
-          <Button onPress={withPin(() => readRecords(of.case, letters))}>{sayChart("retrieve_letters", { n: letters.length })}</Button>
+          <Button onPress={() => retrieve(letters)}>{sayChart("retrieve_letters", { n: letters.length })}</Button>
         )}
-        {!isBusy && (isAccess || unread.length === 0) && (
+        {!isBusy && (
           <Button onPress={withPin(() => askHospitalsAgain(of.case, have))}>{say("ask_hospitals_again")}</Button>
         )}
-        {!isAccess && (troubles.length > 0 || !!reading?.missing.length) && (
+        {!isAccess && hasFailed && (
           <a class="button plain" href={scope.address("access")}>
             {say("what_failed")}
           </a>
@@ -136,24 +140,29 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
       <HospitalAnswers of={of.hospitals} />
       <Troubles of={{ troubles }} />
       {reading && (
-        <Missing of={reading.missing} again={(records) => readRecords(of.case, records)} about={(one) => keywords.get(nameOf(one)) ?? ""} />
+        <Missing of={reading.missing} again={retrieve} about={(one) => keywords.get(nameOf(one)) ?? ""} />
       )}
-      {timeline && <Records of={of} have={have} isBusy={isBusy} />}
+      {timeline && <Records of={of} have={have} isBusy={isBusy} onRead={retrieve} />}
     </>
   );
   return <ChartPage scope={scope} path={path} basis={sayChart("as_of", { time: formatTime(asOf) })} news={news} access={access} />;
 }
 
-// After the page was loaded anew the PIN is gone, and each reading needs it.
-function PinField({ id }: { id: string }) {
-  const { report: status } = useReport("status", { offline: true });
-  const [pin, setPin] = useState(pins.get(id) ?? "");
-  if (!status?.has_pin) return null;
-  const take = (typed: string) => {
-    setPin(typed);
-    pins.set(id, typed);
+function PinDialog({ id, then, onClose }: { id: string; then: () => unknown; onClose: () => void }) {
+  const [pin, setPin] = useState("");
+  const send = async () => {
+    pins.set(id, pin);
+    retyped.add(id);
+    onClose();
+    then();
   };
-  return <TextField label={say("pin")} hint={say("pin_again")} type="password" value={pin} onValue={take} />;
+  return (
+    <Dialog title={say("emergency")} onClose={onClose}>
+      <Form send={say("read")} onSend={send}>
+        <TextField label={say("pin")} hint={say("pin_again")} type="password" value={pin} onValue={setPin} required />
+      </Form>
+    </Dialog>
+  );
 }
 
 function HospitalAnswers({ of: answers }: { of: readonly CaseHospitalRow[] }) {
@@ -170,7 +179,7 @@ function HospitalAnswers({ of: answers }: { of: readonly CaseHospitalRow[] }) {
 }
 
 // The records that were not read yet: some of them, or all.
-function Records({ of, have, isBusy }: { of: CaseRow; have: readonly string[]; isBusy: boolean }) {
+function Records({ of, have, isBusy, onRead }: { of: CaseRow; have: readonly string[]; isBusy: boolean; onRead: (records: readonly string[]) => void }) {
   const [text, setText] = useState("");
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const unread = of.entries.filter((entry) => !have.includes(nameOf(entry)));
@@ -186,7 +195,7 @@ function Records({ of, have, isBusy }: { of: CaseRow; have: readonly string[]; i
       {unread.length > 8 && <TextField label={say("find_record")} type="search" value={text} onValue={setText} />}
       {shown.length > 0 && !isBusy && (
         <div class="actions">
-          <Button onPress={() => readRecords(of.case, wanted)}>
+          <Button onPress={() => onRead(wanted)}>
             {say(chosen.length > 0 ? "read_chosen" : "read_all", { n: wanted.length })}
           </Button>
         </div>

@@ -48,6 +48,6 @@ export function GrantCard({ of }: { of: DoctorGrantRow }) {
 function stateOf(grant: DoctorGrantRow): string {
   const time = formatTime(grant.expires);
   if (grant.state === "in_force") return say("in_force", { time, left: grant.uses_left });
-  if (grant.state === "expired") return say("expired", { time });
+  if (grant.state === "expired" || grant.state === "used_up") return say(grant.state, { time });
   return say(grant.state);
 }

@@ -7,7 +7,7 @@ import { Button, Card, Dialog, Empty, Form, List, Loading, Messages, Notice, Pag
 import { addressOf, useKept } from "../route.ts";
 import { isFinger, lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
-import { type Access, call, datedTitle, type Dispute, type DoctorsRequest, isSafe, useReport } from "./operations.ts";
+import { type Access, call, type Dispute, type DoctorsRequest, isSafe, useHeadings, useReport } from "./operations.ts";
 
 const few = 15;
 
@@ -197,6 +197,7 @@ export function AccessCard({ of: access, dispute, onChange }: AccessInput) {
 }
 
 function Titles({ of: access }: { of: Access }) {
+  const headingOf = useHeadings();
   const records = access.records.map((name, i) => ({ name, title: access.titles[i] ?? "" }));
   return (
     <div class="titles">
@@ -208,7 +209,7 @@ function Titles({ of: access }: { of: Access }) {
         each={({ name, title }) =>
           title ? (
             <a href={addressOf("records", name)} dir="auto">
-              {datedTitle(title)}
+              {headingOf(name) ?? title}
             </a>
           ) : (
             say("record_gone")

@@ -1,7 +1,9 @@
 // Says what a choice of records means: which conditions the doctor learns of, and which dangers stay unknown.
+import { useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { Notice, Tick } from "../parts/index.ts";
+import { useKept } from "../route.ts";
 import { say, tell } from "../words/consent.ts";
 import type { Chosen } from "./record_picker.tsx";
 
@@ -14,14 +16,28 @@ export function Disclosures({
   chosen: Chosen;
   onChoose: (chosen: Chosen) => void;
 }) {
+  const [hidden, setHidden] = useKept<string[]>("hidden conditions", []);
+  const [removed, setRemoved] = useKept<string[]>("removed records", []);
+  const [blocked, setBlocked] = useState("");
   const picked = records.filter((one) => chosen.has(one.record));
   const told = new Set(picked.flatMap((one) => one.problems));
-  const problems = [...new Set(records.filter((one) => one.proposed || chosen.has(one.record)).flatMap((one) => one.problems))].sort();
+  const problems = [...new Set(records.filter((one) => one.proposed || chosen.has(one.record) || removed.includes(one.record)).flatMap((one) => one.problems))].sort();
   const known = new Set(picked.flatMap((one) => one.dangers));
   const unknown = [...new Set(records.filter((one) => one.fits).flatMap((one) => one.dangers))].filter((one) => !known.has(one));
+  // Ticking a condition again brings back only what unticking removed, and nothing that names another unticked one.
   const choose = (problem: string, isShared: boolean) => {
-    const stays = (one: ProposedRecord) => (one.problems.includes(problem) ? isShared && one.proposed : chosen.has(one.record));
-    onChoose(new Set(records.filter(stays).map((one) => one.record)));
+    const naming = records.filter((one) => one.problems.includes(problem));
+    const others = hidden.filter((one) => one !== problem && !told.has(one));
+    const wereRemoved = naming.filter((one) => removed.includes(one.record));
+    const moving = isShared
+      ? (wereRemoved.length > 0 ? wereRemoved : naming.filter((one) => one.proposed)).filter((one) => !one.problems.some((name) => others.includes(name)))
+      : naming.filter((one) => chosen.has(one.record));
+    const names = moving.map((one) => one.record);
+    const without = (all: Iterable<string>) => [...all].filter((name) => !names.includes(name));
+    setHidden(isShared ? others : [...others, problem]);
+    setRemoved(isShared ? without(removed) : [...removed, ...names]);
+    setBlocked(isShared && names.length === 0 ? problem : "");
+    onChoose(new Set(isShared ? [...chosen, ...names] : without(chosen)));
   };
   return (
     <>
@@ -34,6 +50,7 @@ export function Disclosures({
               <Tick key={one} label={<bdi>{one}</bdi>} isTicked={told.has(one)} onTick={(is) => choose(one, is)} />
             ))}
           </div>
+          {blocked && !told.has(blocked) && <Notice>{tell("shares_a_record", { name: blocked })}</Notice>}
         </fieldset>
       )}
       {picked.length > 0 && unknown.length > 0 && (

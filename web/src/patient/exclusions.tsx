@@ -6,7 +6,7 @@ import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
-import { call, datedTitle, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
+import { call, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useHeadings, useReport } from "./operations.ts";
 
 // The list of exclusions and the rows of records both change, so every report on the page is asked for again.
 const refresh = () => hear({ news: 0 });
@@ -114,11 +114,12 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
 
 function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
   const { record, hospital, title } = exclusion;
+  const headingOf = useHeadings();
   return (
     <>
       {record ? (
         <a class="line" href={addressOf("records", record)}>
-          <strong dir="auto">{datedTitle(title) || say("untitled_record")}</strong>
+          <strong dir="auto">{headingOf(record) || title || say("untitled_record")}</strong>
         </a>
       ) : (
         <strong>{tell("all_records_of", { hospital: hospitalName(hospital) })}</strong>

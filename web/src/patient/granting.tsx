@@ -26,7 +26,7 @@ import { addressOf, go, useKept } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
 import { Disclosures } from "./disclosures.tsx";
-import { call, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+import { call, isCurrent, nameOfRecord, useReport } from "./operations.ts";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
 import { kindOf } from "./records.tsx";
 import { GrantedPage } from "./sharing.tsx";
@@ -196,7 +196,7 @@ export function GivePage({ first }: { first?: string }) {
   const to = doctor ?? doctors?.[0] ?? another;
   const pickable = (report?.records ?? [])
     .filter(isCurrent)
-    .map((one) => ({ ...one, record: nameOfRecord(one), title: titleOf(one), kind: kindOf(one), sensitive: one.excluded }));
+    .map((one) => ({ ...one, record: nameOfRecord(one), title: one.heading, kind: kindOf(one), sensitive: one.excluded }));
 
   // A permission is about records of one hospital: for several there are several.
   const allow = async () => {

@@ -22,15 +22,18 @@ export function nameOfRecord(record: HeldRecord): string {
   return `${record.hospital}:${record.place}`;
 }
 
-// Returns a record's title without its date, which stands beside it.
-export function titleOf(record: { title: string; date: string }): string {
-  return record.title.startsWith(`${record.date} `) ? record.title.slice(record.date.length + 1) : record.title;
+// Returns a record's name for people: "Check-up, 30 Nov 2026".
+export function datedHeading(record: HeldRecord): string {
+  return `${record.heading}, ${formatDay(record.date)}`;
 }
 
-// Returns a title with its date, if it has one, as people write it: "Check-up, 30 Nov 2026".
-export function datedTitle(title: string): string {
-  const date = /^\d{4}-\d\d-\d\d(?= .)/.exec(title)?.[0];
-  return date ? `${titleOf({ title, date })}, ${formatDay(date)}` : title;
+// Returns the same by a record's name, such as "h2:1.2", once the list of records is there.
+export function useHeadings(): (name: string) => string | undefined {
+  const records = useReport("records", { offline: true }).report?.records;
+  return (name) => {
+    const found = records?.find((one) => nameOfRecord(one) === name);
+    return found && datedHeading(found);
+  };
 }
 
 // Whether nothing of hers is lost with this device.

@@ -11,7 +11,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
 import { say as sayReceipt } from "../words/receipt.ts";
 import { RecordExclusion } from "./exclusions.tsx";
-import { call, type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+import { call, type HeldRecord, isCurrent, nameOfRecord, useReport } from "./operations.ts";
 import { recent } from "./records.tsx";
 
 export function RecordPage({ name }: { name: string }) {
@@ -32,7 +32,7 @@ function Known({ of: record }: { of: HeldRecord }) {
   const name = nameOfRecord(record);
   return (
     <Page
-      title={titleOf(record)}
+      title={record.heading}
       up={["records"]}
       lead={
         <>
@@ -70,7 +70,7 @@ function Content({ of: record }: { of: HeldRecord }) {
   return (
     <RecordContent
       what={name}
-      title={titleOf(record)}
+      title={record.heading}
       mediaType={record.media_type}
       status={record.status}
       correctionAddress={record.replaced_by ? addressOf("records", record.replaced_by) : undefined}

@@ -7,7 +7,7 @@ import { Details, Empty, Form, Icon, type IconName, Loading, Notice, Page, Selec
 import { addressOf, useKept } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
-import { call, type HeldRecord, isCurrent, nameOfRecord, titleOf, useReport } from "./operations.ts";
+import { call, type HeldRecord, isCurrent, nameOfRecord, useReport } from "./operations.ts";
 
 export const kinds = ["visit", "results", "letter", "picture", "other"] as const;
 export type Kind = (typeof kinds)[number];
@@ -86,7 +86,7 @@ export function RecordsPage() {
 export function search(records: readonly HeldRecord[], text: string): HeldRecord[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   return records.filter((record) => {
-    const has = `${record.title} ${record.date} ${record.doctor} ${doctorName(record.doctor)} ${hospitalName(record.hospital)}`.toLowerCase();
+    const has = `${record.title} ${record.heading} ${record.date} ${record.doctor} ${doctorName(record.doctor)} ${hospitalName(record.hospital)}`.toLowerCase();
     return words.every((word) => has.includes(word));
   });
 }
@@ -133,7 +133,7 @@ function RecordLine({ of: record }: { of: HeldRecord }) {
       <Icon name={iconOf[kindOf(record)]} />
       <span>
         <strong class={isCurrent(record) ? "" : "over"} dir="auto">
-          {titleOf(record)}
+          {record.heading}
         </strong>
         <span class="hint">
           {formatDay(record.date)} · {tell("by_doctor", { doctor: doctorName(record.doctor), hospital: hospitalName(record.hospital) })}

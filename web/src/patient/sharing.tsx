@@ -9,7 +9,7 @@ import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
 import { RequestCard } from "./accesses.tsx";
-import { call, datedTitle, nameOfRecord, useReport } from "./operations.ts";
+import { call, datedHeading, nameOfRecord, useReport } from "./operations.ts";
 
 // The grants of one answer: one doctor and one set of terms, at any number of hospitals. There is at least one.
 type Answer = readonly PatientGrantRow[];
@@ -21,7 +21,9 @@ function answersOf(grants: readonly PatientGrantRow[]): Answer[] {
 }
 
 const keyOf = ([first]: Answer) => first!.question ?? first!.grant;
-const isOpen = (answer: Answer) => answer.some((grant) => grant.state === "in_force" || grant.state === "being_revoked");
+// A doctor keeps the copies of a used-up grant until it expires.
+const isRevocable = (grant: PatientGrantRow) => grant.state === "in_force" || grant.state === "used_up";
+const isOpen = (answer: Answer) => answer.some((grant) => isRevocable(grant) || grant.state === "being_revoked");
 
 function factsOf(grants: readonly GivenGrant[]) {
   return {
@@ -107,7 +109,7 @@ function AnswerCard({ of: answer, dismissed, onTakeBack }: CardInput) {
     <Card
       tone={hasLeft || waiting.length > 0 ? "warning" : undefined}
       actions={
-        answer.some((grant) => grant.state === "in_force") && (
+        answer.some(isRevocable) && (
           <Button kind="danger" onPress={() => onTakeBack(answer)}>
             {say("take_back")}
           </Button>
@@ -118,13 +120,13 @@ function AnswerCard({ of: answer, dismissed, onTakeBack }: CardInput) {
       <GrantWords of={answer} />
       {waiting.length > 0 && <p>{tell("being_revoked", factsOf(waiting))}</p>}
       <p class="quiet">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses })}</p>
+      {!hasLeft && answer.some((grant) => grant.state === "used_up") && <p>{tellConsent("keeps_copies", factsOf(answer))}</p>}
     </Card>
   );
 }
 
 function Ended({ of: answer }: { of: Answer }) {
-  const are = (state: PatientGrantRow["state"]) => answer.every((grant) => grant.state === state);
-  const why = are("revoked") ? tell("revoked", factsOf(answer)) : say(are("used_up") ? "used_up" : "ended");
+  const why = answer.every((grant) => grant.revoked) ? tell("revoked", factsOf(answer)) : say("ended");
   return (
     <p>
       {tell("grant_over", factsOf(answer))} <span class="quiet">({why})</span>
@@ -141,7 +143,7 @@ function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
     .filter((record) => names.has(nameOfRecord(record)))
     .map((record) => (
       <li key={nameOfRecord(record)} dir="auto">
-        {datedTitle(record.title)}
+        {datedHeading(record)}
       </li>
     ));
   const times = uses === 1 ? say("once") : say("times", { n: uses });

@@ -148,6 +148,9 @@ export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress
   const dating = line.facts.find(([, value]) => value === line.when); // "Since", which would repeat the date
   const visible = line.earlier.slice(0, line.value ? visibleEarlierValues : 0);
   const folded = line.earlier.slice(visible.length);
+  // Paper has no folds. It gets each other wording of a medicine, allergy or problem once.
+  const isNew = (one: EarlierEntry, i: number) => one.text !== line.text && folded.findIndex(({ text }) => text === one.text) === i;
+  const differing = useIsPrinting() && !line.value ? folded.filter(isNew) : [];
   return (
     <>
       <a class="line" href={sourceAddress(line.record)}>
@@ -167,6 +170,12 @@ export function ChartLine({ of: line, sourceAddress }: { of: Line; sourceAddress
         <Details summary={say("other_entries", { n: folded.length })}>
           <Earlier of={folded} sourceAddress={sourceAddress} />
         </Details>
+      )}
+      {differing.length > 0 && (
+        <div>
+          {say("other_entries", { n: differing.length })}
+          <Earlier of={differing} sourceAddress={sourceAddress} />
+        </div>
       )}
     </>
   );

@@ -36,7 +36,7 @@ interface Input {
 export function Glance({ of: chart, sourceAddress, reveal }: Input) {
   const groups = groupsOf(chart);
   const unread = chart.unread_keywords ?? [];
-  const isDangerous = groups.some(({ items }) => items.some(({ line }) => line.tone === "danger"));
+  const isDangerous = chart.unread_allergies.length > 0 || groups.some(({ items }) => items.some(({ line }) => line.tone === "danger"));
   return (
     <div class={isDangerous ? "glance danger" : "glance"}>
       <div>
@@ -45,7 +45,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
       </div>
       {groups.map(({ section, items }) => (
         <p key={section.key}>
-          <strong>{section.title}</strong> {items.length === 0 && emptyTextOf(chart, section)}
+          <strong>{section.title}</strong> {items.length === 0 && chart.unread_allergies.length === 0 && emptyTextOf(chart, section)}
           {items.map(({ line, index }, position) => (
             <Guard key={index}>
               {position > 0 && " · "}
@@ -62,6 +62,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
               </a>
             </Guard>
           ))}
+          {isAllergies(section) && <UnreadAllergies of={chart} />}
         </p>
       ))}
       {unread.length > 0 && (
@@ -70,6 +71,16 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
         </p>
       )}
     </div>
+  );
+}
+
+export function UnreadAllergies({ of: { unread_allergies: names } }: { of: Chart }) {
+  if (names.length === 0) return null;
+  return (
+    <>
+      {" "}
+      <span class="label danger">{say("unread_allergies")}</span> <b dir="auto">{names.join(" · ")}</b>
+    </>
   );
 }
 

@@ -19,6 +19,7 @@ export const { say, tell, table } = wordsOf({
   made_of: ["Made from {n} {n|record|records}.", "根据 {n} 份病历汇总。"],
   may_have_others: ["The patient may have others.", "患者可能还有其他病历。"],
   all_over_time: ["All {n}, over time", "全部 {n} 项及趋势"],
+  files: ["Files to open: not in this summary", "需打开阅读的文件（未纳入摘要）"],
   older_ones: ["All records", "全部病历"],
   discard_title: ["Discard this draft?", "放弃这份草稿？"],
   discard_why: ["What you typed cannot be brought back.", "已输入的内容将无法恢复。"],

@@ -55,7 +55,7 @@ export const { say, tell, table } = wordsOf({
   in_force: ["Until {time}. You may retrieve them {left} more {left|time|times}.", "至 {time}。还可调取 {left} 次。"],
   not_yet: ["It has not begun yet.", "尚未开始。"],
   expired: ["It ended on {time}.", "已于 {time} 到期。"],
-  used_up: ["You cannot retrieve them again.", "调取次数已用完。"],
+  used_up: ["Your copies stay until {time}. You cannot retrieve them again.", "副本保留至 {time}。调取次数已用完。"],
   revoked: ["The patient took it back.", "患者已收回授权。"],
   fetching: ["Getting the records…", "正在获取病历…"],
 

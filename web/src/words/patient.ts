@@ -23,7 +23,7 @@ export const { say, tell, table } = wordsOf({
     "{doctor} 向您提出了请求。待对方程序完成应答后，即会显示在这里。",
   ],
   looking: ["Asking the hospitals…", "正在询问各医院…"],
-  all_asked: ["Every hospital answered at {time}: this list is complete.", "{time} 所有医院均已答复，列表完整。"],
+  all_asked: ["Every hospital answered at {time}: up to then this list is complete. Later readings are added as they arrive.", "{time} 所有医院均已答复，截至当时列表完整。此后的查看记录会陆续加入。"],
   not_all_asked: ["Not everybody could be asked, so something may be missing here:", "未能询问到所有医院，这里可能有遗漏："],
   ask_again: ["Ask again", "重新询问"],
   nobody_read: ["Nobody has read your records", "没有人看过您的病历"],
@@ -191,7 +191,6 @@ export const { say, tell, table } = wordsOf({
     "您已收回。{hospital} 暂无响应，恢复后会立即收到通知。",
   ],
   ended_grants: ["Over ({n})", "已结束（{n}）"],
-  used_up: ["used up", "次数已用完"],
   ended: ["time is over", "已到期"],
   revoked: ["taken back, confirmed by {hospital}", "已收回，{hospital} 已确认"],
 

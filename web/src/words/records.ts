@@ -35,6 +35,7 @@ export const { say, tell, table } = wordsOf({
   incomplete: ["This summary may be incomplete", "此摘要可能不完整"],
   range_is: ["Reference range: {range}", "参考范围：{range}"],
   at_a_glance: ["At a glance", "要点速览"],
+  unread_allergies: ["from unread records", "来自未读取的病历"],
   in_unread_records: ["Named in unread records (any may be an allergy)", "未读取的病历中提到（其中可能有过敏原）"],
   may_be_incomplete: ["may be incomplete", "可能不完整"],
   dangerous: ["dangerous", "危险"],

@@ -107,7 +107,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
     const headSheets = () =>
       document.documentElement.style.setProperty(
         "--sheet",
-        JSON.stringify([name, born, say("printed", { time: formatTime(Date.now()) })].filter(Boolean).join(" · ")),
+        JSON.stringify([name, born || scope.patient, say("printed", { time: formatTime(Date.now()) })].filter(Boolean).join(" · ")),
       );
     addEventListener("beforeprint", headSheets);
     return () => {
@@ -134,7 +134,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
       {chart && <Warnings of={chart.patient.warnings} />}
       {chart && chart.read > 0 && chart.read === chart.own && <p class="caution">{say("only_own")}</p>}
       {chart &&
-        (chart.read > 0 || chart.unread_keywords.length > 0 ? (
+        (chart.read > 0 || chart.unread_allergies.length + chart.unread_keywords.length > 0 ? (
           <Glance of={chart} sourceAddress={scope.source} />
         ) : (
           <p class="caution">{say("allergies_unknown")}</p>

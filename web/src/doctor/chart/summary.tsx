@@ -1,9 +1,12 @@
 // The chart's first tab: what holds now. Only notes, and results and vital signs that are normal, are cut short.
+import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
-import { Guard } from "../../parts/index.ts";
+import { Guard, List } from "../../parts/index.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
+import { UnreadAllergies } from "../../records/glance.tsx";
 import { say } from "../../words/chart.ts";
 import { openForm } from "./drafts.ts";
+import { RecordTitle } from "../names.tsx";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
@@ -11,18 +14,41 @@ const second: readonly Key[] = ["problems", "documents", "results", "vital_signs
 const mostNormal = 6;
 
 export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
-  const cards = (sections: ChartSection[]) => (
+  const cards = (sections: ChartSection[], last?: ComponentChildren) => (
     <div>
       {sections.map((one) => (
         <SectionCard key={one.key} of={one} chart={chart} scope={scope} />
       ))}
+      {last}
     </div>
   );
   return (
     <div class="chart columns">
       {cards(chart.sections.filter((one) => one.rank !== "more" && !second.includes(one.key)))}
-      {cards(second.flatMap((key) => chart.sections.filter((one) => one.key === key)))}
+      {cards(second.flatMap((key) => chart.sections.filter((one) => one.key === key)), chart.left_out.length > 0 && <Files of={chart} scope={scope} />)}
     </div>
+  );
+}
+
+// The retrieved records that only a person can read.
+function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
+  return (
+    <section class="panel">
+      <div class="heading">
+        <h2>{say("files")}</h2>
+      </div>
+      <List
+        name="files"
+        of={[...chart.left_out].sort((a, b) => b.date.localeCompare(a.date))}
+        step={mostNormal}
+        keyOf={(one) => one.record}
+        each={(one) => (
+          <a href={scope.source(one.record)}>
+            <RecordTitle text={one.text} />
+          </a>
+        )}
+      />
+    </section>
   );
 }
 
@@ -52,6 +78,7 @@ function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSec
         )}
       </div>
       {lines.length === 0 && <p class="quiet">{chart.read > 0 ? empty : say("nothing_read")}</p>}
+      {key === "allergies" && <UnreadAllergies of={chart} />}
       <ul class="entries">
         {lines
           .filter((line, i) => !isMeasured || i < mostNormal || line.tone)
