@@ -77,5 +77,6 @@ tidy() {
         ;;
       *) printf '%s\0' -p=build/tidy "$file" ;;
     esac
-  done | xargs -0 -n 2 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable
+  done | xargs -0 -n 2 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable 2>&1 |
+    sed '/ warnings\? generated\.$/d' # these count system headers, and would push the findings out of a log's last lines
 }
