@@ -52,7 +52,7 @@
     "邀请有效，但未能核对重名患者或加入邀请列表：{0}") \
   X(staff_role_forbids, "your role does not allow this", \
     "您的角色无权进行此操作") \
-  X(staff_name_long, "a full name has at most {0} bytes", \
+  X(staff_name_long, "a full name can have at most {0} bytes", \
     "姓名最多 {0} 字节") \
   X(officer_signs_in, "{0} signs in as a privacy officer, who can read and review but change nothing else.", \
     "{0} 将以隐私专员身份登录，只能查看和审核。")

@@ -25,33 +25,33 @@ namespace caduceus {
 
 // X(phrase, English, Chinese). {0}, {1}, … stand for what is said with it. The phrases of one party stand in a file of
 // its own.
-#define CADUCEUS_COMMON_PHRASES(X)                                                                            \
-  /* Labels. */                                                                                               \
-  X(hospital, "hospital", "医院")                                                                             \
-  X(letters, "letters read", "已读信件")                                                                      \
-  X(records_held, "records", "病历")                                                                          \
-  X(unreachable, "could not be reached", "无法连接")                                                          \
-  X(question, "request", "请求")                                                                              \
-  X(height, "in block of the hospitals' chain", "医院共用链的区块")                                           \
-  /* Questions on the terminal. */                                                                            \
-  X(your_passphrase, "the passphrase of your keys: ", "您密钥的口令：")                                       \
-  X(the_same_again, "the same again: ", "请再输入一次：")                                                     \
-  /* Where a record stands. */                                                                                \
-  X(anchored, "verified: anchored", "已验证：已锚定")                                                         \
-  X(in_a_block, "not verified yet: in a block", "尚未验证：已在区块中")                                       \
-  X(not_on_chain, "not verified: not on chain", "未验证：尚未上链")                                           \
-  /* What was done with records. */                                                                           \
-  X(nothing_here, "nothing", "无")                                                                            \
-  /* What doctors see beside that. */                                                                         \
-  X(grants_in_force, "grants in force", "有效授权")                                                           \
-  X(letters_waiting, "letters that wait to be sent", "待发信件")                                              \
-  /* What went wrong. */                                                                                      \
-  X(record_of, "record {0} of {1}", "{1} 的病历 {0}")                                                         \
-  X(no_such_hospital, "the consortium has no hospital {0}", "联盟中没有医院 {0}")                             \
-  X(no_time, "give a time by --hours or --seconds", "请用 --hours 或 --seconds 指定时间")                     \
-  X(bad_place, "\"{0}\" is no record's place: write 1.2, or h2:1.2", "“{0}”不是病历编号：请写 1.2 或 h2:1.2") \
-  X(bad_hex, "\"{0}\" is not {1} hexadecimal digits", "“{0}”不是 {1} 位十六进制数")                           \
-  X(no_account_on_sup, "SUP has no account of {0}", "SUP 上没有 {0} 的账户")                                  \
+#define CADUCEUS_COMMON_PHRASES(X)                                                                              \
+  /* Labels. */                                                                                                 \
+  X(hospital, "hospital", "医院")                                                                               \
+  X(letters, "messages read", "已读消息")                                                                       \
+  X(records_held, "records", "病历")                                                                            \
+  X(unreachable, "could not be reached", "无法连接")                                                            \
+  X(question, "request", "请求")                                                                                \
+  X(height, "in block of the hospitals' chain", "医院共用链的区块")                                             \
+  /* Questions on the terminal. */                                                                              \
+  X(your_passphrase, "the passphrase of your keys: ", "您密钥的口令：")                                         \
+  X(the_same_again, "enter it again: ", "请再输入一次：")                                                       \
+  /* Where a record stands. */                                                                                  \
+  X(anchored, "verified: anchored", "已验证：已锚定")                                                           \
+  X(in_a_block, "not verified yet: in a block", "尚未验证：已在区块中")                                         \
+  X(not_on_chain, "not verified: not on chain", "未验证：尚未上链")                                             \
+  /* What was done with records. */                                                                             \
+  X(nothing_here, "nothing", "无")                                                                              \
+  /* What doctors see beside that. */                                                                           \
+  X(grants_in_force, "grants in force", "有效授权")                                                             \
+  X(letters_waiting, "messages waiting to be sent", "待发消息")                                                 \
+  /* What went wrong. */                                                                                        \
+  X(record_of, "record {0} of {1}", "{1} 的病历 {0}")                                                           \
+  X(no_such_hospital, "the consortium has no hospital {0}", "联盟中没有医院 {0}")                               \
+  X(no_time, "give a time with --hours or --seconds", "请用 --hours 或 --seconds 指定时间")                     \
+  X(bad_place, "\"{0}\" is not a record number: write 1.2, or h2:1.2", "“{0}”不是病历编号：请写 1.2 或 h2:1.2") \
+  X(bad_hex, "\"{0}\" is not {1} hexadecimal digits", "“{0}”不是 {1} 位十六进制数")                             \
+  X(no_account_on_sup, "SUP has no account for {0}", "SUP 上没有 {0} 的账户")                                   \
   X(was_refused, "{0}: {1} ({2})", "{0}：{1}（{2}）")
 
 #define CADUCEUS_PHRASES(X)      \

@@ -140,8 +140,7 @@ class Import {
   Checked<ImportedBundle> finish() {
     const bool is_whole = imported_.refused.empty() && imported_.warnings.empty();
     if (!is_whole && !read_.version.empty() && imported_.refusal.empty()) {
-      imported_.refusal =
-          "it is FHIR " + std::string(read_.version) + ", and FHIR R4 (4.0.1) is read: ask where it comes from for an export as R4";
+      imported_.refusal = "it is FHIR " + std::string(read_.version) + ", but only FHIR R4 (4.0.1) is supported: export it as R4";
     }
     for (Part& part : read_.parts) TRY_VOID(finish(part));
     std::ranges::stable_sort(imported_.refused, {}, &RefusedResource::entry);
@@ -165,7 +164,7 @@ class Import {
         patient_ = she;
       } else if (!is_one_person(*patient_, she)) {
         for (const Accepted& one : part.accepted) {
-          if (!one.is_refused) refuse(one, "in a document about another patient than the file's: import it as a file of its own");
+          if (!one.is_refused) refuse(one, "in a document about a different patient: import it as a file of its own");
         }
         return {};
       }
@@ -264,7 +263,8 @@ Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress
   if (encoding == Encoding::windows_1252 || encoding == Encoding::gb18030) {
     if (text.find("\"resourceType\"") == std::string_view::npos) return std::nullopt;
     const std::string name(name_of(encoding));
-    return failure("it is not UTF-8, as FHIR's JSON is, but " + name + " as it seems; run: iconv -f " + name + " -t UTF-8 FILE > NEWFILE");
+    return failure("it is not UTF-8, which FHIR requires, but appears to be " + name + "; run: iconv -f " + name +
+                   " -t UTF-8 FILE > NEWFILE");
   }
   const bool is_wide = encoding != Encoding::utf8;
   const std::string converted = is_wide ? utf8_of_utf16(text, encoding) : std::string();

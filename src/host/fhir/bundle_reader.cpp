@@ -190,7 +190,7 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
   const std::string place = "Bundle.entry[" + std::to_string(entry) + "]";
   if (!members) {
     ++imported_.resources;
-    refuse("", entry, "", part, {{"structure", "an entry is a JSON object", place}});
+    refuse("", entry, "", part, {{"structure", "an entry must be a JSON object", place}});
     return {};
   }
   const auto resource = find_member(*members, "resource");
@@ -200,13 +200,13 @@ Checked<void> BundleReader::take_entry(std::string_view text, std::size_t entry,
   }
   if (!resource) return {};  // it asks for something, or answers
   if (string_of(find_member(*members, "search").value_or("{}"), "mode") == "outcome") {
-    warn(entry, "OperationOutcome", "what the server said of the search is in no record");
+    warn(entry, "OperationOutcome", "the server's remarks on the search were not imported");
     return {};
   }
   const auto full_url = string_in(find_member(*members, "fullUrl").value_or(R"("")"));
   if (!full_url || !is_uri(*full_url)) {
     ++imported_.resources;
-    refuse(*resource, entry, "", part, {{"value", "its fullUrl is no URI", place + ".fullUrl"}});
+    refuse(*resource, entry, "", part, {{"value", "its fullUrl is not a URI", place + ".fullUrl"}});
     return {};
   }
   return take(*resource, entry, *full_url, part);
@@ -217,7 +217,7 @@ Checked<void> BundleReader::take(std::string_view text, std::size_t entry, const
     const auto taken = take_bundle(text, part, &entry);
     if (taken || taken.error() != Reject::json_structure) return taken;
     ++imported_.resources;
-    refuse(text, entry, full_url, part, {{"structure", "the entries of a bundle are a list", "Bundle.entry"}});
+    refuse(text, entry, full_url, part, {{"structure", "the entries of a bundle must be a list", "Bundle.entry"}});
     return {};
   }
   ++imported_.resources;

@@ -238,14 +238,14 @@ Result<Emr> import_file(const std::filesystem::path& path) {
   emr.media_type = media_type_of(as_bytes(beginning), path);
   emr.content = path;
   if (emr.media_type == "application/fhir+xml") {
-    return failure(cannot + "it is FHIR as XML, and FHIR as JSON is read: ask where it comes from for JSON (_format=json)");
+    return failure(cannot + "it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)");
   }
   if (emr.media_type == "application/json" && std::filesystem::file_size(path, error) > most_bundle_size &&
       has_word(file, "\"resourceType\"")) {
-    return failure(cannot + "a FHIR document above 64 MiB: ask where it comes from for several smaller files, by year for instance");
+    return failure(cannot + "a FHIR document above 64 MiB: export it as several smaller files, for example one per year");
   }
   if (is_archive(emr.media_type))
-    emr.advice = "it is an archive, and kept as it is: unpack it and import the folder for a record of each file";
+    emr.advice = "it is an archive, and kept as it is: unpack it and import the folder to get one record per file";
   return emr;
 }
 

@@ -145,7 +145,7 @@ Patients::Whose Patients::whose(const PatientLink& link, const Accepted& from) c
 
 std::string Patients::why_not_hers(std::size_t index) const {
   const Accepted& one = all_[index];
-  if (one.resource.type == "Patient" && !is_she(index)) return "a file is of one patient, and this is another one";
+  if (one.resource.type == "Patient" && !is_she(index)) return "a file must be about one patient, and this is a second one";
   const PatientLink *others = nullptr, *unclear = nullptr;
   bool is_hers = false;
   const auto look = [&](bool is_about) {
@@ -163,7 +163,7 @@ std::string Patients::why_not_hers(std::size_t index) const {
   if (is_hers && (is_about_nobody || others == nullptr)) return {};
   if (others == nullptr) others = unclear;
   if (others == nullptr) return {};
-  return "about another patient than the file's: " + shown_text(others->reference.empty() ? others->identifier : others->reference, 100);
+  return "about a different patient: " + shown_text(others->reference.empty() ? others->identifier : others->reference, 100);
 }
 
 bool is_one_person(const Accepted& one, const Accepted& other) {

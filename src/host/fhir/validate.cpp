@@ -30,7 +30,7 @@ using nlohmann::json;
 using Adapter = valijson::adapters::NlohmannJsonAdapter;
 
 constexpr std::size_t most_issues = 20;
-constexpr std::string_view not_lexical = "no ";
+constexpr std::string_view not_lexical = "not a valid ";
 
 // How a primitive type is written: tools/fhir_schema.mjs.
 class Lexical final : public valijson::constraints::PolyConstraint {
@@ -172,7 +172,7 @@ class Validation {
   // A resource and those within it; `path` is empty for the outermost.
   void resource(json& node, std::string path) {
     const auto type = node.find("resourceType");
-    if (type == node.end() || !type->is_string()) return add({"structure", "a resource has a resourceType", path});
+    if (type == node.end() || !type->is_string()) return add({"structure", "a resource must have a resourceType", path});
     const std::string name = type->get<std::string>();
     if (!r4().types.contains(name)) return add({"not-supported", "R4 has no resource '" + shown_text(name, 64) + "'", path});
     if (path.empty()) path = name;
@@ -282,7 +282,7 @@ Examined examine(std::string_view text) {
       return malformed(names.error().value_or(std::string(explain(read.error()))));
     json resource = parse_json(text);
     if (names.twice()) return unreadable("structure", "an object with two members '" + shown_text(*names.twice(), 64) + "'");
-    if (!resource.is_object()) return unreadable("structure", "a resource is a JSON object");
+    if (!resource.is_object()) return unreadable("structure", "a resource must be a JSON object");
     Validation validation;
     validation.resource(resource, "");
     return {std::move(resource), std::move(validation.issues())};

@@ -37,7 +37,7 @@ TEST(validate, says_where_and_what) {
   EXPECT_EQ(verdict(R"({"resourceType":"Observation","status":"done","code":{},"issued":"2012"})"),
             "value Observation.issued; value Observation.status");
   const auto refused = parse_resource(observation(R"("effectiveDateTime":"yesterday")"));
-  EXPECT_EQ(refused.error().issues.at(0).diagnostics, "Observation.effectiveDateTime: \"yesterday\" is no dateTime");
+  EXPECT_EQ(refused.error().issues.at(0).diagnostics, "Observation.effectiveDateTime: \"yesterday\" is not a valid dateTime");
 }
 
 TEST(validate, what_is_no_resource) {
