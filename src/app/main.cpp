@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
 
   if (!caduceus::openssl_has_its_algorithms()) {
     std::cerr
-        << "caduceus: this machine's OpenSSL gives no AES-256-GCM or no SHA-256: look into its configuration (openssl version -d), " "default_properties for one\n";
+        << "caduceus: this machine's OpenSSL lacks AES-256-GCM or SHA-256: check its configuration (openssl version -d), especially default_properties\n";
     return 1;
   }
   if (std::set<std::string_view>(argv + 1, argv + argc) == std::set<std::string_view>{"--version", "--json"}) {

@@ -101,7 +101,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
     }
   }
   const auto found = std::ranges::find(table, name, &Operation<Wallet>::name);
-  if (found == table.end()) return failure("the wallet in a browser cannot do this: the program on a computer can");
+  if (found == table.end()) return failure("the browser wallet cannot do this: use the program on a computer");
   const Command command;
   const auto run = found->begin(command);
   TRY_VOID(fill_input(command, input, wallet->language(), Files()));

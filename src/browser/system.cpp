@@ -19,7 +19,7 @@ void check_failed(const char* /*what*/, const char* file, int line) { halt(std::
 
 // These need FHIR's schema, which is larger than the whole module.
 Result<RecordContent> summary_content(Wallet& /*wallet*/) {
-  return failure("the wallet in a browser cannot do this: the program on a computer can");
+  return failure("the browser wallet cannot do this: use the program on a computer");
 }
 Result<void> write_document(Wallet& wallet, const roles::WriteSet&, const PatientSummary&, const std::filesystem::path&, Report&) {
   return tl::unexpected(summary_content(wallet).error());

@@ -91,7 +91,7 @@ Result<std::optional<T>> ChainView::read_sblock(Height height) const {
     read = caduceus::read(reader, found.emplace());
     return false;
   }));
-  if (!read) return failure("the store's {0} is no such record: {1}", {"block of SUP", Failure::of(read.error())});
+  if (!read) return failure("the store's {0} cannot be decoded: {1}", {"block of SUP", Failure::of(read.error())});
   return found;
 }
 

@@ -107,7 +107,7 @@ Result<void> med_block(const MblockOptions& options) {
 }
 
 Result<void> med_submit(const ItemOptions& options) {
-  TRY(const auto item, load<med::Item>(options.item, "a bundle, call or evidence of MED", most_med_request));
+  TRY(const auto item, load<med::Item>(options.item, "a MED bundle, call or evidence", most_med_request));
   TRY(const QueryOptions::Opened opened, options.open("med"));
   TRY(const med::Taken taken, ask<med::Taken>(opened, med::Submit{item}));
   constexpr std::array<std::string_view, 3> kinds{"bundle", "call", "evidence"};

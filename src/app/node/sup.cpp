@@ -59,7 +59,7 @@ Result<T> expect(const LanguageOption& words, sup::Reply reply) {
 }
 
 Result<void> sup_submit(const SubmitOptions& options) {
-  TRY(const auto transaction, load<SupTransaction>(options.transaction, "a transaction of SUP"));
+  TRY(const auto transaction, load<SupTransaction>(options.transaction, "a SUP transaction"));
   TRY(QueryContext asker, options.open());
   TRY(const auto outcome, asker.client.submit(transaction));
   if (const auto* const refusal = std::get_if<Refusal>(&outcome)) {

@@ -113,7 +113,8 @@ Result<MemberSecrets> get_keys(const EnrolmentToken& token, const MemberFolder& 
                                const Speaker& speaker) {
   auto client = Client::connect({.address = token.address.value, .self = std::nullopt, .server = token.server}, std::chrono::seconds(15));
   if (!client)
-    return failure("{0}\nTry again later: it goes on from here. If it stays so, ask a hospital for a new invitation", {client.error()});
+    return failure("{0}\nTry again later: enrolment will resume from here. If the problem continues, ask a hospital for a new invitation",
+                   {client.error()});
   const auto server = subject_of(client->server_certificate());
   const auto* const front = server ? std::get_if<Identity>(&*server) : nullptr;
   // Each issuance by the hospitals has another L, so two runs in one folder could leave keys and an account that do not fit.
@@ -141,7 +142,7 @@ Result<AuthorityAnswer> AuthorityClient::call(const AuthorityRequest& request) {
   TRY(Bytes bytes, client_.call(encode_secret(request).expose(), patience));
   auto answer = decode<AuthorityAnswer>(bytes);
   wipe(bytes.data(), bytes.size());  // there may be keys in it
-  if (!answer) return failure("the authority's answer: {0}: is this its newest program?", {Failure::of(answer.error())});
+  if (!answer) return failure("the authority's answer: {0}: is it running the latest release?", {Failure::of(answer.error())});
   if (const auto* const refusal = std::get_if<Refusal>(&*answer)) return failure("the authority refused: {0}", {Failure::of(*refusal)});
   return *std::move(answer);
 }
@@ -156,7 +157,7 @@ Result<roles::NewcomerAnswer> FrontClient::call(const roles::NewcomerRequest& re
 tl::unexpected<Failure> FrontClient::unexpected(const roles::NewcomerAnswer& answer) const {
   if (const auto* const refusal = std::get_if<Refusal>(&answer))
     return failure("{0} refused: {1}", {to_string(front_), Failure::of(*refusal)});
-  return failure("{0} answered what was not asked: is this its newest program?", {to_string(front_)});
+  return failure("{0} sent an unexpected reply: is it running the latest release?", {to_string(front_)});
 }
 
 Result<roles::IssuingNetwork> FrontClient::network() {
@@ -174,14 +175,14 @@ Result<threshold::MemberKeys> FrontClient::keys(const SecretKey& token, const ro
     const auto* const refusal = std::get_if<Refusal>(&answer);
     if (refusal != nullptr && refusal->reason.value == name(Reject::admission_waits)) {
       return failure(
-          "{0} waits for the word of the members. Read this fingerprint out to their operators: {1}\nEach of them says yes by: caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\nThen give this command again",
+          "{0} is waiting for the members' approval. Read this fingerprint out to their operators: {1}\nEach of them approves with: caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\nThen run this command again",
           {self.name.value, admission_fingerprint(newcomer.admission().seal())});
     }
     const auto* const issued = std::get_if<roles::IssuedParts>(&answer);
     if (issued == nullptr) return unexpected(answer);
     auto taken = newcomer.take(*issued);
     if (!taken)
-      return failure("{0} passed on wrong keys, which were not taken: tell its operator. {1}",
+      return failure("{0} passed on wrong keys, which were rejected: tell its operator. {1}",
                      {to_string(front_), Failure::of(taken.error())});
     if (*taken) return **std::move(taken);
   }

@@ -34,7 +34,7 @@ class AuthorityClient {
   Result<T> answer(AuthorityRequest request) {
     TRY(AuthorityAnswer said, call(request));
     if (auto* const expected = std::get_if<T>(&said)) return std::move(*expected);
-    return failure("the authority answered what was not asked: is this its newest program?");
+    return failure("the authority sent an unexpected reply: is it running the latest release?");
   }
   // Returns any answer but a refusal, which is a Failure.
   Result<AuthorityAnswer> call(const AuthorityRequest& request);

@@ -75,7 +75,7 @@ Result<PatientAccount> MemberFolder::open_account(const NetworkId& net, const Se
 }
 
 Result<void> MemberFolder::change_passphrase(const SecretBytes& old, const SecretBytes& replacement) const {
-  if (replacement.size() == 0) return failure("the new passphrase is empty: choose a long one that nobody guesses");
+  if (replacement.size() == 0) return failure("the new passphrase is empty: choose a long one that is hard to guess");
   if (!std::filesystem::exists(keystore())) return failure("nobody has enrolled in {0}: give another --dir", {folder_.string()});
   SystemRandom random;
   // The member's own keystore comes last: while it opens by the old passphrase, a command that was interrupted is begun

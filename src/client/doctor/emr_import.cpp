@@ -196,7 +196,7 @@ Result<void> EmrFolder::finish() const {
 Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to) {
   TRY_VOID(copy_unsynced(from, to));
   const FileDescriptor file(::open(to.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot make durable", to);
+  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot flush", to);
   return {};
 }
 

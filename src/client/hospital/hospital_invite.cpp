@@ -53,7 +53,8 @@ Result<GivenToken> token_of_authority(const std::optional<InNetwork>& known, con
                                       const Speaker& speaker) {
   const Role role = invited_role(input);
   if (role != Role::doctor && role != Role::patient) {
-    return failure("until the authority has handed over, it alone invites hospitals and miners: ask its operator for caduceus pkg token");
+    return failure(
+        "until the authority has handed over, it alone invites hospitals and miners: ask its operator to run caduceus pkg token");
   }
   const std::string address = input.authority.empty() && known ? known->network.pkg : input.authority;
   if (address.empty()) return speaker.fail(Phrase::desk_no_authority);
@@ -82,13 +83,13 @@ Result<GivenToken> get_token(const std::optional<InNetwork>& known, const Member
   if (!response) {
     auto given = token_of_authority(known, hospital, input, speaker);
     if (given) return given;
-    return failure("{0}\nIf the authority has handed over, this hospital's node has to run: {1}", {given.error(), response.error()});
+    return failure("{0}\nIf the authority has handed over, this hospital's node must be running: {1}", {given.error(), response.error()});
   }
   const auto* const refusal = std::get_if<Refusal>(&*response);
   if (refusal != nullptr && refusal->reason.value == name(Reject::custody_none)) return token_of_authority(known, hospital, input, speaker);
   if (refusal != nullptr &&
       (refusal->reason.value == name(Reject::account_issued) || refusal->reason.value == name(Reject::token_identity)))
-    return failure("--version is one more than that of a doctor's or miner's last keys, and 1 for everybody else ({0})",
+    return failure("--version must be one higher than a doctor's or miner's last key version, and 1 for everybody else ({0})",
                    {refusal->reason.value});
   const auto* const kept = std::get_if<roles::HolderAnswer>(&*response);
   const auto expires = kept != nullptr ? decode<Time>(kept->message.value) : reject(Reject::reply_kind);
@@ -274,7 +275,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   const bool is_doctor = role == "doctor", is_named = person != roles::PatientName{};
   const bool is_patient = role == "patient";
   if (!is_patient && !is_doctor && (name.empty() || out.empty()))
-    return failure("a miner or a hospital has a --name, and gets its token in the file --out");
+    return failure("a miner or a hospital needs --name, and --out for its token file");
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
   if (!is_doctor && doctor.is_given()) return speaker.fail(Phrase::display_name_of_doctors);
   TRY_VOID(doctor.check(speaker));

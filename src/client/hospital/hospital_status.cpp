@@ -32,7 +32,7 @@ Result<std::int64_t> seconds_left(const PagesCertificate& files) {
   ERR_clear_error();
   const auto failed = [](const std::filesystem::path& file) {
     const char* const reason = ERR_reason_error_string(ERR_peek_last_error());
-    return failure(file.string() + ": " + (reason == nullptr ? "it is no certificate's" : reason));
+    return failure(file.string() + ": " + (reason == nullptr ? "it is not a certificate" : reason));
   };
   const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
   SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return 0; });  // else OpenSSL asks at a terminal

@@ -13,7 +13,7 @@ constexpr std::string_view network_file = "network.json";
 
 Result<void> check_authority(const Member& known, const sup::Genesis& genesis) {
   if (known.authority == genesis.authority) return {};
-  return failure("another authority enrolled {0} than the one in genesis", {to_string(known.identity)});
+  return failure("{0} was not enrolled by the authority named in the genesis", {to_string(known.identity)});
 }
 
 Result<void> put_network(const std::filesystem::path& folder, const Member& known, const sup::Genesis& genesis, const Network& network) {
@@ -41,7 +41,8 @@ Result<void> ChainReader::init(const std::filesystem::path& folder, const sup::G
 Result<ChainReader> ChainReader::open(const std::filesystem::path& folder, const SecretBytes& passphrase) {
   TRY(MemberSecrets member, MemberFolder(folder).open(passphrase));
   if (!std::filesystem::exists(folder / network_file)) {
-    return failure("{0} knows no network: run caduceus {1} init first", {folder.string(), std::string(name(member.known.identity.role))});
+    return failure("{0} has no network configured: run caduceus {1} init first",
+                   {folder.string(), std::string(name(member.known.identity.role))});
   }
   TRY(sup::Genesis genesis, NodeFolder(folder, "light").genesis());
   TRY_VOID(check_authority(member.known, genesis));
@@ -146,7 +147,7 @@ Result<void> MedReader::ask_around(const Step& step) {
     if (goes_on || node.is_silent) continue;
     node.has_lied = !goes_on.error().reason.empty();
     const std::vector<Failure::Value> what{node.where.identity.name.value, goes_on.error()};
-    const Failure why(node.has_lied ? "{0} showed a false chain of records, and is not asked about it any more: {1}" : "{0}: {1}", what);
+    const Failure why(node.has_lied ? "{0} sent an invalid chain of records, and will not be asked again: {1}" : "{0}: {1}", what);
     if (node.has_lied) lies_.push_back(why);
     trouble = why;
   }
@@ -190,7 +191,7 @@ Result<CommitProof> MedReader::certificate_above(Height height) {
   std::optional<CommitProof> proof;
   TRY_VOID(ask_around([&](const AnchoredClient::Ask& node) -> Result<bool> {
     TRY(proof, client_->certificate_above(node, height));
-    if (!proof || proof->block.roots.anchor_height < height) return failure("it does not have that, or keeps it back");
+    if (!proof || proof->block.roots.anchor_height < height) return failure("it does not have that, or is withholding it");
     return false;
   }));
   return *std::move(proof);

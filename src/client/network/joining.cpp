@@ -40,12 +40,12 @@ bool is_on_sup(SupClient& sup, const Bytes& key) {
 // Asks the authority. Where that fails, SUP says whether there still is one.
 template <class Answer>
 Result<Answer> ask_for_account(const Registrant& registrant, const auto& request) {
-  auto client = registrant.authority.empty() ? failure("where is the enrolment authority? Give its address by --pkg")
+  auto client = registrant.authority.empty() ? failure("where is the enrolment authority? Give its address with --pkg")
                                              : AuthorityClient::connect(registrant.authority, registrant.member.credentials());
   auto answer = client ? client->ask(request) : tl::unexpected(client.error());
   if (answer || !is_on_sup(registrant.sup, sup::StateKey::custody())) return answer;
   return failure(
-      "the authority that enrolled {0} has handed over to the hospitals, and opens no account any more: ask a hospital for a new invitation, and use it in another folder",
+      "the authority that enrolled {0} has handed over to the hospitals, and no longer opens accounts: ask a hospital for a new invitation, and use it in another folder",
       {to_string(registrant.member.known.identity)});
 }
 

@@ -84,7 +84,7 @@ Result<void> MedReader::run_together(Node& node, std::size_t count, const Task& 
         if (wave.misses() > before) open.push_back(one);
       }
       if (open.empty()) break;
-      if (waves == most_waves) return failure("it does not have that, or keeps it back");
+      if (waves == most_waves) return failure("it does not have that, or is withholding it");
       const std::vector<med::ClientRequest> requests = wave.take_requests();
       TRY(std::vector<med::ClientResponse> answers, ask_all(node, requests));
       for (std::size_t i = 0; i < requests.size(); ++i) wave.add(requests[i].request, std::move(answers[i].response));

@@ -20,7 +20,7 @@ Result<std::string> address_in(const Json& object, const std::string& where, con
   const std::string place = where.empty() ? key : where + "." + key;
   if (!object.contains(key)) return failure("{0} is missing", {place});
   const Json& value = object[key];
-  if (!value.is_string() || !parse_address(value.get<std::string>())) return failure("{0} is no address: write \"HOST:PORT\"", {place});
+  if (!value.is_string() || !parse_address(value.get<std::string>())) return failure("{0} is not an address: write \"HOST:PORT\"", {place});
   return value.get<std::string>();
 }
 
@@ -39,7 +39,7 @@ bool names_hospital(const sup::Genesis& genesis, const std::string& name) {
 Result<HospitalPorts> parse_hospital(const Json& json, const std::string& where) {
   if (!json.is_object()) return failure(R"({0} is not of the form {"sup": …, "med": …, "records": …})", {where});
   if (const std::string other = unknown_key(json, {"sup", "med", "records"}); !other.empty()) {
-    return failure("{0} means nothing here", {where + "." + other});
+    return failure("{0} is not a known setting", {where + "." + other});
   }
   HospitalPorts ports;
   TRY(ports.sup, address_in(json, where, "sup"));
@@ -49,9 +49,9 @@ Result<HospitalPorts> parse_hospital(const Json& json, const std::string& where)
 }
 
 Result<Network> parse(const Json& json, const sup::Genesis& genesis) {
-  if (!json.is_object()) return failure("it is no JSON object");
+  if (!json.is_object()) return failure("it is not a JSON object");
   if (const std::string other = unknown_key(json, {"hospitals", "miners", "pkg"}); !other.empty())
-    return failure("{0} means nothing here", {other});
+    return failure("{0} is not a known setting", {other});
   if (!json.contains("hospitals") || !json["hospitals"].is_object() || json["hospitals"].empty()) return failure("it names no hospitals");
   Network network;
   for (const auto& [name, ports] : json["hospitals"].items()) {
@@ -113,7 +113,7 @@ Result<Network> parse_network(ByteView text, const sup::Genesis& genesis) { retu
 Result<Network> load_network(const std::filesystem::path& path, const sup::Genesis& genesis) {
   TRY(const SecretBytes bytes, read_whole(path, longest_network_file));
   auto network = parse_network(bytes.expose(), genesis);
-  if (!network) return failure("{0} is no network file of this consortium: {1}", {path.string(), network.error()});
+  if (!network) return failure("{0} is not a network file of this consortium: {1}", {path.string(), network.error()});
   return network;
 }
 

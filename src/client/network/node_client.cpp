@@ -65,7 +65,7 @@ Result<void> NodeClient::exchange_with_first(const Frame& request, std::chrono::
   TRY_VOID(connect_to_first());
   TRY(const Bytes bytes, client_->call(*request, patience));
   if (bytes.front() != static_cast<Byte>(Channel::answer) || !take(ByteView(bytes).subspan(1))) {
-    return failure("{0}: {1}", {node.address, Failure("it answered what was not asked")});
+    return failure("{0}: {1}", {node.address, Failure("it sent an unexpected reply")});
   }
   return {};
 }
@@ -176,7 +176,7 @@ Result<T> RecordsClient::ask(const Identity& hospital, roles::RecordRequest requ
 
 tl::unexpected<Failure> RecordsClient::unexpected(const Identity& hospital, const roles::RecordResponse& response) {
   const auto* const refusal = std::get_if<Refusal>(&response);
-  if (refusal == nullptr) return failure("{0} answered what was not asked: is this its newest program?", {to_string(hospital)});
+  if (refusal == nullptr) return failure("{0} sent an unexpected reply: is it running the latest release?", {to_string(hospital)});
   return failure("{0} refused: {1}", {to_string(hospital), Failure::of(*refusal)});
 }
 

@@ -34,7 +34,7 @@ Result<void> check_sup_member(const MemberSecrets& secrets, const sup::Genesis& 
   if (place && secrets.consensus && !genesis.hospitals.items[*place].consensus.is_of(*secrets.consensus)) {
     return failure("ALARM: genesis names {0} with a consensus key that is not yours: do not use it", {to_string(self)});
   }
-  if (secrets.known.authority != genesis.authority) return failure("another authority enrolled you than the one in genesis");
+  if (secrets.known.authority != genesis.authority) return failure("you were not enrolled by the authority named in the genesis");
   return {};
 }
 
@@ -52,7 +52,7 @@ Result<std::vector<PeerAddress>> sup_peers(const sup::Genesis& genesis, const Co
   const bool needs_all = genesis.place_of(self) || peers.empty();
   for (const sup::Hospital& founder : genesis.hospitals.items) {
     if (needs_all && lacks(founder.identity) && committees.newest().place_of(founder.identity)) {
-      return failure("no address of {0}: give all hospitals' nodes (--node {0}=HOST:PORT)", {founder.identity.name.value});
+      return failure("no address for {0}: give all hospitals' nodes (--node {0}=HOST:PORT)", {founder.identity.name.value});
     }
   }
   return peers;
@@ -62,7 +62,7 @@ Result<std::vector<PeerAddress>> med_addresses(const sup::Genesis& genesis, cons
   std::vector<PeerAddress> addresses;
   for (const std::string& node : nodes) {
     const std::size_t at = node.find('=');
-    if (at == std::string::npos) return failure("\"{0}\" is no node: write h2=HOST:PORT or miner:m1=HOST:PORT", {node});
+    if (at == std::string::npos) return failure("\"{0}\" is not a node: write h2=HOST:PORT or miner:m1=HOST:PORT", {node});
     TRY(Identity identity, identity_named(genesis, node.substr(0, at)));
     addresses.push_back({std::move(identity), node.substr(at + 1)});
   }
@@ -84,9 +84,9 @@ std::vector<Identity> identities_of(const std::vector<PeerAddress>& peers) {
 
 Result<void> check_med_member(const Member& known, const sup::Genesis& genesis) {
   if (known.identity.role != Role::hospital && known.identity.role != Role::miner) {
-    return failure("{0} has no node of MED: hospitals and miners have", {to_string(known.identity)});
+    return failure("{0} has no MED node: only hospitals and miners have one", {to_string(known.identity)});
   }
-  if (known.authority != genesis.authority) return failure("another authority enrolled you than the one in genesis");
+  if (known.authority != genesis.authority) return failure("you were not enrolled by the authority named in the genesis");
   return {};
 }
 

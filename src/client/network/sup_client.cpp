@@ -15,7 +15,7 @@ Result<PeerAddress> parse_node(const sup::Genesis& genesis, const std::string& t
   const std::size_t at = text.find('=');
   const auto hospital = hospital_by_name(genesis, text.substr(0, at));
   if (at == std::string::npos || !hospital)
-    return failure("\"{0}\" is no node: write the hospital's name and its address, h2=HOST:PORT", {text});
+    return failure("\"{0}\" is not a node: write the hospital's name and its address, h2=HOST:PORT", {text});
   return PeerAddress{*hospital, text.substr(at + 1)};
 }
 
@@ -51,7 +51,8 @@ Result<std::vector<PeerAddress>> node_addresses(const sup::Genesis& genesis, con
 
 Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials self, const std::vector<std::string>& nodes,
                                   const std::filesystem::path& folder) {
-  if (self.trust.authority != genesis.authority.certificate.value) return failure("another authority enrolled you than the one in genesis");
+  if (self.trust.authority != genesis.authority.certificate.value)
+    return failure("you were not enrolled by the authority named in the genesis");
   TRY(std::vector<PeerAddress> parsed, node_addresses(genesis, nodes));
   TRY(CommitteeChain committees, load_epochs(folder, genesis.committees()));
   return SupClient(std::move(committees), folder, NodeClient(std::move(self), std::move(parsed), sup_answer_limit));
@@ -61,7 +62,7 @@ Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials se
 Result<void> SupClient::catch_up() {
   TRY(const sup::Reply reply, ask(sup::AskStatus{}, std::chrono::seconds(5)));
   const auto* const status = std::get_if<sup::Status>(&reply);
-  return status == nullptr ? node_failed("it answered what was not asked") : reach(epoch_of(status->view));
+  return status == nullptr ? node_failed("it sent an unexpected reply") : reach(epoch_of(status->view));
 }
 
 Result<void> SupClient::reach(EpochNumber epoch) {
@@ -72,7 +73,7 @@ Result<void> SupClient::reach(EpochNumber epoch) {
     auto holds = ends == nullptr ? Checked<void>() : committees_.add(*ends);
     if (holds && committees_.epoch() == before) holds = reject(Reject::epoch_unknown);
     TRY_VOID(keep_epochs(folder_, committees_));
-    if (!holds) return node_failed("its proof does not hold: {0}", {Failure::of(holds.error())});
+    if (!holds) return node_failed("its proof is invalid: {0}", {Failure::of(holds.error())});
   }
   return {};
 }
@@ -86,11 +87,11 @@ Result<std::variant<sup::Committed, Refusal>> SupClient::submit(const SupTransac
   TRY(sup::Reply reply, ask(sup::Submit{transaction}, longest_wait));
   if (const auto* const committed = std::get_if<sup::Committed>(&reply)) return *committed;
   if (auto* const refusal = std::get_if<Refusal>(&reply)) return std::move(*refusal);
-  return node_failed("it answered what was not asked");
+  return node_failed("it sent an unexpected reply");
 }
 
 Result<Proven> SupClient::check(const sup::AskProof& question, const sup::ProvenEntry& entry) {
-  const auto wrong = [&](Reject reason) { return node_failed("its proof does not hold: {0}", {Failure::of(reason)}); };
+  const auto wrong = [&](Reject reason) { return node_failed("its proof is invalid: {0}", {Failure::of(reason)}); };
   if (checked_ != entry.commit) {
     TRY_VOID(reach(epoch_of(entry.commit.block.view)));
     if (const auto holds = committees_.verify(entry.commit); !holds) return wrong(holds.error());
@@ -108,7 +109,7 @@ Result<std::optional<Proven>> SupClient::judge(const sup::AskProof& question, co
     return node_failed("{0}", {Failure::of(*refusal)});
   }
   const auto* const entry = std::get_if<sup::ProvenEntry>(&reply);
-  if (entry == nullptr) return node_failed("it answered what was not asked");
+  if (entry == nullptr) return node_failed("it sent an unexpected reply");
   TRY(Proven proven, check(question, *entry));
   if (proven.time < since) {
     return node_failed("its newest block is more than two minutes old: the hospital is behind, or the clock of this device is wrong");
@@ -179,7 +180,7 @@ Result<Known<std::optional<MemberAccount>>> SupReader::account(const Identity& i
   if (!raw.value) return known;
   const auto public_point = raw.value->public_point.value();
   const auto sealing = raw.value->sealing_key.value();
-  if (!public_point || !sealing) return failure("the account of {0} on SUP has a key that is none", {to_string(identity)});
+  if (!public_point || !sealing) return failure("the account of {0} on SUP has an invalid key", {to_string(identity)});
   known.value = MemberAccount{{identity, *public_point}, *sealing, raw.value->hospital};
   return known;
 }
@@ -232,7 +233,7 @@ Result<void> SupReader::add_page(const Proven& page, std::vector<Emergency>& all
     for (std::size_t i = 0; i < count; ++i) {
       const TransactionHash& htxu = hashes->items[first + i];
       const auto record = proven[i].value ? decode<sup::EmergencyRecord>(*proven[i].value) : reject(Reject::truncated);
-      if (!record) return failure("SUP lists the emergency request {0} and does not have it", {to_hex(htxu)});
+      if (!record) return failure("SUP lists the emergency request {0} but does not have it", {to_hex(htxu)});
       all.emplace_back(htxu, *record);
     }
   }

@@ -111,7 +111,7 @@ Result<roles::BackupAnswer> ask_about_backup(const std::string& address, const E
   TRY(Client client, Client::connect({address, std::nullopt, server, roles::most_backup_answer, trust}, connecting));
   TRY(const Bytes bytes, client.call(encode(request), backup_patience));
   auto answer = decode<roles::BackupAnswer>(bytes);
-  if (!answer) return failure("{0}: {1}", {address, Failure("it answered what was not asked")});
+  if (!answer) return failure("{0}: {1}", {address, Failure("it sent an unexpected reply")});
   return *std::move(answer);
 }
 

@@ -7,7 +7,7 @@ namespace caduceus::med {
 namespace {
 
 tl::unexpected<Failure> lied(Reject reason) { return tl::unexpected(Failure::of(reason)); }
-tl::unexpected<Failure> lacks() { return failure("it does not have that, or keeps it back"); }
+tl::unexpected<Failure> lacks() { return failure("it does not have that, or is withholding it"); }
 
 // Returns nothing if the node does not hold what it is asked for.
 template <class T>

@@ -204,7 +204,8 @@ void LightNode::report() {
 
 void LightNode::flush() {
   auto output = std::make_shared<const med::LightClient::Output>(client_.take_output());
-  if (output->is_split) halt("SUP has certified two branches of MED: more hospitals lie than may, and nothing is final");
+  if (output->is_split)
+    halt("SUP has certified two branches of MED: more hospitals are faulty than can be tolerated, and nothing is final");
   const store::Batch batch = LightStore::batch_of(*output);
   disk_.write(batch, [this, output = std::move(output)] { deliver(*output); });
 }

@@ -27,11 +27,11 @@ Result<void> LightStore::read(const NetworkId& net, const MblockHeader& genesis)
     batch.put(Columns::headers, encode(genesis.height), encode(genesis));
     return store_->write(batch);
   }
-  if (*its_net != net) return failure("the store is of another network: {0}, not {1}", {to_hex(*its_net), to_hex(net)});
+  if (*its_net != net) return failure("the store belongs to another network: {0}, not {1}", {to_hex(*its_net), to_hex(net)});
   TRY_VOID(read_recent());
   TRY(anchor_, find_record<CommitProof>(*store_, Columns::meta, as_bytes(anchor_key), anchor_key));
   if (anchor_ && anchor_->block.roots.anchor != mblock_hash(recent_.back())) {
-    return failure("the store's certificate is not of its newest header");
+    return failure("the store's certificate does not match its newest header");
   }
   return {};
 }

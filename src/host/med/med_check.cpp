@@ -22,7 +22,7 @@ class Check {
 
   Result<MedChecked> run(const std::optional<sup::Anchor>& anchor) {
     TRY(const auto net, find_record<NetworkId>(store_, Columns::meta, as_bytes(MedStore::net_key), MedStore::net_key));
-    if (!net || *net != terms_.net) return failure("meta: the store is of another network");
+    if (!net || *net != terms_.net) return failure("meta: the store belongs to another network");
     const med::HeldHeader& last = replay_.chain().anchor();
     TRY(const auto there, store_.get(Columns::final_chain, encode(last.height())));
     if (!there || !std::ranges::equal(*there, last.hash)) TRY_VOID(replay_.begin());
@@ -64,10 +64,10 @@ class Check {
       if (bytes > most_bytes) break;
       TRY(const auto header, store_.get(Columns::headers, hash));
       const auto decoded = header ? decode<MblockHeader>(*header) : reject(Reject::too_short);
-      if (!decoded || mblock_hash(*decoded) != hash) return failure("headers: what stands under " + to_hex(hash) + " is not its header");
+      if (!decoded || mblock_hash(*decoded) != hash) return failure("headers: the value under " + to_hex(hash) + " is not its header");
       TRY(const auto body, store_.get(Columns::bodies, hash));
       auto content = body ? decode<MedBody>(*body) : reject(Reject::too_short);
-      if (!content) return failure("bodies: what stands under " + to_hex(hash) + " is no body: " + std::string(explain(content.error())));
+      if (!content) return failure("bodies: the value under " + to_hex(hash) + " is not a body: " + std::string(explain(content.error())));
       bytes += body->size();
       blocks.push_back({*decoded, *std::move(content)});
     }
@@ -103,7 +103,7 @@ class Check {
           read_blocks(Columns::open_blocks, encode(from), [&](ByteView key, ByteView value) -> Result<MblockHash> {
             const auto open = decode<MedStore::OpenRecord>(value);
             if (!open || !std::ranges::equal(encode(open->number), key))
-              return failure("open: the entry of key " + to_hex(key) + " is no such record");
+              return failure("open: the entry of key " + to_hex(key) + " cannot be decoded");
             numbers.push_back(open->number);
             return open->hash;
           }));
@@ -125,15 +125,15 @@ class Check {
       return true;
     }));
     for (const auto& [key, value] : entries) {
-      const std::string what = "anchors: what stands under " + to_hex(key);
+      const std::string what = "anchors: the value under " + to_hex(key);
       const auto proof = decode<CommitProof>(value);
-      if (!proof) return failure(what + " is no certificate: " + std::string(explain(proof.error())));
+      if (!proof) return failure(what + " is not a certificate: " + std::string(explain(proof.error())));
       const Height height = proof->block.roots.anchor_height;
-      if (MedStore::anchor_key(height) != key) return failure(what + " is of block " + std::to_string(height.value()));
+      if (MedStore::anchor_key(height) != key) return failure(what + " is for block " + std::to_string(height.value()));
       const auto good = terms_.committees.verify(*proof);
-      if (!good) return failure(what + " does not hold: " + std::string(explain(good.error())));
+      if (!good) return failure(what + " is invalid: " + std::string(explain(good.error())));
       if (height > replay_.chain().anchor().height() || replay_.at(height) != proof->block.roots.anchor)
-        return failure(what + " is of a block that is not final here");
+        return failure(what + " is for a block that is not final here");
     }
     return {};
   }
@@ -148,15 +148,15 @@ class Check {
     named.emplace(root.sblock_height, root.sblock);
     Result<void> found;
     TRY_VOID(store_.for_each_from(Columns::sblocks, {}, [&](ByteView key, ByteView value) {
-      const std::string what = "sblocks: what stands under " + to_hex(key);
+      const std::string what = "sblocks: the value under " + to_hex(key);
       const auto proof = decode<CommitProof>(value);
       const auto name = proof ? named.find(proof->block.height) : named.end();
       if (!proof) {
-        found = failure(what + " is no certificate: " + std::string(explain(proof.error())));
+        found = failure(what + " is not a certificate: " + std::string(explain(proof.error())));
       } else if (!std::ranges::equal(encode(proof->block.height), key) || name == named.end() || name->second != block_hash(proof->block)) {
-        found = failure(what + " is of a block that none here names");
+        found = failure(what + " is for a block that nothing here refers to");
       } else if (const auto good = terms_.committees.verify(*proof); !good) {
-        found = failure(what + " does not hold: " + std::string(explain(good.error())));
+        found = failure(what + " is invalid: " + std::string(explain(good.error())));
       }
       return found.has_value();
     }));
@@ -168,9 +168,9 @@ class Check {
     const std::string name(MedStore::columns.at(static_cast<std::size_t>(column)));
     std::uint64_t kept = 0, made = 0;
     TRY(const auto other, first_difference(column, store_, work_, kept));
-    if (other) return failure(name + ": what stands under " + to_hex(*other) + " does not follow from the chain");
+    if (other) return failure(name + ": the value under " + to_hex(*other) + " does not follow from the chain");
     TRY(const auto missing, first_difference(column, work_, store_, made));
-    if (missing) return failure(name + ": nothing stands under " + to_hex(*missing));
+    if (missing) return failure(name + ": nothing is stored under " + to_hex(*missing));
     return kept;
   }
   // Returns the first key of one store under which the other one does not have the same. No store is asked while it is

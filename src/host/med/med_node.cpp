@@ -107,7 +107,7 @@ void MedNode::seek(const MblockHeader& header) {
   // A leader that lies lists a thousand, every turn.
   if (const Tick now = clock_.now(); !good && now >= complains_) {
     complains_ = now + med::Node::seek_period;
-    std::clog << "a hospital would have a block observed that is none: " << explain(good.error()) << '\n';
+    std::clog << "a hospital submitted an invalid block for observation: " << explain(good.error()) << '\n';
   }
   clock_.flush_soon();
 }

@@ -54,7 +54,7 @@ Result<void> MedStore::begin(const NetworkId& net, const MblockHeader& genesis) 
 Result<void> MedStore::read(const NetworkId& net, const MblockHeader& genesis) {
   TRY(const auto its_net, find_record<NetworkId>(store_, Columns::meta, as_bytes(net_key), net_key));
   if (!its_net) return begin(net, genesis);
-  if (*its_net != net) return failure("the store is of another network: " + to_hex(*its_net) + ", not " + to_hex(net));
+  if (*its_net != net) return failure("the store belongs to another network: " + to_hex(*its_net) + ", not " + to_hex(net));
 
   Result<void> scanned = failure("the store has no final block");
   std::optional<MblockHash> root;
@@ -74,8 +74,7 @@ Result<void> MedStore::read(const NetworkId& net, const MblockHeader& genesis) {
   TRY_VOID(store_.for_each_from(Columns::open_blocks, {}, [&](ByteView key, ByteView value) {
     const auto open = record<OpenRecord>(value, "list of open blocks");
     if (!open) scanned = tl::unexpected(open.error());
-    if (open && !std::ranges::equal(encode(open->number), key))
-      scanned = failure("the store has an open block under another number than its");
+    if (open && !std::ranges::equal(encode(open->number), key)) scanned = failure("the store has an open block under the wrong number");
     if (scanned) found.push_back(*open);
     return scanned.has_value();
   }));

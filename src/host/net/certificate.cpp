@@ -143,7 +143,7 @@ SecretBytes make_tls_key() { return secret_der(*new_key()); }
 
 Result<Bytes> certificate_request(const SecretBytes& key) {
   const openssl::Key parsed = openssl::parse_key(key.expose());
-  if (!parsed) return failure("this is no private key for TLS: make one with make_tls_key()");
+  if (!parsed) return failure("this is not a private key for TLS: make one with make_tls_key()");
   const openssl::Request request(X509_REQ_new());
   CHECK(request && X509_REQ_set_pubkey(request.get(), parsed.get()) == 1 && X509_REQ_sign(request.get(), parsed.get(), nullptr) > 0);
   return der<X509_REQ>(request.get(), i2d_X509_REQ);

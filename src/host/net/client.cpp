@@ -105,7 +105,7 @@ struct Client::State {
       if (outcome != Outcome::done) outcome = step();
       const Outcome sent = session->flush();
       if (outcome == Outcome::broken) return cannot(session->why());
-      if (outcome == Outcome::ended) return cannot("it closed the connection: does it serve you? Its log says why");
+      if (outcome == Outcome::ended) return cannot("it closed the connection: you may not have access. Its log gives the reason");
       if (sent == Outcome::broken) return cannot(session->why());
       if (outcome == Outcome::done && sent == Outcome::done) return true;
       const bool reads = outcome == Outcome::waits;
@@ -121,7 +121,7 @@ struct Client::State {
 
 Result<void> Client::State::connect(bool is_door, std::chrono::milliseconds timeout) {
   const auto parsed = parse_address(address);
-  if (!parsed) return failure("\"{0}\" is no address: write host:port", {address});
+  if (!parsed) return failure("\"{0}\" is not an address: write host:port", {address});
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
@@ -166,12 +166,12 @@ Result<void> Client::State::check_server(const ExpectedServer& expected) {
   if (std::holds_alternative<Anybody>(expected)) return {};
   if (const auto* const pinned = std::get_if<Bytes32>(&expected)) {
     if (fingerprint(server) == *pinned) return {};
-    return cannot("another server than the one you were told about: its certificate's fingerprint is {0}", {to_hex(fingerprint(server))});
+    return cannot("this is not the expected server: its certificate's fingerprint is {0}", {to_hex(fingerprint(server))});
   }
   const auto& subject = std::get<Subject>(expected);
   const auto shown = subject_of(server);
   if (shown && *shown == subject) return {};
-  return cannot("the certificate is of {0}, not of {1}: is the address right?",
+  return cannot("the certificate belongs to {0}, not to {1}: is the address right?",
                 {shown ? certificate_name(*shown) : "nobody", certificate_name(subject)});
 }
 
@@ -203,7 +203,7 @@ Result<void> Client::send(ByteView frame, std::chrono::milliseconds timeout) {
     queue.take(next, 64 << 10);
     if (!state_->session->write(next)) return state_->cannot(state_->session->why());
     TRY(const bool done, state_->drive(deadline, [] { return Outcome::done; }));
-    if (!done) return state_->cannot("it takes nothing");
+    if (!done) return state_->cannot("it is not accepting data");
   }
   return {};
 }

@@ -82,7 +82,7 @@ std::string ban_name(const Caller& who, const std::string& address) {
 }
 
 std::string ban_name(const Party& party) {
-  return (party.is_door ? "the door of " : "") + ban_name(party.who, party.connection ? party.connection->remote() : "");
+  return (party.is_door ? "the public gateway of " : "") + ban_name(party.who, party.connection ? party.connection->remote() : "");
 }
 
 Result<Party> admit_client(const TlsTransportOptions& options, TlsConnection& connection, const Caller& who) {
@@ -114,9 +114,9 @@ Result<void> check_peers(const std::vector<PeerAddress>& peers, const Subject& s
   std::set<Identity> known;
   for (const auto& [identity, address] : peers) {
     const std::string name = to_string(identity);
-    if (!parse_address(address)) return failure("\"{0}\" is no address of {1}: write host:port", {address, name});
+    if (!parse_address(address)) return failure("\"{0}\" is not an address of {1}: write host:port", {address, name});
     if (Subject(identity) == self) return failure(name + " is this node itself: leave it out of its peers");
-    if (!known.insert(identity).second) return failure(name + " stands among the peers twice");
+    if (!known.insert(identity).second) return failure(name + " is listed among the peers twice");
   }
   return {};
 }
@@ -173,7 +173,7 @@ Result<PeerId> TlsSwitchboard::place_peer(const TlsConnection& connection, const
 Result<PeerId> TlsSwitchboard::place(TlsConnection& connection, const Caller& who) {
   const ConfiguredPeer* const dialled = dialled_over(connection);
   if (dialled != nullptr && who != dialled->who) {
-    return failure("its certificate is of " + ban_name(who, "nobody") + ": is the address right?");
+    return failure("its certificate belongs to " + ban_name(who, "nobody") + ": is the address right?");
   }
   const auto* const member = who ? std::get_if<Identity>(&*who) : nullptr;
   if (member != nullptr && options_.accepts_key &&
@@ -181,7 +181,7 @@ Result<PeerId> TlsSwitchboard::place(TlsConnection& connection, const Caller& wh
     return failure("its certificate names " + ban_name(who, "") + ", but not under the key that is registered for that name");
   }
   const auto purpose = connection.session().purpose();
-  if (!purpose) return failure("it does not say what it connects for");
+  if (!purpose) return failure("it did not state the purpose of the connection");
   if (dialled == nullptr && *purpose >= Purpose::client) return place_client(connection, who);
   TRY(const PeerId id, place_peer(connection, who));
   // Only the other side dials, one connection at a time: the connection that we have is dead, unnoticed.

@@ -140,7 +140,7 @@ Result<TlsContext> TlsContext::make(const TlsCredentials* credentials) {
   }
   if (SSL_CTX_use_certificate(c, own.get()) != 1 || SSL_CTX_use_PrivateKey(c, key.get()) != 1) {
     openssl::take_error();
-    return failure("the TLS certificate is for another key than the one beside it: enrol again");
+    return failure("the TLS certificate does not match the key beside it: enrol again");
   }
   judge_by(c, authority.get());
   return TlsContext(std::move(context), credentials->trust.ppub);

@@ -50,7 +50,7 @@ void RecordBackings::on(RecordCall call, const roles::CompleteBacking& complete)
   if (!today) return context_.refuse(call, today.error());
   if (*today == roles::alarming_backings) {
     std::clog << "ALARM: " << to_string(call.caller) << " has asked for " << *today
-              << " emergencies today: is it the doctor who asks? caduceus hospital revoke ends it\n";
+              << " emergencies today: check that the doctor made these requests. If not, run caduceus hospital revoke\n";
   }
   Begun begun = std::move(found->second);
   begun_.erase(found);  // A nonce signs once.

@@ -311,7 +311,7 @@ void RecordLetters::leave(const Identity& patient, Written written) {
   if (relay == context_.self()) return leave_here(patient, std::move(written.letters));
   const auto at = std::ranges::find(hospitals_, relay);
   if (at == hospitals_.end()) {
-    std::clog << logged_name(patient) << " has a relay that is no hospital of this network: " << to_string(relay) << '\n';
+    std::clog << logged_name(patient) << " has a mailbox host that is not a hospital of this network: " << to_string(relay) << '\n';
     return;  // Her letters wait until she shows another card.
   }
   const PeerId to = peer_of(at);
@@ -353,7 +353,7 @@ void RecordLetters::on_response(PeerId from, const roles::NumberedResponse& resp
   sent_.erase(found);
   if (std::holds_alternative<roles::Done>(response.response)) return arrived(patient, {&notice, 1}, {});
   if (const auto* refusal = std::get_if<Refusal>(&response.response)) {
-    std::clog << "a letter to " << logged_name(patient) << " waits: " << refusal->explanation.value << '\n';
+    std::clog << "a message to " << logged_name(patient) << " waits: " << refusal->explanation.value << '\n';
   }
 }
 

@@ -144,7 +144,7 @@ bool RecordServer::has_room() {
   std::error_code unknown;
   const auto disk = std::filesystem::space(folder_, unknown);
   const bool has_room = unknown || disk.available >= least_free;
-  if (had_room_ && !has_room) on_trouble("less than 1 GiB of the disk is free: no letters and records are taken until there is more");
+  if (had_room_ && !has_room) on_trouble("less than 1 GiB of the disk is free: no messages or records are accepted until space is freed");
   had_room_ = has_room;
   return has_room;
 }

@@ -150,7 +150,7 @@ Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const 
   const auto opened = caduceus::open(record_key_, id, *sealed);
   if (!opened) return bad_record(id, "its key in the store is damaged: " + std::string(explain(opened.error())));
   auto kept = decode<KeptRecord>(opened->expose());
-  if (!kept) return bad_record(id, "what the store keeps of it is no such record: " + std::string(explain(kept.error())));
+  if (!kept) return bad_record(id, "its stored entry cannot be decoded: " + std::string(explain(kept.error())));
   TRY(auto blob, blobs_->open(id));
   if (!blob) {
     TRY(const auto mark, blobs_->open(mark_));

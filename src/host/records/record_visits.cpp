@@ -20,7 +20,7 @@ Bytes about_policy(const Identity& patient, const Bytes32& policy) {
 
 void RecordVisits::refuse_visit(const RecordCall& call, Reject reason) {
   if (reason != Reject::agreement_pinned) return context_.refuse(call, reason);
-  const std::string desk = "this hospital knows you by keys that this wallet does not have: go to its desk, which can re-admit you";
+  const std::string desk = "this hospital knows you by keys that this wallet does not have: go to its front desk, which can re-admit you";
   context_.answer(call, Refusal{{std::string(name(reason))}, {desk}});
 }
 

@@ -16,7 +16,7 @@ namespace caduceus {
 template <class T>
 [[nodiscard]] Result<T> record(ByteView bytes, std::string_view what) {
   auto value = decode<T>(bytes);
-  if (!value) return failure("the store's " + std::string(what) + " is no such record: " + std::string(explain(value.error())));
+  if (!value) return failure("the store's " + std::string(what) + " cannot be decoded: " + std::string(explain(value.error())));
   return *std::move(value);
 }
 

@@ -39,7 +39,8 @@ Result<FileDescriptor> lock_folder(const std::filesystem::path& folder, std::chr
   while (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK && errno != EINTR) return system_failure("cannot lock", path);
     if (std::chrono::steady_clock::now() >= until) {
-      return failure("{0} is in use by another caduceus: wait until it ends, or stop it (its serve, if one runs)", {folder.string()});
+      return failure("{0} is in use by another caduceus: wait until that process ends, or stop it (it may be a running serve command)",
+                     {folder.string()});
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }

@@ -74,7 +74,7 @@ bool BatchRanges::Merge(const rocksdb::Slice& /*key*/, const rocksdb::Slice* exi
 
 Result<std::uint64_t> BatchRanges::newest(std::string_view value) {
   const auto ranges = decode(value);
-  if (!ranges || ranges->empty()) return failure("its count of batches is none");
+  if (!ranges || ranges->empty()) return failure("its batch count is invalid");
   if (ranges->front().first != 1) return failure("all batches before number " + std::to_string(ranges->front().first) + " are missing");
   if (ranges->size() > 1) return failure("batches after number " + std::to_string(ranges->front().last) + " are missing");
   return ranges->front().last;

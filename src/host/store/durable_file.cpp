@@ -34,7 +34,7 @@ bool write_all(int descriptor, ByteView bytes) {
 
 Result<void> sync_folder(const std::filesystem::path& folder) {
   const FileDescriptor directory(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!directory.is_open() || ::fsync(directory.get()) != 0) return system_failure("cannot make durable", folder);
+  if (!directory.is_open() || ::fsync(directory.get()) != 0) return system_failure("cannot flush", folder);
   return {};
 }
 
@@ -71,7 +71,7 @@ Result<void> make_folder(const std::filesystem::path& path) {
   if (::mkdir(path.c_str(), S_IRWXU) == 0) return sync_folder(parent_of(path));
   if (errno == EEXIST) {
     if (std::error_code ignored; std::filesystem::is_directory(path, ignored)) return {};
-    return failure("{0} is no folder", {path.string()});
+    return failure("{0} is not a folder", {path.string()});
   }
   if (errno != ENOENT || !path.has_parent_path()) return system_failure("cannot make the folder", path);
   TRY_VOID(make_folder(path.parent_path()));
@@ -109,7 +109,7 @@ bool can_others_read(const std::filesystem::path& path) {
 Result<SecretBytes> read_private_file(const std::filesystem::path& path, std::size_t limit) {
   if (can_others_read(path)) {
     return failure(
-        "{0} can be read by others than its owner; if it is yours, run: chmod 600 {0}. Where that changes nothing, the disk has no modes (SMB, FAT, NTFS): keep the file on another one",
+        "{0} can be read by other users; if it is yours, run: chmod 600 {0}. If that has no effect, the disk does not support permissions (SMB, FAT, NTFS): keep the file on another disk",
         {path.string()});
   }
   return read_whole(path, limit);

@@ -42,7 +42,7 @@ Result<FileContent> read_pieces(const std::filesystem::path& path, Take take) {
 
 Result<void> sync_file(const std::filesystem::path& path) {
   const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot make durable", path);
+  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot flush", path);
   return {};
 }
 

@@ -118,10 +118,10 @@ Result<SecretBytes> ask(int terminal, std::string_view prompt) {
 Result<SecretBytes> read_from(const AskOnTerminal& source, std::string_view prompt) {
   const FileDescriptor terminal(::open("/dev/tty", O_RDWR | O_CLOEXEC));
   if (!terminal.is_open())
-    return failure("there is no terminal to ask for the passphrase on: give it by --passphrase-file or --passphrase-fd");
+    return failure("there is no terminal to ask for the passphrase on: give it with --passphrase-file or --passphrase-fd");
   TRY(SecretBytes typed, ask(terminal.get(), prompt));
   if (typed.size() > 0 && typed.size() < source.least) {
-    return failure("a passphrase has at least {0} characters: take several words", {std::to_string(source.least)});
+    return failure("a passphrase must have at least {0} characters: use several words", {std::to_string(source.least)});
   }
   if (!source.again.empty()) {
     TRY(const SecretBytes again, ask(terminal.get(), source.again));

@@ -187,7 +187,7 @@ class RocksStore final : public Store {
     const auto cannot_copy = [&](const rocksdb::Status& status) {
       return tl::unexpected(trouble(folder_, "cannot be copied to " + folder.string(), status));
     };
-    if (std::filesystem::exists(folder)) return failure(folder.string() + " is there already");
+    if (std::filesystem::exists(folder)) return failure(folder.string() + " already exists");
     TRY_VOID(make_folder(folder));
     rocksdb::Checkpoint* bare = nullptr;
     auto status = rocksdb::Checkpoint::Create(database_.rocks.get(), &bare);
@@ -252,7 +252,7 @@ class RocksSnapshot final : public Store {
   [[nodiscard]] Result<void> write_batch(const Batch& /*batch*/) override { return only_read(); }
   [[nodiscard]] Result<void> copy_to(const std::filesystem::path& /*folder*/) override { return only_read(); }
   [[nodiscard]] Result<void> rewrite_without(Column /*column*/, ByteView /*key*/) override { return only_read(); }
-  static tl::unexpected<Failure> only_read() { return failure("a snapshot is only read"); }
+  static tl::unexpected<Failure> only_read() { return failure("a snapshot is read-only"); }
 
   const RocksStore& store_;
   rocksdb::ManagedSnapshot moment_;

@@ -305,10 +305,10 @@ Result<void> S3Service::check() const {
     return failure("an S3 endpoint is \"https://HOST\" or \"https://HOST:PORT\", not \"" + endpoint + "\"");
   }
   if (bucket.size() < 3 || bucket.size() > 63 || !consists_of(bucket, ".-")) {
-    return failure("a bucket's name has 3 to 63 small letters, digits, dots and hyphens; \"" + bucket + "\" is none");
+    return failure("a bucket's name has 3 to 63 lower-case letters, digits, dots and hyphens; \"" + bucket + "\" is not valid");
   }
   if (region.empty() || region.size() > 63 || !consists_of(region, "-")) {
-    return failure("a region's name has small letters, digits and hyphens; \"" + region + "\" is none");
+    return failure("a region's name has lower-case letters, digits and hyphens; \"" + region + "\" is not valid");
   }
   return {};
 }

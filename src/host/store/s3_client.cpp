@@ -117,9 +117,9 @@ std::string explain_failed(const S3Service& service, CURLcode code, const char* 
   const std::string why = *details != '\0' ? details : curl_easy_strerror(code);
   switch (code) {
     case CURLE_PEER_FAILED_VERIFICATION:
-      return "the certificate of " + service.endpoint + " is of nobody whom " +
+      return "the certificate of " + service.endpoint + " was not issued by an authority that " +
              (service.ca.empty() ? "this system trusts" : service.ca.string() + " vouches for") + ": " + why;
-    case CURLE_SSL_CACERT_BADFILE: return service.ca.string() + " is no file of CA certificates (PEM): " + why;
+    case CURLE_SSL_CACERT_BADFILE: return service.ca.string() + " is not a file of CA certificates (PEM): " + why;
     case CURLE_WRITE_ERROR: return service.endpoint + " answers with more than was asked for: is it an S3 service?";
     default: return "cannot reach " + service.endpoint + ": " + why;
   }

@@ -21,7 +21,7 @@ Result<void> check_said(const sup::Genesis& genesis, const Roster& roster, const
   const auto& committee = roster.committee;
   const auto place = roster.place_of(hospital);
   if (!place)
-    return safety.last_vote || safety.last_timeout || safety.last_proposal ? wrong_safety("a hospital without a seat has signed")
+    return safety.last_vote || safety.last_timeout || safety.last_proposal ? wrong_safety("a hospital outside the committee has signed")
                                                                            : Result<void>();
   const sup::Place self = *place;
   const sup::Rules rules = genesis.rules(roster);
@@ -36,7 +36,7 @@ Result<void> check_said(const sup::Genesis& genesis, const Roster& roster, const
   if (const auto& proposal = safety.last_proposal) {
     // If leaders are not simply in turn, the leader depends on the block below, which may be gone.
     const bool may_lead = rules.names_proposers || sup::leader_in_turn(committee->size(), proposal->view) == self;
-    if (!may_lead) return wrong_safety("the last proposal is of another hospital's view");
+    if (!may_lead) return wrong_safety("the last proposal belongs to another hospital's view");
     const Bytes statement = proposal_statement(net, proposal->view, proposal->block);
     const auto good = committee->verify(std::array{committee->part_of(self, statement, proposal->signature)});
     if (!good) return wrong_safety("the last proposal", good.error());
@@ -136,7 +136,7 @@ class Check {
   }
   Result<void> read_meta() {
     TRY(const auto net, find_record<NetworkId>(store_, Columns::meta, as_bytes(SupStore::net_key), "meta: net"));
-    if (!net || *net != genesis_.network()) return failure("meta: net: the store is of another network");
+    if (!net || *net != genesis_.network()) return failure("meta: net: the store belongs to another network");
     TRY(safety_, find_record<sup::SafetyState>(store_, Columns::meta, as_bytes(SupStore::safety_key), "meta: safety"));
     TRY_VOID(read_newest());
     TRY(const auto first, find_record<Height>(store_, Columns::meta, as_bytes(SupStore::first_key), "meta: first"));
@@ -155,11 +155,11 @@ class Check {
         versions_.emplace(header->height, Version{*header, {}});
         return true;
       }
-      scanned = failure("meta: what stands under " + to_hex(key) + " is no header of that height");
+      scanned = failure("meta: the value under " + to_hex(key) + " is not a header of that height");
       return false;
     }));
     TRY_VOID(scanned);
-    if (count != others + versions_.size()) return failure("meta: it has a key that is none of ours");
+    if (count != others + versions_.size()) return failure("meta: it has an unknown key");
     return {};
   }
 
@@ -256,7 +256,7 @@ class Check {
       bytes += value.size();
       auto block = decode<SupBlock>(value);
       if (!block || !std::ranges::equal(encode(SupStore::BlockName{block->header.height, block_hash(block->header)}), key)) {
-        scanned = failure("blocks: what stands under " + to_hex(key) + " is no block of this name");
+        scanned = failure("blocks: the value under " + to_hex(key) + " is not a block of this name");
         return false;
       }
       if (block->header.height > last) return false;

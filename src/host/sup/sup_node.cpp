@@ -335,7 +335,7 @@ void SupNode::flush() {
   }
   if (ended) {
     CommitteeChain longer = committees();
-    if (const auto good = longer.add_verified(*ended); !good) halt("the next committee is none: " + std::string(explain(good.error())));
+    if (const auto good = longer.add_verified(*ended); !good) halt("the next committee is invalid: " + std::string(explain(good.error())));
     return enter(std::move(longer));
   }
   certify();

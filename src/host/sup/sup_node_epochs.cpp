@@ -11,7 +11,7 @@ namespace {
 // NoKey is that of a learner, which signs nothing.
 class NoKey final : public CommitteeKey {
  public:
-  [[nodiscard]] SignaturePart sign(ByteView /*statement*/) const override { halt("a hospital without a seat was about to sign"); }
+  [[nodiscard]] SignaturePart sign(ByteView /*statement*/) const override { halt("a hospital outside the committee was about to sign"); }
 };
 
 }  // namespace

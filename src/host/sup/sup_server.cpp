@@ -18,7 +18,7 @@ OwnSeat take_seat(const sup::Genesis& genesis, const Roster& roster, const Ident
   const auto place = roster.place_of(self);
   const HeldKey* held = seated_key(keys, roster, self);
   if (held == nullptr) {
-    if (place) std::clog << "ALARM: this hospital lacks the key of its seat, and does not vote: see caduceus hospital members\n";
+    if (place) std::clog << "ALARM: this hospital lacks its consensus key and cannot vote: see caduceus hospital members\n";
     return {roster.committee, nullptr, roster.committee->size()};
   }
   auto own = genesis.committee_key(roster, {held->key.secret.copy(), held->key.public_key});
@@ -131,7 +131,8 @@ void SupServer::say_on_seat() {
   service_->submit(*std::move(word), [this](const sup::Reply& reply) {
     const auto* refusal = std::get_if<Refusal>(&reply);
     const std::string why = refusal == nullptr ? "" : refusal->explanation.value;
-    if (std::exchange(refused_, why) != why && !why.empty()) std::clog << "SUP: the change of this hospital's seat waits: " << why << '\n';
+    if (std::exchange(refused_, why) != why && !why.empty())
+      std::clog << "SUP: the change of this hospital's membership is pending: " << why << '\n';
   });
 }
 

@@ -145,7 +145,7 @@ void SupService::ask(const Asker& asker, const sup::AskProof& question) {
 void SupService::receive(const Asker& asker, SupTransaction transaction) {
   const bool is_full = waiting_.size() + until_current_.size() >= most_waiting || open_.size() >= most_open_requests;
   if (is_full && !asker.then) {
-    answer(asker, refusal("busy", "too many transactions wait here: try again, or ask another hospital"));
+    answer(asker, refusal("busy", "too many transactions are pending: try again, or ask another hospital"));
     return;
   }
   const auto* const word = std::get_if<CustodyTransaction>(&transaction);
@@ -297,7 +297,7 @@ void SupService::on_committed(const std::vector<SupBlock>& /*blocks*/) {
       answer(open->second, *committed);
     } else {
       answer(open->second,
-             refusal("dropped", "while it waited its time passed, another one made it invalid, or a full pool gave its place away"));
+             refusal("dropped", "the pending transaction expired, was invalidated by another, or was evicted from a full pool"));
     }
     open = open_.erase(open);
   }

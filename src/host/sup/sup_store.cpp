@@ -39,7 +39,7 @@ Result<void> SupStore::read(const NetworkId& net) {
     batch_.put(meta, as_bytes(net_key), net);
     return {};
   }
-  if (*its_net != net) return failure("the store is of another network: " + to_hex(*its_net) + ", not " + to_hex(net));
+  if (*its_net != net) return failure("the store belongs to another network: " + to_hex(*its_net) + ", not " + to_hex(net));
   TRY(safety_, find<sup::SafetyState>(store_, safety_key));
   TRY(abstention_, find<sup::Abstention>(store_, abstention_key));
   TRY(newest_, find<CommitProof>(store_, newest_key));
@@ -51,7 +51,7 @@ Result<void> SupStore::read(const NetworkId& net) {
   TRY_VOID(store_.for_each_from(blocks_column, above, [&](ByteView key, ByteView) {
     const auto place = decode<BlockName>(key);
     if (place) held_.insert(*place);
-    if (!place) scanned = failure("the store has a block under a key that is none");
+    if (!place) scanned = failure("the store has a block under an invalid key");
     return place.has_value();
   }));
   TRY_VOID(scanned);
@@ -61,7 +61,7 @@ Result<void> SupStore::read(const NetworkId& net) {
     const auto height = decode<Height>(key.subspan(prefix.size()));
     const auto header = record<SupHeader>(value, version_key);
     if (!header) scanned = tl::unexpected(header.error());
-    if (header && header->height != *height) scanned = failure("the store has a state under another height than its");
+    if (header && header->height != *height) scanned = failure("the store has a state under the wrong height");
     if (scanned) versions_.push_back({*header, sup::SupState::open(header->roots, state_nodes_, revocation_nodes_)});
     return scanned.has_value();
   }));

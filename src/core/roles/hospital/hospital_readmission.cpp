@@ -156,16 +156,16 @@ bool is_ordered(const WriteSet& step, const Readmit& order, Time now) {
 std::string readmission_notice(const Identity& hospital, const Readmit& order) {
   const std::string who = to_string(order.patient), before = to_string(order.before), where = to_string(hospital);
   if (order.reason.value == own_order) {
-    return "The patient " + before + " has replaced her keys at " + where + ", and is " + who + " from now on.\n" +
-           "All her records here get new numbers and keys, and what was granted of them ends.\n" +
-           "Was it not you? Then go to the hospital's desk at once, and show this notice.\n\n" + "患者 " + before + " 已在 " + where +
-           " 更换密钥，新的身份为 " + who + "。\n她在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n" +
+    return "The patient " + before + " has replaced their keys at " + where + ", and is " + who + " from now on.\n" +
+           "All their records here get new numbers and keys, and all grants for them end.\n" +
+           "If this was not you, go to the hospital's front desk at once, and show this notice.\n\n" + "患者 " + before + " 已在 " + where +
+           " 更换密钥，新的身份为 " + who + "。\n该患者在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n" +
            "如果这不是您本人的操作，请立即到医院服务台出示本通知。\n";
   }
-  return "The desk of " + where + " re-admits the patient " + before + " as " + who + ".\nReason: " + order.reason.value +
-         "\nWith her next visit all her records here get new numbers and keys, and what she granted of them ends.\n" "Was it not you who stood at the desk? Then tell the hospital at once.\n\n" +
+  return "The front desk of " + where + " re-admits the patient " + before + " as " + who + ".\nReason: " + order.reason.value +
+         "\nWhen the patient next links to this hospital, all their records here get new numbers and keys, and all grants for them end.\nIf it was not you at the front desk, tell the hospital at once.\n\n" +
          where + " 的服务台为患者 " + before + " 重新办理接诊，新的身份为 " + who + "。\n原因：" + order.reason.value +
-         "\n下次就诊后，她在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n如果当时到服务台的不是您本人，请立即联系医院。\n";
+         "\n下次就诊后，该患者在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n如果当时到服务台的不是您本人，请立即联系医院。\n";
 }
 
 void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& order, const UploadedRecord& notice, Time now) {
