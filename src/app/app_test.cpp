@@ -43,7 +43,7 @@ TEST_F(App, an_authority_is_not_made_twice) {
   ASSERT_EQ(pkg("init").status, 0);
   const Outcome again = pkg("init");
   EXPECT_EQ(again.status, 1);
-  EXPECT_NE(again.output.find("is there already"), std::string::npos) << again.output;
+  EXPECT_NE(again.output.find("already exists"), std::string::npos) << again.output;
   EXPECT_EQ(pkg("parameters").status, 0);
 }
 

@@ -76,8 +76,8 @@ TEST_F(Api, says_which_rule_is_broken) {
       {"{}", "\"purpose\" is missing: why"},
       {R"({"porpose": "a"})", "\"porpose\" is not known here: did you mean \"purpose\"?"},
       {R"({"<img src=x onerror=alert(1)>": 1})", "\"<img src=x onerror=alert(1)>\" is not known here"},
-      {R"({"purpose": 5})", "\"purpose\" has to be a text"},
-      {R"({"purpose": null})", "\"purpose\" has to be a text"},
+      {R"({"purpose": 5})", "\"purpose\" has to be a string"},
+      {R"({"purpose": null})", "\"purpose\" has to be a string"},
       {R"({"purpose": "a", "offline": 1})", "\"offline\" has to be true or false"},
       {R"({"purpose": "a", "language": "fr"})", "\"language\" has to be one of these: en, zh"},
       {R"({"purpose": "a", "hours": 0})", "\"hours\" has to be a whole number from 1 to 72"},
@@ -88,7 +88,7 @@ TEST_F(Api, says_which_rule_is_broken) {
       {R"({"purpose": "a", "hours": 1, "uses": 0})", "\"uses\" has to be a whole number from 1 to 4294967295"},
       {R"({"purpose": "a", "hours": 1, "uses": 4294967296})", "\"uses\" has to be a whole number from 1 to 4294967295"},
       {R"({"purpose": "a", "uses": 1})", "\"uses\" needs \"hours\", too"},
-      {R"({"purpose": "a", "quick": true, "offline": true})", "\"quick\" and \"offline\" do not go together"},
+      {R"({"purpose": "a", "quick": true, "offline": true})", "\"quick\" and \"offline\" cannot be used together"},
       {R"({"purpose": "a", "keyword": "b"})", "\"keyword\" has to be a list"},
       {R"({"purpose": "a", "keyword": []})", "\"keyword\" takes 1 to 2 values"},
       {R"({"purpose": "a", "keyword": ["a", "b", "c"]})", "\"keyword\" takes 1 to 2 values"},
@@ -108,13 +108,13 @@ TEST_F(Api, takes_files_that_were_sent_and_no_path) {
   EXPECT_EQ(input_.scan.filename(), "_.._photo gpj.exe");
   EXPECT_EQ(std::filesystem::file_size(input_.scan), 5U);
   for (const std::string path : {"/etc/passwd", "..", "", "../received", "00112233445566778899aabbccddeeff"}) {
-    EXPECT_NE(refusal(R"({"purpose": "a", "scan": ")" + path + "\"}").find("names no file that was sent here"), std::string::npos) << path;
+    EXPECT_NE(refusal(R"({"purpose": "a", "scan": ")" + path + "\"}").find("is not a file uploaded"), std::string::npos) << path;
   }
 }
 
 TEST_F(Api, makes_files_in_one_folder_only) {
   for (const std::string name : {"/etc/x", "../x", "a/b", "..", ".profile", "", "a\\\\b", "a\\nb", "\\u202efdp.exe", " a"}) {
-    EXPECT_NE(refusal(R"({"purpose": "a", "out": ")" + name + "\"}").find("is no plain file name"), std::string::npos) << name;
+    EXPECT_NE(refusal(R"({"purpose": "a", "out": ")" + name + "\"}").find("is not a plain file name"), std::string::npos) << name;
   }
 }
 

@@ -204,11 +204,12 @@ TEST_F(s3_blob_store, says_whose_credentials_are_wrong) {
 
 TEST_F(s3_blob_store, trusts_no_certificate_of_another_ca) {
   service.ca = "/etc/ssl/certs/ca-certificates.crt";
-  EXPECT_TRUE(why_not().starts_with("blobs: the certificate of " + service.endpoint + " is of nobody whom " + service.ca.string() +
-                                    " vouches for: "))
+  EXPECT_TRUE(why_not().starts_with("blobs: the certificate of " + service.endpoint + " was not issued by an authority that " +
+                                    service.ca.string() + " vouches for: "))
       << why_not();
   service.ca.clear();
-  EXPECT_TRUE(why_not().starts_with("blobs: the certificate of " + service.endpoint + " is of nobody whom this system trusts: "))
+  EXPECT_TRUE(
+      why_not().starts_with("blobs: the certificate of " + service.endpoint + " was not issued by an authority that this system trusts: "))
       << why_not();
 }
 

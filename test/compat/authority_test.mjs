@@ -63,7 +63,7 @@ async function enrolmentByInvitation() {
 async function invitationWhileHospitalIsDown() {
   await net.daemon('h2').stop();
   const { invitation, identity } = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Bea');
-  expectRefused(await net.attemptOf('bea', 'patient', 'start', invitation), 'goes on from here');
+  expectRefused(await net.attemptOf('bea', 'patient', 'start', invitation), 'will resume from here');
   await net.start('h2');
   const started = await startDespiteKills('bea', 'patient', invitation, []);
   const { patients } = await net.of('h2', 'hospital', 'patients');

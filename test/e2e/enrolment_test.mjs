@@ -143,11 +143,11 @@ async function browser() {
 async function fifthHospital() {
   const enrol = ['enrol', '--token', await net.invite('h1', 'h5', 'hospital', '--name', 'h5')];
   const waiting = await net.attemptOf('h5', ...enrol);
-  refused(waiting, /waits for the word of the members/);
+  refused(waiting, /is waiting for the members' approval/);
   const admit = ['hospital', 'admit', '--hospital', 'h5', '--fingerprint'], [, fingerprint] = /--fingerprint "(.*)"/.exec(waiting.err);
-  refused(await net.attemptOf('h2', ...admit, '0000'), /another fingerprint/);
+  refused(await net.attemptOf('h2', ...admit, '0000'), /fingerprint does not match/);
   expect(!(await net.of('h2', ...admit, fingerprint)).done, 'two members are enough');
-  refused(await net.attemptOf('h5', ...enrol), /waits/);
+  refused(await net.attemptOf('h5', ...enrol), /is waiting/);
   expect((await net.of('h3', ...admit, fingerprint)).done, 'three members are not enough');
   await net.of('h5', ...enrol);
   await net.of('h5', ...net.registering);

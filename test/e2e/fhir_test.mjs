@@ -42,12 +42,12 @@ async function withoutToken(agent) {
 async function rights(agent) {
   const reads = await agent.token('a viewer', 'read'), asks = await agent.token('a form', 'ask');
   await agent.must(200, 'Patient', { token: reads });
-  await agent.refused(403, 'not for writing', '', { method: 'POST', token: reads, body: bundleOf('pat-a') });
-  await agent.refused(403, 'not for reading', 'Patient', { token: asks });
-  await agent.refused(405, 'stays as it was signed', 'Observation/1', { method: 'DELETE', token: reads });
+  await agent.refused(403, 'does not allow writing', '', { method: 'POST', token: reads, body: bundleOf('pat-a') });
+  await agent.refused(403, 'does not allow reading', 'Patient', { token: asks });
+  await agent.refused(405, 'signed record cannot be changed', 'Observation/1', { method: 'DELETE', token: reads });
   await agent.refused(406, 'JSON', 'Patient', { token: reads, accept: 'application/fhir+xml' });
   await agent.refused(400, 'whose Observation', 'Observation', { token: reads });
-  await agent.refused(400, 'not searched', 'Patient?shoe=42', { token: reads, prefer: 'handling=strict' });
+  await agent.refused(400, 'is not supported', 'Patient?shoe=42', { token: reads, prefer: 'handling=strict' });
   const { tokens } = await net.of('dr-lee', 'doctor', 'token', 'list');
   const viewer = tokens.find((one) => one.name === 'a viewer');
   expect(viewer.used > 0 && viewer.may.join() === 'read', JSON.stringify(tokens));
@@ -77,7 +77,7 @@ async function write(agent, token, name, count) {
   await net.of(agent.doctor, 'doctor', 'write', '--patient', net.path(name, 'card'), '--patient-name', `${given} ${family}`, note);
   const { body: found } = await agent.must(200, `Patient?name=${family}`, { token });
   const [patient] = resourcesOf(found);
-  await agent.refused(422, 'whose records', '', post(bundle));
+  await agent.refused(422, 'patient could not be identified', '', post(bundle));
   bundle.entry[0].resource.identifier.push(patient.identifier.find(({ system }) => system === ours));
   const refused = name === 'pat-a' ? 2 : 0;
   if (refused) {

@@ -29,7 +29,7 @@ async function begin() {
 
 async function isRefusedWhileItWouldHarm() {
   expect(!(await shares()).handed_over, 'the hospitals hold shares from the start');
-  refused(await handOver(), /pkg serve or pkg hand-over runs/);
+  refused(await handOver(), /pkg serve or pkg hand-over is running/);
   await net.daemon('authority').stop();
   refused(await handOver('--anyway'), /the member h4 has no account/);
   await net.startAuthority();

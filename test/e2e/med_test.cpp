@@ -82,7 +82,7 @@ TEST_F(Med, who_is_no_node_or_is_asked_for_nothing_says_so) {
   expect_failure(caduceus("med init --dir " + path("dr-lee") + " --genesis " + path("genesis") +
                           " --listen 127.0.0.1:1 --node h1=" + address_of(0) + sesame()),
                  "hospitals and miners have");
-  expect_failure(caduceus("med proof --dir " + path("h1") + sesame() + " --record 12"), "is no htxM");
+  expect_failure(caduceus("med proof --dir " + path("h1") + sesame() + " --record 12"), "is not an htxM");
   expect_failure(caduceus("med proof --dir " + path("h1") + sesame() + " --record " + std::string(64, '0')), "(record-not-here)");
   expect_failure(caduceus("med block --dir " + path("h1") + sesame() + " --height 1000000"), "(block-not-here)");
   EXPECT_EQ(caduceus("med mine --dir " + path("m1") + sesame() + " --cpu-share 101").status, 2);
@@ -90,9 +90,9 @@ TEST_F(Med, who_is_no_node_or_is_asked_for_nothing_says_so) {
   ASSERT_TRUE(soon([&] { return !seen(0).empty(); })) << "until its first line, a signal ends it as it ends any program";
   EXPECT_EQ(followers_[0]->stop(), 0);
   const std::string light = " --dir " + path("l1") + sesame();
-  expect_failure(caduceus("light proof --record 12" + light), "is no htxM");
+  expect_failure(caduceus("light proof --record 12" + light), "is not an htxM");
   expect_failure(caduceus("light proof --record " + std::string(64, '0') + light), "none of its nodes has that");
-  expect_failure(caduceus("light index --account nobody --entry 12" + light), "is no entry's id");
+  expect_failure(caduceus("light index --account nobody --entry 12" + light), "is not an entry's id");
   expect_failure(caduceus("light init --dir " + path("l1") + " --genesis " + path("genesis") + " --node H_3=127.0.0.1:1"),
                  "(identity_name)");
   expect_failure(caduceus("light status --dir " + path("dr-lee") + sesame()), "run caduceus light init first");

@@ -76,7 +76,7 @@ function holdShares(asked, count, needed) {
 async function grow() {
   const fingerprint = await net.apply('h5');
   const application = ['hospital', 'admit', '--application', net.path('h5.application')];
-  refused(await net.attemptOf('h1', ...application, '--fingerprint', '0000 0000 0000 0000 0000 0000 0000 0000'), /another fingerprint/);
+  refused(await net.attemptOf('h1', ...application, '--fingerprint', '0000 0000 0000 0000 0000 0000 0000 0000'), /does not match/);
   for (const member of ['h1', 'h2']) await net.admit(member, 'h5', fingerprint);
   const { epoch, motions } = await net.membersAt('h3');
   expect(epoch === 0 && motions.length === 1 && motions[0].approvers.join() === 'h1,h2', JSON.stringify(motions));
@@ -94,7 +94,7 @@ async function grow() {
 }
 
 async function rotate() {
-  for (const day of ['soon', '2020-01-31']) refused(await net.attemptOf('h3', 'hospital', 'rotate', '--on', day), /no day that is to come/);
+  for (const day of ['soon', '2020-01-31']) refused(await net.attemptOf('h3', 'hospital', 'rotate', '--on', day), /not a future date/);
   const planned = await net.of('h3', 'hospital', 'rotate', '--on', '2099-01-31');
   expect(planned.rotates === Date.UTC(2099, 0, 31) && !planned.done, JSON.stringify(planned));
   await net.daemon('h2').stop();
@@ -136,8 +136,8 @@ async function useOldKeys() {
   const { epoch } = await net.membersAt('h1');
   await until('the old h2 learns of all epochs', async () => (await epochAt('h2')) === epoch);
   const thief = await net.membersAt('h2');
-  expect(!thief.votes && /lacks the key/.test(thief.warning) && thief.motions.length === 0, JSON.stringify(thief));
-  refused(await net.attemptOf('h2', 'hospital', 'expel', '--hospital', 'h1'), /lacks the key/);
+  expect(!thief.votes && /lacks its consensus key/.test(thief.warning) && thief.motions.length === 0, JSON.stringify(thief));
+  refused(await net.attemptOf('h2', 'hospital', 'expel', '--hospital', 'h1'), /lacks its consensus key/);
   await net.daemon('h2').stop();
   renameSync(net.path('h2'), net.path('h2 before'));
   renameSync(net.path('h2 now'), net.path('h2'));

@@ -126,7 +126,7 @@ async function byCommands() {
   );
   const review = ['review', '--verdict', 'justified', '--emergency'];
   for (const [args, why] of [
-    [['log', '--from', '2026-02-30'], /is no day/],
+    [['log', '--from', '2026-02-30'], /is not a date/],
     [['log', '--from', '2026-02-02', '--to', '2026-02-01'], /ends before it begins/],
     [['log', '--patient', '王'], /nor a patient number/],
     [[...review, emergencies[0].emergency], /reviewer's name/],

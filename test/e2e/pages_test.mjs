@@ -39,7 +39,7 @@ async function openPages() {
     await people[who].look();
   }
   const stranger = await Person.open(browser, link, wrong);
-  await stranger.page.getByText('This page opens by a link that works once').waitFor();
+  await stranger.page.getByText('You need a single-use link to open this page').waitFor();
   await stranger.page.context().close();
 }
 

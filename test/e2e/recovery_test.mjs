@@ -59,7 +59,7 @@ async function main() {
   const nowhere = await recover('pat-a', code);
   expect(nowhere.status === 1 && /--at/.test(nowhere.err), nowhere.err);
   const others = await recover('pat-a', '000G-40R4-0M30-E209-185G-R38E-1WHQ', ...at);
-  expect(others.status === 1 && /no hospital/.test(others.err), others.err);
+  expect(others.status === 1 && /none of the hospitals/.test(others.err), others.err);
   const back = await recover('pat-a', code.toLowerCase().replaceAll('-', ' '), ...at);
   expect(back.status === 0 && back.json.identity === before.identity, `${back.err} ${back.out}`);
   const again = await recover('pat-a', code, ...at);

@@ -78,7 +78,7 @@ async function chains(least) {
     expect((await verify(changed)).status === 1, `part ${i} of 16 of a snapshot may be another`);
   }
   const bring = (path) => net.attempt('chain', 'import', '--from', path, '--dir', dir);
-  expect((await bring(file)).err.includes('is there already'), 'a chain was replaced');
+  expect((await bring(file)).err.includes('already exists'), 'a chain was replaced');
   rmSync(join(dir, 'sup'), { recursive: true });
   rmSync(join(dir, 'med'), { recursive: true });
   const bad = await bring(changed);

@@ -64,8 +64,8 @@ async function aHospitalThatIsDown() {
   const { invitation, identity } = await invite('h2', 'patient', '--known-as', 'Bea', '--out', net.path('bea.txt'));
   await net.daemon('h2').stop();
   const another = await net.attemptOf('h2', 'hospital', 'invite', '--role', 'patient');
-  expect(another.status === 1 && another.err.includes('node has to run'), `an invitation while the node is down: ${another.err}`);
-  await refused('goes on from here', 'bea', 'patient', invitation);
+  expect(another.status === 1 && another.err.includes('node must be running'), `an invitation while the node is down: ${another.err}`);
+  await refused('will resume from here', 'bea', 'patient', invitation);
   await net.start('h2');
   const bea = await starts('bea', 'patient', net.path('bea.txt'));
   expect(bea.identity === identity, about(bea));

@@ -224,7 +224,7 @@ async function main() {
     rmSync(net.path('pat-b'), { recursive: true });
     await net.call('patient', 'restore', '--from', old, '--dir', net.path('pat-b'), ...net.words);
     const locked = await net.attemptOf('pat-b', 'patient', 'visit', '--hospital', 'h3');
-    expect(locked.status === 1 && /go to its desk/.test(locked.err), locked.err);
+    expect(locked.status === 1 && /go to its front desk/.test(locked.err), locked.err);
     const { identity } = await net.of('pat-b', 'patient', 'status');
     await net.of('h3', 'hospital', 'readmit', '--patient', identity, '--reason', 'lost her phone');
     await net.of('pat-b', 'patient', 'visit', '--hospital', 'h3');

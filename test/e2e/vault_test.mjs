@@ -111,7 +111,7 @@ async function main() {
   cases.push(...await measure(eye, cases[1]));
   const read = await net.of('dr-lee', 'doctor', 'emergency', 'read', '--case', cases.at(-1).case, '--all', '--out', net.path('fetched'), ...net.withPin);
   expect(readFileSync(read.records[0].file, 'utf8').includes('penicillin'), shown(read));
-  await isRefused('dr-chen', 'pat-a', [stranger], /does not fit this patient.*new emergency request/s);
+  await isRefused('dr-chen', 'pat-a', [stranger], /does not match this patient.*new emergency request/s);
   await isRefused('dr-chen', 'pat-b', [thumb], /enrolled 2 fingers/);
 
   // Each time the holder goes that has just compared beside the doctor's own hospital.

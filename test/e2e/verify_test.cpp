@@ -139,7 +139,7 @@ TEST_F(Verify, both_chains_from_nodes_and_from_disk) {
   EXPECT_EQ(rest.at("sup_transactions"), 1);
 
   expect_failure(caduceus("chain verify --dir " + path("h1")), "another process");
-  expect_failure(caduceus("chain verify --dir " + path("dr-lee")), "name nodes");
+  expect_failure(caduceus("chain verify --dir " + path("dr-lee")), "name the nodes");
   for (auto& one : nodes_) EXPECT_EQ(one->stop(), 0);
 
   for (const std::size_t i : {0U, 1U, 2U, 3U}) {

@@ -57,7 +57,7 @@ async function correctedAndWithdrawn() {
   const corrected = await good('correct', ...card(), '--record', '1.1', better);
   expect(corrected.records[0].place === '4.1' && corrected.records[0].replaces === '1.1', JSON.stringify(corrected));
   await refused('replaced by 4.1', 'correct', ...card(), '--record', '1.1', better);
-  await refused('no record that you wrote', 'withdraw', ...card(), '--record', '9.1', '--reason', 'x');
+  await refused('not a record that you wrote', 'withdraw', ...card(), '--record', '9.1', '--reason', 'x');
   await good('withdraw', ...card(), '--record', '3.1', '--reason', 'of another patient');
   await refused('withdrawn already', 'withdraw', ...card(), '--record', '3.1', '--reason', 'of another patient');
 }

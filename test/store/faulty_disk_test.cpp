@@ -31,7 +31,7 @@ TEST(faulty_disk, a_power_cut_leaves_a_batch_whole_or_not_at_all) {
     ASSERT_TRUE(store->write(of("1")));
     ASSERT_TRUE(store->write(of("2")));
     EXPECT_EQ(store->write(of("3")).error().message, "the power was cut");
-    EXPECT_EQ(store->write(of("4")).error().message, "nothing is written any more, because: the power was cut");
+    EXPECT_EQ(store->write(of("4")).error().message, "writing has stopped: the power was cut");
     EXPECT_FALSE(store->get(votes, as_bytes("newest")));
     EXPECT_FALSE(store->for_each_from(votes, {}, [](ByteView, ByteView) { return true; }));
     EXPECT_FALSE(store->for_each_back_from(votes, {}, [](ByteView, ByteView) { return true; }));
@@ -52,7 +52,7 @@ TEST(faulty_disk, a_refused_write_leaves_no_trace) {
   ASSERT_TRUE(store->write(of("1")));
   disk.refuse_at_write(1, "No space left on device");
   EXPECT_EQ(store->write(of("2")).error().message, "No space left on device");
-  EXPECT_EQ(store->write(of("3")).error().message, "nothing is written any more, because: No space left on device");
+  EXPECT_EQ(store->write(of("3")).error().message, "writing has stopped: No space left on device");
   EXPECT_EQ(newest(*store), "1") << "reads go on";
   store = disk.open();
   EXPECT_EQ(newest(*store), "1");

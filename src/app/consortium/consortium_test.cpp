@@ -55,7 +55,7 @@ TEST_F(Consortia, the_least_work_of_a_block_can_be_chosen) {
 
 TEST_F(Consortia, who_does_not_belong_there_is_refused) {
   expect_failure(found(" --hospital " + member("h1") + " --hospital " + member("h1")), "(genesis_hospital)");
-  expect_failure(found(" --hospital " + member("dr-lee")), "is no hospital");
+  expect_failure(found(" --hospital " + member("dr-lee")), "is not a hospital");
   EXPECT_EQ(found("").status, 2);
   EXPECT_EQ(found(both(), " --depth 4").status, 2);
 
@@ -150,7 +150,7 @@ TEST_F(Consortia, a_hospital_hires_its_own_doctors) {
   EXPECT_TRUE(load<SignedLicence>(nlohmann::json::parse(hired.output).at("kept").get<std::string>(), "a licence"));
 
   expect_failure(hire("h2", " --device 3"), "was not enrolled as a doctor of hospital:h2#1");
-  expect_failure(hire("dr-lee", " --device 3"), "is no hospital");
+  expect_failure(hire("dr-lee", " --device 3"), "is not a hospital");
   EXPECT_EQ(hire("h1", " --device 16").status, 2);
   std::ofstream(path("passphrase")) << "open barley\n";
   expect_failure(hire("h1", " --device 4"), "wrong passphrase");

@@ -54,7 +54,7 @@ TEST_F(Enrolment, each_role_has_its_keys_and_nobody_else_can_read_them) {
 }
 
 TEST_F(Enrolment, a_patients_name_says_nothing) {
-  expect_failure(give_token("patient", "anna"), "drawn at random");
+  expect_failure(give_token("patient", "anna"), "generated at random");
   const Outcome given =
       caduceus("pkg token --dir " + path("authority") + " --role patient --address " + address() + " --out " + path("p.token"));
   ASSERT_EQ(given.status, 0) << given.output;
@@ -70,7 +70,7 @@ TEST_F(Enrolment, a_newcomer_tells_nothing_to_another_server) {
   EnrolmentToken changed = token("h1");
   changed.server[0] ^= 1;
   ASSERT_TRUE(write_durably(path("h1.token"), encode_secret(changed).expose(), IfExists::replace));
-  expect_failure(enrol("h1", "h1"), "another server than the one you were told about");
+  expect_failure(enrol("h1", "h1"), "this is not the expected server");
   EXPECT_FALSE(std::filesystem::exists(path("h1")));
   EXPECT_FALSE(std::filesystem::exists(authority().issued(changed.identity)));
 }
@@ -78,7 +78,7 @@ TEST_F(Enrolment, a_newcomer_tells_nothing_to_another_server) {
 TEST_F(Enrolment, a_token_works_once) {
   join("hospital", "h1");
   expect_failure(enrol("h1", "thief"), "(token_used)");
-  expect_failure(enrol("h1", "h1"), "is there already");
+  expect_failure(enrol("h1", "h1"), "already exists");
   std::filesystem::rename(path("h1.token"), path("old.token"));
   ASSERT_EQ(give_token("hospital", "h1").status, 0);
   expect_failure(enrol("h1", "thief2"), "(identity_enrolled)");

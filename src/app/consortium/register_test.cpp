@@ -47,7 +47,7 @@ TEST_F(OnSup, an_account_under_another_key_is_found_out) {
       client("h1").submit(sign_registration(genesis_.network(), genesis_.authority.parameters.signing, terms, keys->signing, random_));
   ASSERT_TRUE(outcome) << outcome.error().message;
   ASSERT_TRUE(std::holds_alternative<sup::Committed>(*outcome)) << std::get<Refusal>(*outcome).reason.value;
-  expect_failure(register_member("dr-lee"), "ALARM: the account of doctor:dr-lee#1 on SUP has other keys than yours");
+  expect_failure(register_member("dr-lee"), "ALARM: the account of doctor:dr-lee#1 on SUP has keys that are not yours");
 }
 
 TEST_F(OnSup, a_patient_opens_her_account_and_no_name_of_hers_is_on_sup) {
@@ -150,7 +150,7 @@ TEST_F(WithoutNode, a_network_file_says_what_is_wrong_with_it) {
   };
   EXPECT_EQ(complaint(network()), "");
   EXPECT_EQ(complaint(network()), "") << "a newer one takes its place";
-  EXPECT_NE(complaint("h1").find("no JSON object"), std::string::npos);
+  EXPECT_NE(complaint("h1").find("not a JSON object"), std::string::npos);
   const auto changed = [&](const std::string& place, const nlohmann::json& value) {
     nlohmann::json made = network();
     made[nlohmann::json::json_pointer(place)] = value;
@@ -160,10 +160,10 @@ TEST_F(WithoutNode, a_network_file_says_what_is_wrong_with_it) {
   const nlohmann::json ports{{"sup", "127.0.0.1:1"}, {"med", "127.0.0.1:2"}, {"records", "127.0.0.1:3"}};
   EXPECT_EQ(changed("/hospitals/h7", ports), "") << "it may have joined since genesis";
   EXPECT_NE(changed("/hospitals", {{"h7", ports}}).find("names no hospital of this genesis"), std::string::npos);
-  EXPECT_NE(changed("/hospitals/h1/med", "127.0.0.1").find("hospitals.h1.med is no address"), std::string::npos);
+  EXPECT_NE(changed("/hospitals/h1/med", "127.0.0.1").find("hospitals.h1.med is not an address"), std::string::npos);
   EXPECT_NE(changed("/hospitals/h1", {{"sup", "a:1"}, {"med", "a:1"}}).find("hospitals.h1.records is missing"), std::string::npos);
-  EXPECT_NE(changed("/miners/m1", 5).find("miners.m1 is no address"), std::string::npos);
-  EXPECT_NE(changed("/doctors", 5).find("doctors means nothing here"), std::string::npos);
+  EXPECT_NE(changed("/miners/m1", 5).find("miners.m1 is not an address"), std::string::npos);
+  EXPECT_NE(changed("/doctors", 5).find("doctors is not a known setting"), std::string::npos);
   expect_failure(caduceus("doctor sync --dir " + path("ann") + sesame()), "run caduceus patient init first");
 }
 

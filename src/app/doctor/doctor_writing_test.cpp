@@ -74,7 +74,7 @@ TEST_F(DoctorAlone, checks_files_before_anything_is_written) {
 
   const json other = report("check --patient-name 'Ann Lee'" + card() + " " + luna);
   EXPECT_EQ(other.at("fits"), false);
-  EXPECT_NE(other.at("why").get<std::string>().find("this card is of Ann Lee"), std::string::npos);
+  EXPECT_NE(other.at("why").get<std::string>().find("this card belongs to Ann Lee"), std::string::npos);
   EXPECT_NE(doctor("check --lang zh" + card() + " " + path("letter.txt")).output.find("尚未写入任何内容"), std::string::npos);
   // Neither a record nor the patient nor a file of hers is left behind.
   EXPECT_EQ(report("patients --offline").at("patients"), json::array());
@@ -86,11 +86,11 @@ TEST_F(DoctorAlone, writes_all_files_or_none) {
   expect_failure(doctor("write" + card() + " " + path("letter.txt") + " " + path("empty.txt")), "it is empty");
   expect_failure(doctor("write " + path("letter.txt")), "which patient?");
   expect_failure(doctor("write" + card() + " --patient-name 'Ann Lee' " + luna), "is it the right card?");
-  expect_failure(doctor("write" + card()), "what is to be written?");
+  expect_failure(doctor("write" + card()), "nothing to write");
 }
 
 TEST_F(DoctorAlone, finds_a_patient_by_name_or_id_once_he_saw_her_card) {
-  expect_failure(doctor("written --offline --known 'Ann Lee'"), "is no patient whose card you were shown");
+  expect_failure(doctor("written --offline --known 'Ann Lee'"), "is not one of your known patients");
   // Nothing can be signed without MED, but he has met her.
   expect_failure(doctor("write --patient-name 'Ann Lee'" + card() + " " + path("letter.txt")), "nothing was written");
   const json met = report("patients --offline").at("patients");
@@ -120,7 +120,7 @@ TEST_F(DoctorAlone, is_restored_from_his_backup) {
   EXPECT_EQ(secrets_of("dr-again").known.identity, secrets_of("dr-lee").known.identity);
   EXPECT_EQ(doctor("patients --offline", "dr-again").status, 0);
   expect_failure(caduceus("patient restore --dir " + path("elsewhere") + " --from " + path("dr-lee.backup") + sesame()), "(wallet_backup)");
-  expect_failure(doctor("backup --out " + path("other"), "ann"), "is no doctor");
+  expect_failure(doctor("backup --out " + path("other"), "ann"), "is not a doctor");
 }
 
 }  // namespace

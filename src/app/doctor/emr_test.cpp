@@ -98,7 +98,7 @@ TEST_F(EmrImport, a_folder_is_imported_without_its_bad_files) {
 }
 
 TEST_F(EmrImport, fhir_that_is_not_read_is_named) {
-  EXPECT_NE(import(file("p.xml", "<Patient xmlns=\"http://hl7.org/fhir\"/>")).output.find("FHIR as XML"), std::string::npos);
+  EXPECT_NE(import(file("p.xml", "<Patient xmlns=\"http://hl7.org/fhir\"/>")).output.find("FHIR XML"), std::string::npos);
   const std::string large = file("large.json", "{\"resourceType\":\"Bundle\"" + std::string(std::size_t{64} << 20, ' ') + "}");
   const Outcome refused = import(large);
   EXPECT_EQ(refused.status, 1);
@@ -125,10 +125,11 @@ TEST_F(EmrImport, words_that_do_not_fit_are_refused) {
     return outcome.output;
   };
   for (const char* date : {"17.05.2023", "2023/05/17", "2023-13", "today"}) {
-    EXPECT_NE(refusal(note + " --date " + date).find("is no date"), std::string::npos) << date;
+    EXPECT_NE(refusal(note + " --date " + date).find("is not a date"), std::string::npos) << date;
   }
   EXPECT_NE(refusal(note + " --keyword " + std::string(65, 'x')).find("too long"), std::string::npos);
-  EXPECT_NE(refusal(note + " " + file("more.txt", "cough") + " --title Letter").find("--title is of one file"), std::string::npos);
+  EXPECT_NE(refusal(note + " " + file("more.txt", "cough") + " --title Letter").find("--title applies to a single file"),
+            std::string::npos);
   EXPECT_NE(refusal(luna + " --keyword penicillin").find("of its own"), std::string::npos);
 }
 

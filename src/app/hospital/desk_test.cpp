@@ -41,7 +41,7 @@ TEST_F(desk_without_node, hires_for_the_first_computer_unless_it_is_told) {
   ASSERT_EQ(first.status, 0) << first.output;
   EXPECT_EQ(json::parse(first.output).at("device"), 0);
   expect_failure(hire("second"), "dr-lee has licences for these computers: 0");
-  expect_failure(hire("first", " --device 1"), "is there already");
+  expect_failure(hire("first", " --device 1"), "already exists");
   const auto kept = std::filesystem::directory_iterator(path("h1/licences"));
   EXPECT_EQ(std::distance(begin(kept), end(kept)), 1) << "a licence that nobody has is in the list of doctors";
   EXPECT_EQ(hire("second", " --device 1").status, 0);
@@ -87,7 +87,7 @@ TEST_F(desk, lists_patients_and_their_newest_records) {
   EXPECT_EQ(read("records").at("records").size(), records);
   EXPECT_NE(ask("records --title 'note 2'").output.find("1.2"), std::string::npos);
   EXPECT_EQ(read("log --newest 5").at("entries"), json::array());
-  EXPECT_EQ(ask("log").output, "nobody was given records yet\n");
+  EXPECT_EQ(ask("log").output, "no records have been accessed yet\n");
 }
 
 TEST_F(desk, warns_until_there_is_a_backup) {
@@ -142,13 +142,13 @@ TEST_F(Invitations, let_a_hospitals_doctors_and_patients_enrol) {
   EXPECT_EQ(ann.role, Role::patient);
   EXPECT_EQ(ann.name.value.size(), 20U);
 
-  expect_failure(invite("h1", "doctor", "lee", " --name dr-kim"), "is there already");
+  expect_failure(invite("h1", "doctor", "lee", " --name dr-kim"), "already exists");
   expect_failure(invite("h1", "doctor", "again", " --name dr-lee"), "(identity_enrolled)");
   expect_failure(invite("h1", "doctor", "again", " --name dr-lee --version 3"), "(account_issued)");
   ASSERT_EQ(invite("h1", "doctor", "again", " --name dr-lee --version 2").status, 0);
   EXPECT_EQ(enrol("again", "again").status, 0);
-  expect_failure(invite("h1", "doctor", "nobody"), "a doctor has a --name");
-  expect_failure(invite("h1", "patient", "named", " --name ann"), "drawn at random");
+  expect_failure(invite("h1", "doctor", "nobody"), "a doctor needs a --name");
+  expect_failure(invite("h1", "patient", "named", " --name ann"), "generated at random");
 }
 
 TEST_F(Invitations, are_for_a_hospitals_own) {
@@ -225,8 +225,8 @@ TEST_F(InvitationsWithoutNode, a_patient_starts_and_goes_on_later) {
   EXPECT_EQ(name_of(invitation->newcomer), (roles::PatientName{{"王小明"}, {"1950-03-02"}}));
 
   // Nobody answers at the records port. She is enrolled all the same, and the token is not used twice.
-  expect_failure(start("patient", path("bea.token"), "bea"), "it goes on from here");
-  expect_failure(start("patient", json.at("invitation"), "bea"), "it goes on from here");
+  expect_failure(start("patient", path("bea.token"), "bea"), "will resume from here");
+  expect_failure(start("patient", json.at("invitation"), "bea"), "will resume from here");
   EXPECT_EQ(secrets_of("bea").known.identity, invitation->newcomer);
   expect_failure(start("patient", path("bea.token"), "thief"), "(token_used)");
   expect_failure(start("patient", path("bea.token"), "ann"), "caduceus patient visit --dir " + path("ann") + " --hospital h1");
@@ -248,7 +248,7 @@ TEST_F(InvitationsWithoutNode, a_doctor_has_his_licence_and_can_be_revoked_at_on
 }
 
 TEST_F(InvitationsWithoutNode, what_is_wrong_is_said_in_words) {
-  expect_failure(invite("--role doctor --name dr-kim --known-as Kim"), "these are a patient's");
+  expect_failure(invite("--role doctor --name dr-kim --known-as Kim"), "apply only to patients");
   expect_failure(invite("--role patient --known-as Ann --born 1950-02-30"), "(patient_name)");
   const std::string text = nlohmann::json::parse(invite("--role patient --json").output).at("invitation");
   expect_failure(start("patient", text.substr(0, 100), "cut"), "copy all of it");
@@ -283,7 +283,7 @@ TEST_F(HospitalPeople, clerks_come_and_go) {
 }
 
 TEST_F(HospitalPeople, names_and_passphrases_have_to_be_good) {
-  EXPECT_NE(clerk("../ann" + words("words")).output.find("is no name to sign in by"), std::string::npos);
+  EXPECT_NE(clerk("../ann" + words("words")).output.find("is not a valid user name"), std::string::npos);
   EXPECT_NE(clerk("ann" + words("short")).output.find("at least 8 characters"), std::string::npos);
   EXPECT_FALSE(std::filesystem::exists(folder.path() / "clerks"));
 }

@@ -85,7 +85,7 @@ class hospital_backup : public ServedHospital {
 TEST_F(hospital_backup, is_not_made_among_a_members_own_files) {
   fs::create_directory_symlink(path("h1"), path("link"));
   for (const char* const out : {"h1", "h1/", "h1/backup/new", "link", "authority/../h1", "."}) {
-    expect_failure(back_up(path(out)), "is a member's own folder");
+    expect_failure(back_up(path(out)), "is a member's data directory");
   }
   for (std::size_t i = 0; i < records; ++i) EXPECT_GT(fs::file_size(body(i)), 100'000U);
   const Outcome made = back_up(path("backup"));
@@ -100,7 +100,7 @@ TEST_F(hospital_backup, is_restored_from_a_disk_that_has_no_modes) {
   node_.reset();
   const Outcome restored = restore();
   EXPECT_EQ(restored.status, 0) << restored.output;
-  EXPECT_NE(restored.output.find("member.keystore can be read by others than its owner"), std::string::npos) << restored.output;
+  EXPECT_NE(restored.output.find("member.keystore can be read by other users"), std::string::npos) << restored.output;
   EXPECT_EQ(fs::status(path("again/member.keystore")).permissions(), fs::perms::owner_read | fs::perms::owner_write);
 }
 

@@ -115,9 +115,9 @@ TEST_F(PatientRecovery, says_what_is_wrong_with_the_code) {
   std::string code = recovery().at("code");
   const std::string at = " --at " + port_->address();
   expect_failure(recover(code, "again"), "--at");
-  expect_failure(recover(code, "again", " --at h1"), "is no address");
+  expect_failure(recover(code, "again", " --at h1"), "is not an address");
   expect_failure(recover(code.substr(1), "again", at), "has 27 characters");
-  expect_failure(recover("000G-40R4-0M30-E209-185G-R38E-1WHQ", "again", at), "no hospital that answers");
+  expect_failure(recover("000G-40R4-0M30-E209-185G-R38E-1WHQ", "again", at), "none of the hospitals that responded");
   expect_failure(recover(code, "again", " --at 127.0.0.1:1"), "127.0.0.1:1");
   code[5] = code[5] == '7' ? '8' : '7';
   expect_failure(recover(code, "again", at), "look at group 2");

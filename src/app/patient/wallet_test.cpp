@@ -68,7 +68,7 @@ TEST_F(WalletAlone, says_what_is_wrong) {
   expect_failure(patient("deny", " --question " + std::string(32, 'a')), "(request_unknown)");
   expect_failure(patient("grant", " --records 1.1 --question " + std::string(32, 'a')), "(request_unknown)");
   expect_failure(patient("dispute", " --words no --htxu " + std::string(64, 'a')), "(dispute_request)");
-  expect_failure(patient("read", " --record 1 --out " + path("x")), "is no record's place");
+  expect_failure(patient("read", " --record 1 --out " + path("x")), "is not a record number");
   expect_failure(patient("read", " --record 1.1 --out " + path("x")), "(record_unknown)");
   expect_failure(patient("read", " --out " + path("x")), "--all");
   expect_failure(patient("grant", " --records 1.1"), "which request");
@@ -98,7 +98,7 @@ TEST_F(WalletAlone, says_of_an_answer_that_is_none_what_is_wrong_with_it) {
   const roles::GrantQuestion question{{7}, secrets_of("h1").known.identity, {"care"}, {""}, 1, wall_clock() + 3'600'000};
   hold_question(question);
   const std::string answer = " --records h2:1.25 --question " + to_hex(question.id);
-  expect_failure(patient("grant", answer), "h2:1.25 is a record of h2, and this is about records of h1");
+  expect_failure(patient("grant", answer), "h2:1.25 is a record at h2, but only records at h1");
   ASSERT_EQ(patient("deny", " --question " + to_hex(question.id)).status, 0);
   expect_failure(patient("grant", answer), "you have answered this request: you said no");
   hold_question(question, roles::patient::QuestionState::granted);
@@ -143,7 +143,7 @@ TEST_F(WalletAlone, gives_a_page_a_records_bytes) {
   EXPECT_NE(why("h1:1.3").find("(visit_unknown)"), std::string::npos) << why("h1:1.3");
   EXPECT_NE(why("h1:1.4").find("(record_unknown)"), std::string::npos) << why("h1:1.4");
   for (const std::string& none : {std::string("../card"), std::string(".."), std::string(), path("passphrase")}) {
-    EXPECT_NE(why(none).find("is no record's place"), std::string::npos) << why(none);
+    EXPECT_NE(why(none).find("is not a record number"), std::string::npos) << why(none);
   }
 
   wallet.reset();
@@ -183,7 +183,7 @@ TEST_F(WalletAlone, is_restored_from_its_backup_on_another_machine) {
   const Outcome backup = patient("backup", " --json --out " + path("ann.backup"));
   ASSERT_EQ(backup.status, 0) << backup.output;
   EXPECT_GE(nlohmann::json::parse(backup.output).at("entries").get<int>(), 1);
-  expect_failure(patient("backup", " --out " + path("ann.backup")), "is there already");
+  expect_failure(patient("backup", " --out " + path("ann.backup")), "already exists");
 
   const auto restore = [&](const std::string& from, const std::string& to) {
     return patient("restore", " --json --from " + path(from), to);
@@ -213,7 +213,7 @@ TEST_F(WalletAlone, is_restored_from_its_backup_on_another_machine) {
 
 TEST_F(WalletAlone, keeps_its_backup_elsewhere) {
   ASSERT_EQ(make().status, 0);
-  expect_failure(patient("backup", " --out " + path("ann/inside")), "give a place outside");
+  expect_failure(patient("backup", " --out " + path("ann/inside")), "choose a location outside");
   expect_failure(patient("backup", " --out " + path("none/ann.backup")), "there is no folder");
   EXPECT_EQ(nlohmann::json::parse(patient("status", " --json --offline").output).at("last_backup"), nullptr);
   ASSERT_EQ(patient("backup", " --out " + path("ann.backup")).status, 0);
@@ -224,7 +224,7 @@ TEST_F(WalletAlone, keeps_its_backup_elsewhere) {
   // A page's copy is made inside, for her to save it elsewhere.
   std::filesystem::create_directories(path("ann/received"));
   EXPECT_EQ(patient("backup", " --out " + path("ann/received/ann.backup")).status, 0);
-  expect_failure(patient("backup", " --out " + path("ann/received/../inside")), "give a place outside");
+  expect_failure(patient("backup", " --out " + path("ann/received/../inside")), "choose a location outside");
 }
 
 TEST_F(WalletAlone, opens_by_its_new_passphrase_alone) {

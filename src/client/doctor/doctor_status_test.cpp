@@ -29,7 +29,7 @@ TEST(doctor_warnings, tell_of_a_licence_that_ends_or_has_ended) {
   EXPECT_NE(said(standing).front().find("ended 2027-01-15"), std::string::npos) << said(standing).front();
   standing.is_revoked = true;  // no new date helps him
   ASSERT_EQ(said(standing).size(), 1U);
-  EXPECT_NE(said(standing).front().find("do not work there any more"), std::string::npos) << said(standing).front();
+  EXPECT_NE(said(standing).front().find("has revoked your licence"), std::string::npos) << said(standing).front();
 }
 
 TEST(doctor_warnings, begin_with_what_would_stop_an_emergency) {

@@ -20,11 +20,11 @@ std::string wrong_with(const SourceInput& input) {
 
 TEST(record_sources, are_files_or_an_import) {
   SourceInput input;
-  EXPECT_NE(wrong_with(input).find("what is to be written?"), std::string::npos);
+  EXPECT_NE(wrong_with(input).find("nothing to write"), std::string::npos);
   input.files = {"letter.txt"};
   EXPECT_EQ(wrong_with(input), "");
   input.words.date = "today";
-  EXPECT_NE(wrong_with(input).find("is no date"), std::string::npos);
+  EXPECT_NE(wrong_with(input).find("is not a date"), std::string::npos);
   input.words.date = "2023-05";
   input.emr = "records";
   EXPECT_NE(wrong_with(input).find("not both"), std::string::npos);

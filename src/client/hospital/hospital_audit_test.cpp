@@ -30,13 +30,13 @@ TEST_F(HospitalAudit, finds_a_use_that_is_counted_twice) {
   add(request());
   EXPECT_EQ(found(), "");
   add(first);
-  EXPECT_EQ(found(), "entry 3 of the access log does not hold: its request stands in entry 1 already");
+  EXPECT_EQ(found(), "entry 3 of the audit log is invalid: its request already appears in entry 1");
 }
 
 TEST_F(HospitalAudit, finds_an_entry_that_was_left_out) {
   for (int i = 0; i < 3; ++i) add(request());
   entries.erase(entries.begin() + 1);
-  EXPECT_NE(found().find("entry 3 of the access log"), std::string::npos);
+  EXPECT_NE(found().find("entry 3 of the audit log"), std::string::npos);
 }
 
 }  // namespace

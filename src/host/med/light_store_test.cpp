@@ -73,7 +73,7 @@ TEST_F(light_store, refuses_what_does_not_belong_together) {
   ASSERT_TRUE(LightStore::open(store, stored_net, genesis));
   const auto all = chain(20, "m1");
   keep(store, std::span(all).subspan(1), anchor(all[19]));
-  expect_refused("the store's certificate is not of its newest header");
+  expect_refused("the store's certificate does not match its newest header");
   keep(store, {}, anchor(all[20]));
   ASSERT_TRUE(LightStore::open(store, stored_net, genesis));
   EXPECT_FALSE(LightStore::open(store, {8}, genesis));
@@ -85,7 +85,7 @@ TEST_F(light_store, refuses_what_does_not_belong_together) {
   batch = {};
   batch.put(LightStore::Columns::headers, encode(Height(15)), Bytes(5));
   ASSERT_TRUE(store.write(batch));
-  expect_refused("header is no such record");
+  expect_refused("header cannot be decoded");
 }
 
 // This is all that a disk has of a header, with a miner's name of 12 letters.

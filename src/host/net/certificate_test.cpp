@@ -189,7 +189,7 @@ TEST_F(tls_with_own, a_client_knows_the_server_by_name_or_by_fingerprint) {
   EXPECT_EQ(connect(*node, {"", own(test::doctor(2)), Subject(h2)}), "");
   EXPECT_EQ(connect(*node, {"", std::nullopt, Subject(h2), 100, trust}), "");
   EXPECT_EQ(connect(*node, {"", std::nullopt, fingerprint(server.certificate)}), "");
-  EXPECT_THAT(connect(*node, {"", std::nullopt, Subject(h1), 100, trust}), testing::HasSubstr("is of caduceus:hospital:h2:1"));
+  EXPECT_THAT(connect(*node, {"", std::nullopt, Subject(h1), 100, trust}), testing::HasSubstr("belongs to caduceus:hospital:h2:1"));
   EXPECT_THAT(connect(*node, {"", std::nullopt, Subject(h2), 100, {trust.authority, OwnCertificates(2).ppub()}}),
               testing::HasSubstr(std::string(explain(Reject::certificate_signature))));
 }
@@ -201,7 +201,7 @@ TEST_F(tls_with_own, a_bad_one_is_refused_by_name_and_its_owner_does_not_start) 
     expect_refused(bad.made.key, bad.made.certificate, explain(bad.why));
     EXPECT_EQ(check({std::move(bad.made.key), bad.made.certificate, trust}).error().reason, name(bad.why));
   }
-  EXPECT_THAT(check({tls_key(), own(h1).certificate, trust}).error().message, testing::HasSubstr("for another key"));
+  EXPECT_THAT(check({tls_key(), own(h1).certificate, trust}).error().message, testing::HasSubstr("does not match the key"));
 }
 
 TEST_F(tls_with_own, one_that_is_out_of_its_time_is_refused) {

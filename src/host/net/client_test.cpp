@@ -84,8 +84,7 @@ TEST_F(client, a_newcomer_knows_the_pkg_by_its_fingerprint) {
   Bytes32 wrong = fingerprint(certificate);
   wrong[31] ^= 1;
   EXPECT_EQ(call(options({}, wrong), as_bytes("csr")).error().message,
-            address() + ": another server than the one you were told about: its certificate's fingerprint is " +
-                to_hex(fingerprint(certificate)));
+            address() + ": this is not the expected server: its certificate's fingerprint is " + to_hex(fingerprint(certificate)));
   EXPECT_EQ(events.frames.size(), 1) << "said nothing to the wrong server";
 }
 
@@ -93,7 +92,7 @@ TEST_F(client, speaks_to_nobody_else_than_it_means) {
   const auto self = [&] { return enrol(world.authority, doctor(1)); };
   EXPECT_TRUE(call(options(self(), Subject(Pkg{})), as_bytes("x")));
   EXPECT_EQ(call(options(self(), Subject(hospital(9))), as_bytes("x")).error().message,
-            address() + ": the certificate is of caduceus:pkg, not of caduceus:hospital:h9:1: is the address right?");
+            address() + ": the certificate belongs to caduceus:pkg, not to caduceus:hospital:h9:1: is the address right?");
   const TlsAuthority other = make_tls_authority(test::always);
   EXPECT_THAT(call(options(enrol(other, doctor(1)), Subject(Pkg{})), as_bytes("x")).error().message,
               testing::HasSubstr("its certificate: "));
@@ -106,7 +105,7 @@ TEST_F(client, does_not_wait_for_ever) {
             address() + ": no answer in time");
   events.answer = [this](PeerId from, const Bytes&) { node->disconnect(from); };
   EXPECT_EQ(call(options(enrol(world.authority, doctor(1)), server), as_bytes("x")).error().message,
-            address() + ": it closed the connection: does it serve you? Its log says why");
+            address() + ": it closed the connection: you may not have access. Its log gives the reason");
 }
 
 TEST_F(client, takes_no_longer_answer_than_it_is_prepared_for) {
@@ -121,7 +120,7 @@ TEST_F(client, says_what_is_wrong_with_an_address) {
   node.reset();
   EXPECT_EQ(call(with, as_bytes("x")).error().message, with.address + ": Connection refused; is it running, and is this its address?");
   with.address = "h1";
-  EXPECT_EQ(call(with, as_bytes("x")).error().message, "\"h1\" is no address: write host:port");
+  EXPECT_EQ(call(with, as_bytes("x")).error().message, "\"h1\" is not an address: write host:port");
 }
 
 }  // namespace

@@ -119,7 +119,7 @@ TEST_F(tls, refuses_tls_1_2_and_who_does_not_say_what_for) {
   connect(TLS1_2_VERSION);
   EXPECT_TRUE(world.run_until([&] { return events.heard_of("unsupported protocol"); })) << testing::PrintToString(events.troubles);
   connect(TLS1_3_VERSION);
-  EXPECT_TRUE(world.run_until([&] { return events.heard_of("does not say what it connects for"); }))
+  EXPECT_TRUE(world.run_until([&] { return events.heard_of("did not state the purpose of the connection"); }))
       << testing::PrintToString(events.troubles);
   EXPECT_TRUE(events.ups.empty());
 }
@@ -129,7 +129,7 @@ TEST_F(tls, a_dialled_address_must_show_the_identity_that_was_dialled) {
   const auto other = world.join(hospital(3), {hospital(1)}, other_events);
   world.ports[hospital(2)] = other->port();
   const auto node = world.join(hospital(1), {hospital(2)}, events);
-  EXPECT_TRUE(world.run_until([&] { return events.heard_of("its certificate is of caduceus:hospital:h3:1: is the address right?"); }));
+  EXPECT_TRUE(world.run_until([&] { return events.heard_of("its certificate belongs to caduceus:hospital:h3:1: is the address right?"); }));
   EXPECT_TRUE(events.ups.empty());
 }
 
@@ -208,12 +208,12 @@ TEST_F(tls, says_what_is_wrong_with_its_options) {
   EXPECT_EQ(why(std::move(options)), "cannot listen on \"nowhere\": write host:port");
   options = world.options(hospital(1), {hospital(2)});
   options.peers[0].address = "h2";
-  EXPECT_EQ(why(std::move(options)), "\"h2\" is no address of hospital:h2#1: write host:port");
+  EXPECT_EQ(why(std::move(options)), "\"h2\" is not an address of hospital:h2#1: write host:port");
   EXPECT_EQ(why(world.options(hospital(1), {hospital(1)})), "hospital:h1#1 is this node itself: leave it out of its peers");
-  EXPECT_EQ(why(world.options(hospital(1), {hospital(2), hospital(2)})), "hospital:h2#1 stands among the peers twice");
+  EXPECT_EQ(why(world.options(hospital(1), {hospital(2), hospital(2)})), "hospital:h2#1 is listed among the peers twice");
   options = world.options(hospital(1), {});
   options.credentials.key = make_tls_key();
-  EXPECT_EQ(why(std::move(options)), "the TLS certificate is for another key than the one beside it: enrol again");
+  EXPECT_EQ(why(std::move(options)), "the TLS certificate does not match the key beside it: enrol again");
   options = world.options(hospital(1), {});
   options.credentials.trust.authority = make_tls_authority(test::always).certificate;
   EXPECT_EQ(why(std::move(options)), "the TLS certificate was not issued by the PKG whose certificate is beside it: enrol again");

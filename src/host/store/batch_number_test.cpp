@@ -33,8 +33,8 @@ TEST(batch_ranges, are_one_range_when_no_batch_is_missing) {
 TEST(batch_ranges, say_what_is_missing) {
   EXPECT_EQ(BatchRanges::newest(ranges({2, 3})).error().message, "all batches before number 2 are missing");
   EXPECT_EQ(BatchRanges::newest(ranges({1, 2, 4})).error().message, "batches after number 2 are missing");
-  EXPECT_EQ(BatchRanges::newest("").error().message, "its count of batches is none");
-  EXPECT_EQ(BatchRanges::newest("x").error().message, "its count of batches is none");
+  EXPECT_EQ(BatchRanges::newest("").error().message, "its batch count is invalid");
+  EXPECT_EQ(BatchRanges::newest("x").error().message, "its batch count is invalid");
 }
 
 // RocksDB merges in any grouping.

@@ -58,7 +58,7 @@ Session on_a_terminal(std::string_view typed, bool twice, std::string_view expec
   int terminal = -1;
   const pid_t child = forkpty(&terminal, nullptr, nullptr, nullptr);
   if (child == 0) {
-    const auto passphrase = read_passphrase(AskOnTerminal{twice ? "the same again: " : "", twice ? 6U : 0U}, "passphrase: ");
+    const auto passphrase = read_passphrase(AskOnTerminal{twice ? "enter it again: " : "", twice ? 6U : 0U}, "passphrase: ");
     termios now{};
     tcgetattr(0, &now);
     const bool echo = (now.c_lflag & ECHO) != 0;
@@ -82,7 +82,7 @@ Session on_a_terminal(std::string_view typed, bool twice, std::string_view expec
       session.shown.pop_back();
       break;
     }
-    const std::string_view prompt = prompts == 0 ? "passphrase: " : "the same again: ";
+    const std::string_view prompt = prompts == 0 ? "passphrase: " : "enter it again: ";
     if (session.shown.find(prompt) == std::string::npos || prompts > (twice ? 1 : 0)) continue;
     const auto line = typed.substr(0, typed.find('|'));
     typed.remove_prefix(std::min(typed.size(), line.size() + 1));

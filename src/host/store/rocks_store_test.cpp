@@ -283,7 +283,7 @@ TEST_F(rocks_store, the_first_failure_is_final) {
   EXPECT_TRUE(reason.ends_with(": File too large")) << reason;
   const auto later = store->write(batch_number(4, rng));
   ASSERT_FALSE(later) << "there would be room";
-  EXPECT_EQ(later.error().message, "nothing is written any more, because: " + reason);
+  EXPECT_EQ(later.error().message, "writing has stopped: " + reason);
   EXPECT_EQ(read_entries(*store).value(), before);
   store.reset();
   store = open();
@@ -303,7 +303,7 @@ TEST_F(rocks_store, a_read_that_fails_ends_writing_too) {
   const auto entries = read_entries(*store);
   ASSERT_FALSE(entries);
   EXPECT_TRUE(entries.error().message.starts_with("store " + folder.string() + ": cannot read: Corruption: ")) << entries.error().message;
-  EXPECT_EQ(store->write({}).error().message, "nothing is written any more, because: " + entries.error().message);
+  EXPECT_EQ(store->write({}).error().message, "writing has stopped: " + entries.error().message);
 }
 
 TEST_F(rocks_store, syncs_every_write) {
@@ -367,7 +367,7 @@ TEST_F(rocks_store, a_column_may_come_but_not_go) {
 TEST_F(rocks_store, says_what_is_wrong_with_a_place) {
   ASSERT_TRUE(write_durably(temporary.path() / "file", as_bytes("x"), IfExists::fail));
   folder = temporary.path() / "file";
-  EXPECT_EQ(refusal(), folder.string() + " is no folder");
+  EXPECT_EQ(refusal(), folder.string() + " is not a folder");
   folder /= "store";
   EXPECT_EQ(refusal(), "cannot make the folder " + folder.string() + ": Not a directory");
   folder = temporary.path() / "a" / "b" / "store";

@@ -32,7 +32,7 @@ TEST(s3_service, has_tls_a_bucket_and_a_region) {
   }
   for (const std::string& bad : {std::string("ab"), std::string("a/b"), std::string("A-bucket"), std::string(64, 'a')}) {
     EXPECT_EQ(why_not([&](S3Service& one) { one.bucket = bad; }),
-              "a bucket's name has 3 to 63 small letters, digits, dots and hyphens; \"" + bad + "\" is none");
+              "a bucket's name has 3 to 63 lower-case letters, digits, dots and hyphens; \"" + bad + "\" is not valid");
   }
   EXPECT_NE(why_not([](S3Service& one) { one.region = "eu:west"; }), "");
 }
@@ -83,8 +83,8 @@ TEST_F(s3_credentials, are_their_owners_alone) {
   write("aws_access_key_id = a\naws_secret_access_key = b\n", perms::owner_read | perms::group_read);
   const S3Service service{.endpoint = "https://127.0.0.1:1", .bucket = "bucket", .credentials = path};
   EXPECT_EQ(open_s3_blob_store(service).error().message,
-            path.string() + " can be read by others than its owner; if it is yours, run: chmod 600 " + path.string() +
-                ". Where that changes nothing, the disk has no modes (SMB, FAT, NTFS): keep the file on another one");
+            path.string() + " can be read by other users; if it is yours, run: chmod 600 " + path.string() +
+                ". If that has no effect, the disk does not support permissions (SMB, FAT, NTFS): keep the file on another disk");
 }
 
 TEST(s3_answer, is_of_its_kind_or_none) {
@@ -259,9 +259,9 @@ TEST_F(s3_client, says_what_to_do_about_a_refusal) {
   EXPECT_EQ(
       why_not(),
       "blobs: " + place() +
-          " is elsewhere: give --s3-endpoint https://s3.eu-west-1.amazonaws.com, and its region by --s3-region " "(PermanentRedirect)");
+          " is elsewhere: give --s3-endpoint https://s3.eu-west-1.amazonaws.com, and its region with --s3-region " "(PermanentRedirect)");
   answer_always(S3Mock::refusal(400, "AuthorizationHeaderMalformed", "<Region>garage</Region>"));
-  EXPECT_EQ(why_not(), "blobs: the region of " + place() + " is garage, not us-east-1: give it by --s3-region");
+  EXPECT_EQ(why_not(), "blobs: the region of " + place() + " is garage, not us-east-1: give it with --s3-region");
   answer_always(S3Mock::refusal(400, "ExpiredToken"));
   EXPECT_EQ(why_not(), "blobs: the temporary credentials of " + mock.credentials().string() +
                            " are over (ExpiredToken): write new ones there, aws_session_token with them");

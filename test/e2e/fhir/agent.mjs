@@ -66,7 +66,7 @@ async function refusal(work) {
 
 async function kit({ kitClient }, agent, token, patient) {
   const client = kitClient(agent.base, token);
-  expect(Object.keys(await client.smartAuthMetadata()).length === 0, 'there is no login');
+  expect(Object.keys(await client.smartAuthMetadata()).length === 0, 'has no login');
   expect((await client.capabilityStatement()).rest[0].security.description.includes('Bearer'), 'it does not say how to get in');
   const all = await client.operation({ name: 'everything', resourceType: 'Patient', id: patient, method: 'GET' });
   expect(resourcesOf(all, 'Observation').length > 50, 'fhir-kit-client reads too little');
@@ -90,7 +90,7 @@ async function smart({ smartClient }, agent, token, patient) {
   const again = await client.create(letter(patient, 'from fhirclient').entry[0].resource, { headers: { prefer: 'return=minimal' } });
   expect(JSON.stringify(again).includes('from fhirclient') || !again, JSON.stringify(again));
   const error = await refusal(() => client.update({ ...made, status: 'amended' }));
-  expect(error.message.includes('stays as it was signed'), error.message);
+  expect(error.message.includes('signed record cannot be changed'), error.message);
 }
 
 async function medplum({ medplumClient }, agent, token, patient) {

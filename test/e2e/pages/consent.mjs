@@ -46,7 +46,7 @@ async function photographCard(net, she, he) {
   await she.look();
   await he.follow('Patients');
   await he.page.setInputFiles('input[type=file]', net.file('letter.txt', 'Dear colleague,\n'));
-  await he.sees('is no patient\'s card');
+  await he.sees('is not a patient\'s card');
   await he.page.setInputFiles('input[type=file]', photo);
   await he.sees(newPatient);
   await he.follow('Patients');

@@ -110,7 +110,7 @@ export async function lying(net, { tab: she, code }) {
   await she.confirm('Erase it here');
   await she.recover(code);
   await she.sees('Riverside General Hospital showed you another log before.');
-  await she.sees(/Riverside General Hospital showed a false chain.*\(merkle_root\)/);
+  await she.sees(/Riverside General Hospital sent an invalid chain.*\(merkle_root\)/);
   await openRecord(she, 'A short scan');
   await she.press('Download');
   await she.sees('(record_hash)');
