@@ -224,7 +224,7 @@ export const { say, tell, table } = wordsOf({
   allowed: ["Done", "已授权"],
   allowed_unsent: [
     "The doctor gets it as soon as the hospital that keeps your mail answers.",
-    "为您保管信件的医院恢复响应后，医生就会收到。",
+    "为您保管消息的医院恢复响应后，医生就会收到。",
   ],
   allowed_back: ["You can take it back at any time.", "您可以随时收回。"],
   request_gone: ["You have answered this request", "您已答复此请求"],
