@@ -98,7 +98,7 @@ Result<Reported<EmergencyCardOutput>> emergency_card(Wallet& wallet, const Emerg
     pat::draw_card(change.step, wallet.self().identity(), change.holders_key, change.locks, wall_clock(), wallet.rng());
     TRY_VOID(change.finish());
     const auto activated = activate(wallet, input.wait);
-    static_cast<Report&>(report) = activated;
+    static_cast<Report&>(report) = static_cast<const Report&>(activated);
     report.output.setup = activated.output;
   } else {
     report.output.setup = say_emergency_setup(wallet, report);
