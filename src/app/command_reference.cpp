@@ -71,7 +71,7 @@ struct ManualOptions {
   std::string party;
 
   void declare(const Command& command) {
-    command.add_option("--party,party", party, "patient, doctor, hospital, …: the first word of its commands; by default all");
+    command.add_option("--party,party", party, "A top-level command, such as patient, doctor or hospital; by default all");
   }
 };
 
@@ -167,7 +167,7 @@ struct CompletionOptions {
   std::string shell;
 
   void declare(const Command& command) {
-    command.add_option("--shell,shell", shell, "which one").required().one_of({"bash", "zsh", "fish"});
+    command.add_option("--shell,shell", shell, "The shell to print the script for").required().one_of({"bash", "zsh", "fish"});
   }
 };
 
@@ -198,7 +198,8 @@ Result<std::string> manual_of(const Command& program, const std::string& party) 
 }
 
 void add_manual(const Command& program, Command (*all)()) {
-  const Command command = program.add_command("manual", "print a manual page: its commands with all options", "manual patient | man -l -");
+  const Command command =
+      program.add_command("manual", "Print a manual page with commands, options and examples", "manual patient | man -l -");
   auto options = std::make_shared<ManualOptions>();
   options->declare(command);
   command.runs([options, all]() -> Result<void> {
@@ -214,7 +215,7 @@ std::string completion_of(const Command& program, const std::string& shell) {
 }
 
 void add_completion(const Command& program, Command (*all)()) {
-  const Command command = program.add_command("completion", "print what a shell needs to complete commands and options", "completion bash");
+  const Command command = program.add_command("completion", "Print a shell completion script", "completion bash");
   auto options = std::make_shared<CompletionOptions>();
   options->declare(command);
   command.runs([options, all]() -> Result<void> {
@@ -224,8 +225,9 @@ void add_completion(const Command& program, Command (*all)()) {
 }
 
 void add_api(const Command& program) {
-  const Command api = program.add_group("api", "the API of the pages, for whoever writes pages");
-  add_command<NoInput>(api, "types", "print TypeScript types of what the operations take", "api types >types.ts", print_types);
+  const Command api = program.add_group("api", "Describe the HTTP API, for web app developers");
+  add_command<NoInput>(api, "types", "Print TypeScript types for the inputs and outputs of all operations", "api types >types.ts",
+                       print_types);
 }
 
 }  // namespace caduceus

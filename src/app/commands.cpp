@@ -5,7 +5,7 @@
 namespace caduceus {
 
 Command all_commands() {
-  const Command program("caduceus", "caduceus: patients decide, record by record, which doctor may read their medical records",
+  const Command program("caduceus", "Patient-controlled medical records: patients decide which doctor may read each record",
                         "pkg init --dir authority --passphrase-file passphrase");
   add_try(program);
   add_pkg(program);

@@ -23,7 +23,7 @@ struct SessionOptions : LanguageOption {
     command.add_option("--dir", directory, std::string(S::folder_is)).required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
   [[nodiscard]] Result<SecretBytes> read_passphrase() const { return passphrase.read(say(S::asks_passphrase)); }
   // Opens the session. Its progress is said on standard error.
@@ -69,14 +69,11 @@ struct StartOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command
-        .add_option("--invitation,invitation", invitation,
-                    "what your hospital gave you: the text, a link that ends in it, or a file with it")
-        .required();
-    command.add_option("--dir", directory, "your folder; by default one under caduceus in your home").makes_file();
+    command.add_option("--invitation,invitation", invitation, "The invitation from your hospital, as text, a link or a file").required();
+    command.add_option("--dir", directory, "Your data directory; by default under ~/caduceus").makes_file();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
   // Returns the folder that the person has chosen, or the role's in her home.
   [[nodiscard]] Result<std::filesystem::path> folder(Role role) const {

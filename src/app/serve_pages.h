@@ -75,8 +75,8 @@ struct ServeOptions : SessionOptions<S> {
 
   void declare(const Command& command) {
     SessionOptions<S>::declare(command);
-    command.add_option("--every", every, "seconds from one sync to the next").range(1, 86'400).shows_default();
-    command.add_option("--port", port, "of this computer, for the pages; by default any that is free").range(1, 65'535);
+    command.add_option("--every", every, "The number of seconds between syncs").range(1, 86'400).shows_default();
+    command.add_option("--port", port, "The web app's local port; by default any free port").range(1, 65'535);
   }
 };
 

@@ -6,7 +6,7 @@
 namespace caduceus {
 
 void LanguageOption::declare_language(const Command& command) {
-  command.add_option("--lang", language, "en or zh; by default what LANG says").one_of({"en", "zh"});
+  command.add_option("--lang", language, "The language of messages and help; by default taken from LANG").one_of({"en", "zh"});
 }
 
 std::string LanguageOption::say(Phrase phrase, std::initializer_list<std::string> with) const {
@@ -24,18 +24,17 @@ tl::unexpected<Failure> LanguageOption::refuse(const std::string& what, Reject r
 }
 
 void PassphraseOptions::declare(const Command& command) {
-  const auto from_file = command.add_option("--passphrase-file", file, "read the passphrase from the first line of this file");
-  command
-      .add_option("--passphrase-fd", descriptor, "read it from this open file descriptor; without either it is asked for on the terminal")
+  const auto from_file = command.add_option("--passphrase-file", file, "Read the passphrase from the first line of this file");
+  command.add_option("--passphrase-fd", descriptor, "Read it from this file descriptor instead; with neither option, you are prompted")
       .not_negative()
       .excludes(from_file);
 }
 
 void PassphraseOptions::declare_new(const Command& command) {
-  const auto from_file = command.add_option("--new-passphrase-file", file, "read the new passphrase from the first line of this file");
+  const auto from_file = command.add_option("--new-passphrase-file", file, "Read the new passphrase from the first line of this file");
   command
       .add_option("--new-passphrase-fd", descriptor,
-                  "read it from this open file descriptor; without either it is asked for twice on the terminal")
+                  "Read it from this file descriptor instead; with neither option, you are prompted twice")
       .not_negative()
       .excludes(from_file);
 }

@@ -35,7 +35,7 @@ struct WriteInput {
   std::string text;
   std::filesystem::path file;
   void declare(const Command& command) {
-    command.add_option("--text", text, "the note").required();
+    command.add_option("--text", text, "The note's text").required();
     command.add_option("--file", file, "what belongs to it");
   }
 };

@@ -22,16 +22,19 @@ struct NewOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--name", name, "the consortium's").required();
-    command.add_option("--authority", authority, "the authority's public file").required();
-    command.add_option("--hospital", hospitals, "a hospital's public file; once for each, in the order of their places").required();
-    command.add_option("--depth", depth, "certificates in a row that commit a block: 2, or 3 as published").range(2, 3);
-    command.add_flag("--devnet", devnet, "a fast network, for trying things");
-    command.add_option("--least-work", least_work, "N: a block of MED takes 2^N hashes or more; 28 by default, 22 on a devnet")
+    command.add_option("--name", name, "The consortium's name").required();
+    command.add_option("--authority", authority, "The authority's public file").required();
+    command.add_option("--hospital", hospitals, "A hospital's public file; give one per hospital, in validator order").required();
+    command.add_option("--depth", depth, "How many consecutive certificates commit a block: 2, or 3 as in the published design")
+        .range(2, 3);
+    command.add_flag("--devnet", devnet, "Use fast timings, for testing");
+    command
+        .add_option("--least-work", least_work,
+                    "The minimum difficulty N: a MED block takes at least 2^N hashes; 28 by default, 22 with --devnet")
         .range(16, 64);
-    command.add_option("--out", out, "the genesis").required();
+    command.add_option("--out", out, "The genesis file").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -40,9 +43,9 @@ struct ShowOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("genesis", genesis, "the genesis").required();
+    command.add_option("genesis", genesis, "The genesis file").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -124,11 +127,11 @@ Result<void> show_old(const ShowOptions& options) {
 }  // namespace
 
 void add_consortium(const Command& app) {
-  const Command consortium = app.add_group("consortium", "what hospitals agree on before their first block");
+  const Command consortium = app.add_group("consortium", "Create or inspect the genesis file, the consortium's initial configuration");
   add_command<NewOptions>(
-      consortium, "new", "make a genesis, from public files only",
+      consortium, "new", "Create a genesis file from the members' public files",
       "consortium new --name demo --authority authority/authority --hospital h1/member --hospital h2/member --out genesis", make_new);
-  add_command<ShowOptions>(consortium, "show", "who is in it, and its parameters", "consortium show genesis", show_old);
+  add_command<ShowOptions>(consortium, "show", "Show the members and parameters in a genesis file", "consortium show genesis", show_old);
 }
 
 }  // namespace caduceus

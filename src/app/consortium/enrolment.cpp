@@ -17,11 +17,11 @@ struct EnrolOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--token", token, "the file with the enrolment token, or invitation, that you were given").required();
-    command.add_option("--dir", directory, "the folder that all keys go to").required();
+    command.add_option("--token", token, "The file with your enrolment token or invitation").required();
+    command.add_option("--dir", directory, "The data directory in which to store the keys").required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -56,7 +56,7 @@ struct RegisterOptions : QueryOptions, LanguageOption {
   void declare(const Command& command) {
     QueryOptions::declare(command);
     declare_language(command);
-    command.add_option("--pkg", authority, "HOST:PORT of caduceus pkg serve, if the authority has issued your keys");
+    command.add_option("--pkg", authority, "The HOST:PORT of caduceus pkg serve, if the authority issued your keys");
   }
 };
 
@@ -76,13 +76,13 @@ Result<void> open_account(const RegisterOptions& options) {
 }  // namespace
 
 void add_enrol(const Command& app) {
-  add_command<EnrolOptions>(app, "enrol", "get an identity's keys from the authority, or from the hospitals",
+  add_command<EnrolOptions>(app, "enrol", "Get your identity keys from the enrolment authority or the hospitals",
                             "enrol --token h1.token --dir h1 --passphrase-file passphrase", enrol_member);
 }
 
 void add_register(const Command& app) {
   add_command<RegisterOptions>(
-      app, "register", "open your account on SUP, and see that it is yours",
+      app, "register", "Register your account on the consortium chain (SUP), and verify it",
       "register --dir h1 --genesis genesis --pkg pkg.example:7000 --node h1=h1.example:7001 --node h2=h2.example:7001", open_account);
 }
 

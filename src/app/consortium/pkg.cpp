@@ -16,10 +16,10 @@ struct PkgOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the authority's folder").required();
+    command.add_option("--dir", directory, "The authority's data directory").required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -70,17 +70,17 @@ struct TokenOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the authority's folder").required();
-    command.add_option("--role", role, "hospital, doctor, patient or miner").required().one_of({"hospital", "doctor", "patient", "miner"});
-    command.add_option("--name", name, "of a-z 0-9 . - ; a patient's is drawn at random, and may not be given");
-    command.add_option("--version", version, "the version of its keys: one more than before, when it enrols again").positive();
-    command.add_option("--hospital", hospital, "a doctor's: the hospital's name");
-    command.add_option("--hospital-version", hospital_version, "the version of the hospital's keys").positive();
-    command.add_option("--address", address, "HOST:PORT at which newcomers reach caduceus pkg serve").required();
-    command.add_option("--days", days, "for how long it can be used").range(std::uint64_t{1}, std::uint64_t{366});
-    command.add_option("--out", out, "the token's file, which the newcomer gets by a safe way").required();
+    command.add_option("--dir", directory, "The authority's data directory").required();
+    command.add_option("--role", role, "The new member's role").required().one_of({"hospital", "doctor", "patient", "miner"});
+    command.add_option("--name", name, "The account name (a-z, 0-9, dots and hyphens); omit it for a patient, who gets a random one");
+    command.add_option("--version", version, "The key version; increase it by one when someone enrols again").positive();
+    command.add_option("--hospital", hospital, "For a doctor: the hospital's name");
+    command.add_option("--hospital-version", hospital_version, "The hospital's key version").positive();
+    command.add_option("--address", address, "The HOST:PORT at which new members reach caduceus pkg serve").required();
+    command.add_option("--days", days, "How many days the token is valid").range(std::uint64_t{1}, std::uint64_t{366});
+    command.add_option("--out", out, "The token file to create; deliver it over a private channel").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -146,11 +146,11 @@ Result<void> give_token(const TokenOptions& options) {
 }  // namespace
 
 void add_pkg(const Command& app) {
-  const Command pkg = app.add_group("pkg", "the enrolment authority: system parameters and identity keys");
-  add_command<PkgOptions>(pkg, "init", "make the master secrets, in an encrypted keystore, and the public file of the authority",
+  const Command pkg = app.add_group("pkg", "Run the enrolment authority (private key generator), which issues identity keys");
+  add_command<PkgOptions>(pkg, "init", "Create the master secrets in an encrypted keystore, and the authority's public file",
                           "pkg init --dir authority --passphrase-file passphrase --json", init_authority);
-  add_command<PkgOptions>(pkg, "parameters", "print the system parameters again",
-                          "pkg parameters --dir authority --passphrase-file passphrase", parameters);
+  add_command<PkgOptions>(pkg, "parameters", "Print the system parameters", "pkg parameters --dir authority --passphrase-file passphrase",
+                          parameters);
   add_pkg_token(pkg);
   add_pkg_serve(pkg);
   add_pkg_hand_over(pkg);
@@ -158,7 +158,7 @@ void add_pkg(const Command& app) {
 
 void add_pkg_token(const Command& pkg) {
   add_command<TokenOptions>(
-      pkg, "token", "let one newcomer enrol, once",
+      pkg, "token", "Create a single-use enrolment token",
       "pkg token --dir authority --role doctor --name dr-lee --hospital h1 --address pkg.example:7000 --out dr-lee.token", give_token);
 }
 

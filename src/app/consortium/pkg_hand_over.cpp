@@ -21,13 +21,13 @@ struct HandOverOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the authority's folder").required();
-    command.add_option("--genesis", genesis, "of the network whose hospitals are to hold the secrets").required();
-    command.add_option("--node", nodes, "a hospital's node of SUP, h1=HOST:PORT; may be given several times").required();
-    command.add_flag("--anyway", is_forced, "go on although some people have no account yet, or another network has this authority");
+    command.add_option("--dir", directory, "The authority's data directory").required();
+    command.add_option("--genesis", genesis, "The genesis file of the consortium that will hold the secrets").required();
+    command.add_option("--node", nodes, "A hospital's SUP node, as h1=HOST:PORT").required();
+    command.add_flag("--anyway", is_forced, "Continue even if some members have no account yet, or another network uses this authority");
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
   void tell(Phrase phrase, std::initializer_list<std::string> with = {}) const {
     if (!json) std::cerr << say(phrase, with) << '\n';
@@ -203,7 +203,7 @@ Result<void> hand_over(const HandOverOptions& options) {
 }  // namespace
 
 void add_pkg_hand_over(const Command& pkg) {
-  add_command<HandOverOptions>(pkg, "hand-over", "deal the master secrets to the hospitals, and destroy them here for good",
+  add_command<HandOverOptions>(pkg, "hand-over", "Split the master secrets among the hospitals, and permanently destroy this copy",
                                "pkg hand-over --dir authority --genesis genesis --node h1=h1.example:7001 --passphrase-file passphrase",
                                hand_over);
 }

@@ -24,11 +24,11 @@ struct PkgServeOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the authority's folder").required();
-    command.add_option("--listen", listen, "HOST:PORT; port 0 takes any that is free").required();
+    command.add_option("--dir", directory, "The authority's data directory").required();
+    command.add_option("--listen", listen, "The HOST:PORT to listen on; port 0 picks a free port").required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object when it listens");
+    command.add_flag("--json", json, "Print one JSON object once the server is listening");
   }
 };
 
@@ -177,7 +177,7 @@ Result<void> serve_authority(const PkgServeOptions& options) {
 }  // namespace
 
 void add_pkg_serve(const Command& pkg) {
-  add_command<PkgServeOptions>(pkg, "serve", "enrol newcomers, and sign members' accounts, until SIGTERM",
+  add_command<PkgServeOptions>(pkg, "serve", "Enrol new members and sign their accounts, until stopped",
                                "pkg serve --dir authority --listen 0.0.0.0:7000 --passphrase-file passphrase", serve_authority);
 }
 

@@ -32,10 +32,10 @@ struct DoctorFolderOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the doctor's folder").required();
+    command.add_option("--dir", directory, "The doctor's data directory").required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 struct DoctorRestoreOptions : DoctorFolderOptions {
@@ -43,7 +43,7 @@ struct DoctorRestoreOptions : DoctorFolderOptions {
 
   void declare(const Command& command) {
     DoctorFolderOptions::declare(command);
-    command.add_option("--from", from, "the backup").required();
+    command.add_option("--from", from, "The backup file").required();
   }
 };
 struct DoctorChangeOptions : DoctorFolderOptions {
@@ -81,10 +81,11 @@ struct DoctorServeOptions : ServeOptions<DoctorSession> {
 
   void declare(const Command& command) {
     ServeOptions::declare(command);
-    const Option place =
-        command.add_option("--fhir", fhir, "let other programs read and write by FHIR R4: a port of this computer, or ADDRESS:PORT");
-    Option chain = command.add_option("--fhir-certificate", certificate, "for other computers: the certificate and those above it, as PEM");
-    Option secret = command.add_option("--fhir-key", key, "the certificate's key, as PEM; both are read again when they change");
+    const Option place = command.add_option("--fhir", fhir, "Serve a FHIR R4 API for other programs, on a local port or at ADDRESS:PORT");
+    Option chain =
+        command.add_option("--fhir-certificate", certificate, "The FHIR API's certificate chain (PEM), for access from other computers");
+    Option secret =
+        command.add_option("--fhir-key", key, "The FHIR API's private key (PEM); the key and certificate are reloaded when they change");
     chain.needs(place).needs(secret);
     secret.needs(chain);
   }
@@ -161,9 +162,9 @@ struct DoctorInitOptions : SessionOptions<DoctorSession> {
 
   void declare(const Command& command) {
     SessionOptions::declare(command);
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--network", network, "the network file: where hospitals and miners listen").required();
-    command.add_option("--licence", licence, "what the hospital gave: caduceus hospital hire").required();
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--network", network, "The network file, with the addresses of all hospitals and miners").required();
+    command.add_option("--licence", licence, "The licence file, from caduceus hospital hire").required();
   }
 };
 
@@ -191,15 +192,15 @@ Result<void> init_doctor(const DoctorInitOptions& options) {
 }  // namespace
 
 void add_doctor_start(const Command& doctor) {
-  add_command<StartOptions>(doctor, "start", "begin with the invitation that your hospital gave you; after an interruption, go on",
+  add_command<StartOptions>(doctor, "start", "Set up your account from a hospital's invitation, or resume an interrupted setup",
                             "doctor start invitation.txt --dir dr-lee", run_doctor_start);
 }
 
 void add_doctor_restore(const Command& doctor) {
-  add_command<DoctorRestoreOptions>(doctor, "restore", "your folder out of its backup, on another machine",
+  add_command<DoctorRestoreOptions>(doctor, "restore", "Restore your data directory from a backup file",
                                     "doctor restore --from dr-lee.backup --dir dr-lee", restore_doctors_folder);
-  add_command<DoctorChangeOptions>(doctor, "change-passphrase", "lock your folder by another passphrase",
-                                   "doctor change-passphrase --dir dr-lee", change_doctors_passphrase);
+  add_command<DoctorChangeOptions>(doctor, "change-passphrase", "Change your passphrase", "doctor change-passphrase --dir dr-lee",
+                                   change_doctors_passphrase);
 }
 
 Pages<DoctorSession> doctor_pages() {
@@ -212,22 +213,22 @@ Pages<DoctorSession> doctor_pages() {
 }
 
 void add_doctor_serve(const Command& doctor) {
-  add_command<DoctorServeOptions>(doctor, "serve", "show your pages, and sync every few seconds, until SIGTERM",
-                                  "doctor serve --dir dr-lee --every 5", serve_doctor);
+  add_command<DoctorServeOptions>(doctor, "serve", "Run the web app and sync until stopped", "doctor serve --dir dr-lee --every 5",
+                                  serve_doctor);
 }
 
 void add_doctor(const Command& app) {
-  const Command doctor = app.add_group("doctor", "a doctor's agent: writes records, asks patients, reads what they grant");
+  const Command doctor = app.add_group("doctor", "Work as a doctor: request consent, read charts and write records");
   add_doctor_start(doctor);
-  add_command<DoctorInitOptions>(doctor, "init", "say where hospitals are, and take over your licence",
+  add_command<DoctorInitOptions>(doctor, "init", "Set the network addresses and install your licence",
                                  "doctor init --dir dr-lee --genesis genesis --network network.json --licence dr-lee.licence", init_doctor);
   add_doctor_restore(doctor);
   add_doctor_serve(doctor);
-  static_cast<void>(
-      doctor.add_group("emergency", "for a patient who cannot consent: your hospital backs it, SUP keeps it, the patient sees it"));
-  static_cast<void>(doctor.add_group("draft", "what you have typed in the web app and not yet signed"));
-  static_cast<void>(doctor.add_group("finger", "take a patient's fingerprint"));
-  static_cast<void>(doctor.add_group("token", "lets other programs, such as a hospital's own, ask your agent by FHIR"));
+  static_cast<void>(doctor.add_group(
+      "emergency", "Use break-glass access if a patient cannot consent; your hospital endorses it, and the patient sees it"));
+  static_cast<void>(doctor.add_group("draft", "Manage unsigned drafts from the web app"));
+  static_cast<void>(doctor.add_group("finger", "Take a patient's fingerprint"));
+  static_cast<void>(doctor.add_group("token", "Manage FHIR API tokens for other programs, such as an EHR"));
   add_operations(doctor, doctor_operations());
 }
 

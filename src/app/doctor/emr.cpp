@@ -17,14 +17,11 @@ struct EmrImportOptions : LanguageOption {
   bool as_json = false;
 
   void declare(const Command& command) {
-    command.add_option("files", files, "FHIR bundles or resources as JSON, any other files, and folders of them").required();
-    command
-        .add_option("--out", out,
-                    "a new folder for the records, with an index.json that 'doctor write' reads; without it they are only looked at")
-        .makes_file();
+    command.add_option("files", files, "FHIR bundles or resources as JSON, other files, or directories of them").required();
+    command.add_option("--out", out, "The directory to create for caduceus doctor write --emr; omit this for a dry run").makes_file();
     words.declare(command);
     declare_language(command);
-    command.add_flag("--json", as_json, "print one JSON object, with an OperationOutcome for each refused resource");
+    command.add_flag("--json", as_json, "Print one JSON object, with an OperationOutcome for each refused resource");
   }
 };
 
@@ -82,8 +79,8 @@ Result<void> import(const EmrImportOptions& options) {
 }  // namespace
 
 void add_emr(const Command& app) {
-  const Command emr = app.add_group("emr", "medical records: what is imported from other systems");
-  add_command<EmrImportOptions>(emr, "import", "make medical records of FHIR bundles (R4, JSON), documents and images",
+  const Command emr = app.add_group("emr", "Import medical records from other systems");
+  add_command<EmrImportOptions>(emr, "import", "Convert FHIR R4 bundles (JSON), documents and images into medical records",
                                 "emr import patient.json scan.dcm --out records", import);
 }
 

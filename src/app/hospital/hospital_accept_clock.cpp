@@ -8,7 +8,7 @@ namespace caduceus {
 namespace {
 
 struct AcceptClockOptions : MemberOptions {
-  void declare(const Command& command) { MemberOptions::declare(command, "the hospital's folder"); }
+  void declare(const Command& command) { MemberOptions::declare(command, "The hospital's data directory"); }
 };
 
 Result<void> accept_clock(const AcceptClockOptions& options) {
@@ -28,7 +28,7 @@ Result<void> accept_clock(const AcceptClockOptions& options) {
 
 void add_hospital_accept_clock(const Command& hospital) {
   add_command<AcceptClockOptions>(hospital, "accept-clock",
-                                  "confirm that the system clock is right, after it jumped or SUP's time ran ahead",
+                                  "Confirm that the system clock is right, after it jumped or SUP's time ran ahead",
                                   "hospital accept-clock --dir h1", accept_clock);
 }
 

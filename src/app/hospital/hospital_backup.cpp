@@ -32,8 +32,8 @@ struct BackupOptions : MemberOptions {
   fs::path out;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder, whose node runs");
-    command.add_option("--out", out, "a folder for the backup; of the one that is there, what has changed is replaced").required();
+    MemberOptions::declare(command, "The hospital's data directory; its node must be running");
+    command.add_option("--out", out, "The backup directory; an existing backup is updated incrementally").required();
   }
 };
 
@@ -298,7 +298,7 @@ Result<void> back_up_hospital(const BackupOptions& options) {
 }  // namespace
 
 void add_hospital_backup(const Command& hospital) {
-  add_command<BackupOptions>(hospital, "backup", "what nobody else has, out of the running node, into a folder",
+  add_command<BackupOptions>(hospital, "backup", "Back up the running node to a directory",
                              "hospital backup --dir h1 --out /mnt/backup/h1 --passphrase-file passphrase", back_up_hospital);
 }
 

@@ -26,19 +26,19 @@ struct HospitalInitOptions : MemberOptions {
   BlobOptions blobs;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder, where it enrolled");
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--network", network, "the network file: where hospitals and miners listen, this one too").required();
-    const auto mine = command.add_flag("--mine", mines, "the hospital mines MED as well");
-    command.add_flag("--no-mine", mines_not, "it does not; so by default").excludes(mine);
+    MemberOptions::declare(command, "The hospital's data directory, created by caduceus enrol");
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--network", network, "The network file, with the addresses of all hospitals and miners, including this one")
+        .required();
+    const auto mine = command.add_flag("--mine", mines, "Also mine blocks of the public chain (MED)");
+    command.add_flag("--no-mine", mines_not, "Do not mine; this is the default").excludes(mine);
     command
         .add_option("--publish-seconds", publish_seconds,
-                    "how long new records wait for others, to be one bundle on MED; " + std::to_string(HospitalConfig().publish_seconds) +
-                        " by default")
+                    "How many seconds to collect new records before publishing them on MED; " +
+                        std::to_string(HospitalConfig().publish_seconds) + " by default")
         .range(std::uint64_t{1}, HospitalConfig::longest_publish);
     command
-        .add_option("--confirm-emergencies", confirm,
-                    "yes or no: whether each emergency of its doctors has to be confirmed by the doctor's PIN; yes by default")
+        .add_option("--confirm-emergencies", confirm, "Whether doctors must confirm each emergency access with their PIN; yes by default")
         .one_of({"yes", "no"});
     blobs.declare(command);
   }
@@ -99,11 +99,11 @@ struct InviteOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the hospital's folder").required();
+    command.add_option("--dir", directory, "The hospital's data directory").required();
     input.declare(command);
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -121,18 +121,18 @@ Result<void> run_invite(const InviteOptions& options) {
 }  // namespace
 
 void add_hospital_init(const Command& hospital) {
-  add_command<HospitalInitOptions>(hospital, "init", "make a hospital's node; when it is there already, what no option says stays as it is",
+  add_command<HospitalInitOptions>(hospital, "init", "Set up the hospital's node, or change only the given settings of an existing one",
                                    "hospital init --dir h1 --genesis genesis --network network.json --passphrase-file passphrase",
                                    init_hospital);
 }
 
 void add_hospital_invite(const Command& hospital) {
-  add_command<InviteOptions>(hospital, "invite", "invite a patient or a doctor: one text to hand over",
+  add_command<InviteOptions>(hospital, "invite", "Create an invitation for a patient or a doctor",
                              "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", run_invite);
 }
 
 void add_hospital(const Command& app) {
-  const Command hospital = app.add_group("hospital", "a hospital's doctors, records and disputes, and its node");
+  const Command hospital = app.add_group("hospital", "Run a hospital's node, and manage its patients, staff and audit log");
   add_hospital_init(hospital);
   add_hospital_serve(hospital);
   add_hospital_invite(hospital);
@@ -143,7 +143,7 @@ void add_hospital(const Command& app) {
   add_hospital_share_backup(hospital);
   add_hospital_people(hospital);
   // A command that is there already does more than the page's operation of this name.
-  static_cast<void>(hospital.add_group("finger", "take a patient's fingerprint"));
+  static_cast<void>(hospital.add_group("finger", "Take a patient's fingerprint"));
   std::vector<Operation<Desk>> table = desk_operations();
   std::erase_if(table, [&](const Operation<Desk>& one) {
     return std::ranges::any_of(hospital.description().commands, [&](const Command& there) { return there.description().name == one.name; });

@@ -159,16 +159,15 @@ struct ClerkOptions : LanguageOption {
   PassphraseOptions passphrase;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the hospital's folder").required();
-    command.add_option("--name", name, "by which the clerk signs in, of a-z 0-9 . -").required();
-    command
-        .add_option("--role", role, "clerk, or privacy-officer, who only reads and reviews; an existing account keeps its role by default")
+    command.add_option("--dir", directory, "The hospital's data directory").required();
+    command.add_option("--name", name, "The login name (a-z, 0-9, dots and hyphens)").required();
+    command.add_option("--role", role, "A privacy officer can only read and review; an existing account keeps its role by default")
         .one_of({"clerk", "privacy-officer"});
-    command.add_option("--full-name", full_name, "the person's name, as their reviews show it");
-    command.add_flag("--remove", leaves, "the clerk cannot sign in any more");
+    command.add_option("--full-name", full_name, "The person's name, as their reviews show it");
+    command.add_flag("--remove", leaves, "Remove the account");
     passphrase.declare_new(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 struct LostKeyOptions : LanguageOption {
@@ -176,9 +175,9 @@ struct LostKeyOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--of", folder, "the person's own folder: a doctor's, or DIR/clerks/NAME").required();
+    command.add_option("--of", folder, "The person's data directory: a doctor's own, or DIR/clerks/NAME").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -221,13 +220,13 @@ Result<void> run_lost_key(const LostKeyOptions& options) {
 }  // namespace
 
 void PagesOptions::declare(const Command& command) {
-  const auto pages = command.add_option(
-      "--pages", place, "show pages: 7080 is a port of this computer, for the desk; 0.0.0.0:7443 is for all computers in the house");
+  const auto pages = command.add_option("--pages", place,
+                                        "Serve the admin console on a local port (7080), or the staff portal on an address (0.0.0.0:7443)");
   auto chain = command.add_option("--pages-certificate", certificate,
-                                  "PEM file of the house's certificate, its own first; it may be renewed any time");
-  const auto secret = command.add_option("--pages-key", key, "PEM file of its private key").needs(chain);
+                                  "The staff portal's certificate chain (PEM, leaf first); it can be renewed without a restart");
+  const auto secret = command.add_option("--pages-key", key, "The staff portal's private key (PEM)").needs(chain);
   chain.needs(pages).needs(secret);
-  command.add_option("--doctors", doctors, "a directory with one subdirectory for each doctor who signs in here, named after the login")
+  command.add_option("--doctors", doctors, "A directory with one subdirectory for each doctor who signs in here, named after the login")
       .needs(pages);
 }
 
@@ -330,9 +329,9 @@ std::string ClerkFolder::person() const {
 
 // Adds `caduceus hospital clerk` and `lost-key`: who signs in to the pages in the house.
 void add_hospital_people(const Command& hospital) {
-  add_command<ClerkOptions>(hospital, "clerk", "let a clerk sign in to the desk's pages from any computer in the house",
+  add_command<ClerkOptions>(hospital, "clerk", "Create, change or remove a staff portal account for a clerk or privacy officer",
                             "hospital clerk --dir h1 --name ann", run_clerk);
-  add_command<LostKeyOptions>(hospital, "lost-key", "let somebody who lost their security key sign in by passphrase alone",
+  add_command<LostKeyOptions>(hospital, "lost-key", "Let someone who lost their security key sign in with their passphrase alone",
                               "hospital lost-key --of doctors/dr-lee.h1", run_lost_key);
 }
 

@@ -27,12 +27,12 @@ struct HospitalRestoreOptions : MemberOptions {
   bool is_without_damaged = false;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's new folder");
-    command.add_option("--from", from, "the backup's folder").required();
+    MemberOptions::declare(command, "The hospital's new data directory");
+    command.add_option("--from", from, "The backup directory").required();
     command.add_flag("--old-machine-is-off", is_old_off,
-                     "your word that the hospital's node runs nowhere else, and will not: two of them would contradict each other");
+                     "Confirm that the old node is off and will stay off; two running copies would contradict each other");
     command.add_flag("--without-damaged-bodies", is_without_damaged,
-                     "go on where the backup's copies of records' bodies are damaged or missing: these records are lost, and named");
+                     "Continue if record contents in the backup are damaged or missing; the lost records are listed");
   }
 };
 
@@ -194,7 +194,7 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
 }  // namespace
 
 void add_hospital_restore(const Command& hospital) {
-  add_command<HospitalRestoreOptions>(hospital, "restore", "a hospital out of its backup, on another machine",
+  add_command<HospitalRestoreOptions>(hospital, "restore", "Restore a hospital from its backup, on another machine",
                                       "hospital restore --from /mnt/backup/h1 --dir h1 --old-machine-is-off --passphrase-file passphrase",
                                       restore_hospital);
 }

@@ -17,10 +17,10 @@ struct ResumeOptions : MemberOptions {
   unsigned wait_seconds = 60;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder, whose node runs");
-    command.add_option("--survivor", survivors, "a hospital that kept its disk; repeat the option for each one").required();
-    command.add_flag("--accept-lost-blocks", accepts_loss, "continue with so few survivors that they may lack the newest committed blocks");
-    command.add_option("--wait-seconds", wait_seconds, "how long to wait for the hospital to vote again").range(0U, 3600U).shows_default();
+    MemberOptions::declare(command, "The hospital's data directory; its node must be running");
+    command.add_option("--survivor", survivors, "A hospital that kept its disk; repeat the option for each one").required();
+    command.add_flag("--accept-lost-blocks", accepts_loss, "Continue with so few survivors that they may lack the newest committed blocks");
+    command.add_option("--wait-seconds", wait_seconds, "How long to wait for the hospital to vote again").range(0U, 3600U).shows_default();
   }
 };
 
@@ -80,7 +80,7 @@ Result<void> resume_hospital(const ResumeOptions& options) {
 }  // namespace
 
 void add_hospital_resume(const Command& hospital) {
-  add_command<ResumeOptions>(hospital, "resume", "restart SUP after several hospitals were restored at the same time",
+  add_command<ResumeOptions>(hospital, "resume", "Restart SUP after several hospitals were restored at the same time",
                              "hospital resume --dir h2 --survivor h1 --survivor h4", resume_hospital);
 }
 

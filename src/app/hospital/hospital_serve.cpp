@@ -87,18 +87,20 @@ struct HospitalServeOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the hospital's folder, made by caduceus hospital init").required();
-    command.add_option("--threads", threads, "that verify and compute, for each chain and for records").range(1, 256).shows_default();
+    command.add_option("--dir", directory, "The hospital's data directory, set up by caduceus hospital init").required();
+    command.add_option("--threads", threads, "The number of worker threads for each chain and for the records service")
+        .range(1, 256)
+        .shows_default();
     command
         .add_option("--keep-blocks", keep_blocks,
-                    "how many of SUP's newest blocks stay on disk; all by default. The state always stays, and so does MED")
+                    "How many recent SUP blocks to keep; all by default. SUP's state and MED are never pruned")
         .range(std::uint64_t{1}, ~std::uint64_t{0});
-    command.add_option("--cpu-share", share, "of one core, in percent, for mining, if the hospital mines").range(1U, 100U).shows_default();
+    command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     pages.declare(command);
     door.declare(command);
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object when it listens");
+    command.add_flag("--json", json, "Print one JSON object once the server is listening");
   }
 
   [[nodiscard]] HospitalNode::Options of_node(const Identity& self, const HospitalConfig& config) const {
@@ -229,14 +231,15 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
 }  // namespace
 
 void DoorOptions::declare(const Command& command) {
-  const Option door = command.add_option("--door", place, "ADDRESS:PORT where everybody may look at both chains; none without it");
-  const Option chain = command
-                           .add_option("--door-certificate", certificate,
-                                       "its certificate with those above it, PEM; a proxy in front of the door does without")
-                           .needs(door);
-  command.add_option("--door-key", key, "the certificate's key, PEM, if it is in a file of its own").needs(chain);
+  const Option door =
+      command.add_option("--door", place, "Serve the public gateway, with the chain explorer, at this ADDRESS:PORT; off by default");
+  const Option chain =
+      command.add_option("--door-certificate", certificate, "The gateway's certificate chain (PEM); not needed behind a TLS proxy")
+          .needs(door);
+  command.add_option("--door-key", key, "The gateway's private key (PEM), if it is in a separate file").needs(chain);
   command
-      .add_option("--door-url", url, "https://NAME at which phones reach the door: it serves them the wallet, and invitations lead there")
+      .add_option("--door-url", url,
+                  "The gateway's public URL, as https://NAME; it then serves the browser wallet, and invitations link to it")
       .needs(door);
 }
 
@@ -281,7 +284,7 @@ PublicDoor::~PublicDoor() {
 }
 
 void add_hospital_serve(const Command& hospital) {
-  add_command<HospitalServeOptions>(hospital, "serve", "run the hospital's node, on both chains and for records, until SIGTERM",
+  add_command<HospitalServeOptions>(hospital, "serve", "Run the hospital's node, with both chains and the records service, until stopped",
                                     "hospital serve --dir h1 --passphrase-file passphrase", serve_hospital);
 }
 

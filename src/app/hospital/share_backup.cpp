@@ -23,8 +23,8 @@ struct BackupKeyOptions : MemberOptions {
   bool replaces = false;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder");
-    command.add_flag("--replace", replaces, "replace the offline key; earlier backups still need the old one");
+    MemberOptions::declare(command, "The hospital's data directory");
+    command.add_flag("--replace", replaces, "Replace the offline key; earlier backups still need the old one");
   }
 };
 
@@ -46,8 +46,8 @@ struct RestoreSharesOptions : MemberOptions {
   std::filesystem::path key_file;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder");
-    command.add_option("--key-file", key_file, "a file with the offline key; without it, the key is asked for on the terminal");
+    MemberOptions::declare(command, "The hospital's data directory");
+    command.add_option("--key-file", key_file, "A file with the offline key; by default you are prompted");
   }
 };
 
@@ -112,9 +112,9 @@ Result<bool> refresh_share_backup(const std::filesystem::path& folder, const Mem
 }
 
 void add_hospital_share_backup(const Command& hospital) {
-  add_command<BackupKeyOptions>(hospital, "backup-key", "create the offline key to which backups encrypt the hospital's shares",
+  add_command<BackupKeyOptions>(hospital, "backup-key", "Create the offline key that encrypts the hospital's key shares in backups",
                                 "hospital backup-key --dir h1", make_backup_key);
-  add_command<RestoreSharesOptions>(hospital, "restore-shares", "decrypt a restored hospital's shares with its offline key",
+  add_command<RestoreSharesOptions>(hospital, "restore-shares", "Decrypt a restored hospital's key shares with its offline key",
                                     "hospital restore-shares --dir h1", restore_shares);
 }
 

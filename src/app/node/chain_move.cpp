@@ -17,10 +17,10 @@ struct ChainExportOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "the hospital's folder; its node must not run meanwhile").required();
-    command.add_option("--out", out, "a new file").required();
+    command.add_option("--dir", directory, "The hospital's data directory; its node must be stopped").required();
+    command.add_option("--out", out, "The snapshot file to create").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 struct ChainImportOptions : LanguageOption {
@@ -30,11 +30,11 @@ struct ChainImportOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--from", from, "the snapshot").required();
-    command.add_option("--dir", directory, "the folder of a hospital or a miner, made by its init, whose node has no chain yet").required();
-    command.add_option("--threads", threads, "that verify signatures").range(1, 256).shows_default();
+    command.add_option("--from", from, "The snapshot file").required();
+    command.add_option("--dir", directory, "A hospital's or miner's data directory, set up by init but with no chain yet").required();
+    command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -115,9 +115,9 @@ Result<void> import_chains(const ChainImportOptions& options) {
 }  // namespace
 
 void add_chain_move(const Command& chain) {
-  add_command<ChainExportOptions>(chain, "export", "both chains into a file: SUP's state with its proof, MED's final blocks",
+  add_command<ChainExportOptions>(chain, "export", "Export a snapshot: SUP's state with its proof, and MED's final blocks",
                                   "chain export --dir h1 --out chains", export_chains);
-  add_command<ChainImportOptions>(chain, "import", "both chains out of such a file, all of it checked, for a node that never ran",
+  add_command<ChainImportOptions>(chain, "import", "Verify a snapshot and import it into a node that has never run",
                                   "chain import --from chains --dir h5", import_chains);
 }
 

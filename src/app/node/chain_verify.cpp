@@ -20,12 +20,12 @@ struct VerifyOptions : MemberOptions {
   std::size_t threads = 2;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "your folder. What a node keeps in it is checked, of both chains; the node must not run");
-    command.add_option("--sup-node", sup_nodes, "a node of SUP to be asked for its chain instead, h2=HOST:PORT; several are tried in turn");
-    command.add_option("--med-node", med_nodes, "the same of MED, h2=HOST:PORT or miner:m1=HOST:PORT");
-    command.add_option("--genesis", genesis, "the consortium's genesis; the folder of who has a node has one");
-    command.add_option("--snapshot", snapshot, "check this file instead, as caduceus chain export makes it, against the genesis alone");
-    command.add_option("--threads", threads, "that verify signatures").range(1, 256).shows_default();
+    MemberOptions::declare(command, "Your data directory; to verify the chains stored in it, stop its node first");
+    command.add_option("--sup-node", sup_nodes, "Verify this SUP node's chain instead, as h2=HOST:PORT; several are tried in turn");
+    command.add_option("--med-node", med_nodes, "Verify this MED node's chain instead, as h2=HOST:PORT or miner:m1=HOST:PORT");
+    command.add_option("--genesis", genesis, "The consortium's genesis file; not needed with a node's data directory");
+    command.add_option("--snapshot", snapshot, "Verify this file from caduceus chain export instead, using only the genesis file");
+    command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
   }
 };
 
@@ -183,9 +183,9 @@ Result<void> verify_chains(const VerifyOptions& options) {
 }  // namespace
 
 void add_chain(const Command& app) {
-  const Command chain = app.add_group("chain", "what a node keeps of both chains: check it, take it elsewhere");
+  const Command chain = app.add_group("chain", "Verify, export or import a node's copy of both chains");
   add_command<VerifyOptions>(chain, "verify",
-                             "both chains again, from disk or as nodes show them: work, signatures, certificates, states, anchors",
+                             "Verify both chains, from disk or other nodes: proof of work, signatures, certificates, states and anchors",
                              "chain verify --dir h1 --json", verify_chains);
   add_chain_move(chain);
 }

@@ -21,17 +21,17 @@ struct LightInitOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "your folder: anybody's who is enrolled").required();
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--node", nodes, "a node of MED to be asked, h2=HOST:PORT or miner:m1=HOST:PORT: several, of different owners")
+    command.add_option("--dir", directory, "The data directory of any enrolled member").required();
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--node", nodes, "A MED node to query, as h2=HOST:PORT or miner:m1=HOST:PORT; give several with different owners")
         .required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
 struct LightOptions : MemberOptions {
-  void declare(const Command& command) { MemberOptions::declare(command, "your folder"); }
+  void declare(const Command& command) { MemberOptions::declare(command, "Your data directory"); }
   [[nodiscard]] Result<std::unique_ptr<LightSession>> open() const {
     TRY(const MemberSecrets member, open_member(Phrase::your_passphrase));
     return LightSession::open(directory, member);
@@ -42,7 +42,7 @@ struct LightProofOptions : LightOptions {
 
   void declare(const Command& command) {
     LightOptions::declare(command);
-    command.add_option("--record", record, "the record's htxM, in hexadecimal").required();
+    command.add_option("--record", record, "The record's id on MED (htxM), in hexadecimal").required();
   }
 };
 struct LightIndexOptions : LightOptions {
@@ -51,8 +51,8 @@ struct LightIndexOptions : LightOptions {
 
   void declare(const Command& command) {
     LightOptions::declare(command);
-    command.add_option("--account", account, "the name of the patient's account on MED").required();
-    command.add_option("--entry", entry, "an entry's id, in hexadecimal; without it, what the account has in all");
+    command.add_option("--account", account, "The name of the patient's account on MED").required();
+    command.add_option("--entry", entry, "An entry's id, in hexadecimal; by default the account's totals are shown");
   }
 };
 
@@ -210,16 +210,17 @@ Result<void> light_index(const LightIndexOptions& options) {
 }  // namespace
 
 void add_light(const Command& app) {
-  const Command light = app.add_group("light", "the public chain for who has no node: its headers, and proofs checked against them");
-  add_command<LightInitOptions>(light, "init", "say which nodes are asked; none of them is believed",
+  const Command light = app.add_group("light", "Run a light client, which verifies MED's headers and proofs without a full node");
+  add_command<LightInitOptions>(light, "init", "Choose the nodes to query; all their answers are verified",
                                 "light init --dir pat-1 --genesis genesis --node h1=h1.example:7101 --node miner:m1=m1.example:7101",
                                 init_light);
-  add_command<LightOptions>(light, "follow", "keep up with the chain, until SIGTERM; says when it has a newer block",
+  add_command<LightOptions>(light, "follow", "Follow the chain and report new blocks until stopped",
                             "light follow --dir pat-1 --passphrase-file passphrase --json", follow);
-  add_command<LightOptions>(light, "status", "the newest block, the newest anchored one, and what each node's chain is worth",
+  add_command<LightOptions>(light, "status", "Show the latest block, the latest final block, and the total work of each node's chain",
                             "light status --dir pat-1 --json", light_status);
-  add_command<LightProofOptions>(light, "proof", "that a record is in a block", "light proof --dir pat-1 --record 3f… --json", light_proof);
-  add_command<LightIndexOptions>(light, "index", "what the EMR index has under an account, after the newest anchored block",
+  add_command<LightProofOptions>(light, "proof", "Verify that a record is in a block", "light proof --dir pat-1 --record 3f… --json",
+                                 light_proof);
+  add_command<LightIndexOptions>(light, "index", "Show an account's emergency index as of the latest final block",
                                  "light index --dir pat-1 --account 7b… --json", light_index);
 }
 

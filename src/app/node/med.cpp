@@ -24,21 +24,21 @@ struct ItemOptions : QuestionOptions {
   std::filesystem::path item;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--item", item, "the encoded bundle, call or evidence (docs/formats.md)").required();
+    command.add_option("--item", item, "The encoded bundle, call or evidence (docs/formats.md)").required();
   }
 };
 struct MblockOptions : QuestionOptions {
   std::optional<std::uint64_t> height;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--height", height, "the newest by default");
+    command.add_option("--height", height, "The block height; by default the latest");
   }
 };
 struct RecordProofOptions : QuestionOptions {
   std::string record;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--record", record, "the record's htxM, in hexadecimal").required();
+    command.add_option("--record", record, "The record's id on MED (htxM), in hexadecimal").required();
   }
 };
 
@@ -145,12 +145,12 @@ struct MedInitOptions : MemberOptions {
   std::vector<std::string> nodes;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's or the miner's folder");
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--listen", listen, "HOST:PORT where this node listens").required();
+    MemberOptions::declare(command, "The hospital's or miner's data directory");
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--listen", listen, "The HOST:PORT to listen on").required();
     command
         .add_option("--node", nodes,
-                    "a node of MED, h2=HOST:PORT or miner:m1=HOST:PORT; those that this one is to know, which know it; itself, too")
+                    "A MED node, as h2=HOST:PORT or miner:m1=HOST:PORT; list this node and its peers, which must list it too")
         .required();
   }
 };
@@ -161,9 +161,10 @@ struct MinerOptions : MemberOptions {
   std::filesystem::path network;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the miner's folder");
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--network", network, "the consortium's network file, which says where the miner listens").required();
+    MemberOptions::declare(command, "The miner's data directory");
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--network", network, "The network file, with the addresses of all hospitals and miners, including this one")
+        .required();
   }
 };
 
@@ -171,8 +172,8 @@ struct MedServeOptions : MemberOptions {
   std::size_t threads = 1;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's or the miner's folder");
-    command.add_option("--threads", threads, "that verify signatures").range(1, 256).shows_default();
+    MemberOptions::declare(command, "The hospital's or miner's data directory");
+    command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
   }
 };
 struct MineOptions : MedServeOptions {
@@ -181,8 +182,8 @@ struct MineOptions : MedServeOptions {
 
   void declare(const Command& command) {
     MedServeOptions::declare(command);
-    command.add_option("--mining-threads", miners, "that search for blocks").range(1, 256).shows_default();
-    command.add_option("--cpu-share", share, "of a core, that each of these takes at most, in hundredths").range(1, 100).shows_default();
+    command.add_option("--mining-threads", miners, "The number of mining threads").range(1, 256).shows_default();
+    command.add_option("--cpu-share", share, "The maximum percentage of a core that each mining thread uses").range(1, 100).shows_default();
   }
 };
 
@@ -246,36 +247,37 @@ Result<void> serve_med(const MedServeOptions& options) { return run_node(options
 Result<void> mine(const MineOptions& options) { return run_node(options, &options); }
 
 void add_med_status(const Command& parent) {
-  add_command<QuestionOptions>(parent, "status", "how far a node is, and whom it is connected to",
+  add_command<QuestionOptions>(parent, "status", "Show a node's block height and connected peers",
                                parent.description().name + " status --dir h1 --json", med_status);
 }
 
 void add_med_questions(const Command& med) {
   add_med_status(med);
-  add_command<MblockOptions>(med, "block", "a block of a node's chain", "med block --dir h1 --height 5 --json", med_block);
-  add_command<ItemOptions>(med, "tx", "have a bundle, a call or evidence mined", "med tx --dir h1 --item bundle --json", med_submit);
-  add_command<RecordProofOptions>(med, "proof", "that a record is in a block, checked here", "med proof --dir h1 --record 3f…", med_proof);
+  add_command<MblockOptions>(med, "block", "Show a block of a node's chain", "med block --dir h1 --height 5 --json", med_block);
+  add_command<ItemOptions>(med, "tx", "Submit a bundle, call or evidence for mining", "med tx --dir h1 --item bundle --json", med_submit);
+  add_command<RecordProofOptions>(med, "proof", "Verify that a record is in a block", "med proof --dir h1 --record 3f…", med_proof);
 }
 
 }  // namespace
 
 void add_med(const Command& app) {
-  const Command med = app.add_group("med", "the public chain: a node, mining, and what anybody enrolled asks a node");
+  const Command med = app.add_group("med", "Run or query a node of the public chain (MED)");
   add_command<MedInitOptions>(
-      med, "init", "make a hospital's or a miner's node",
+      med, "init", "Set up a hospital's or miner's MED node",
       "med init --dir m1 --genesis genesis --listen 0.0.0.0:7101 --node miner:m1=m1.example:7101 --node h2=h2.example:7101 …", init_med);
-  add_command<MedServeOptions>(med, "serve", "take part in MED, until SIGTERM", "med serve --dir h1 --passphrase-file passphrase",
+  add_command<MedServeOptions>(med, "serve", "Run the MED node until stopped", "med serve --dir h1 --passphrase-file passphrase",
                                serve_med);
-  add_command<MineOptions>(med, "mine", "take part, and mine, until SIGTERM",
+  add_command<MineOptions>(med, "mine", "Run the MED node and mine blocks until stopped",
                            "med mine --dir m1 --passphrase-file passphrase --cpu-share 25", mine);
   add_med_questions(med);
 }
 
 void add_miner(const Command& app) {
-  const Command miner = app.add_group("miner", "a miner's node of the public chain");
-  add_command<MinerOptions>(miner, "init", "make a miner's node, or say anew where all listen",
+  const Command miner = app.add_group("miner", "Run a miner of the public chain (MED)");
+  add_command<MinerOptions>(miner, "init", "Set up a miner's node, or update its network addresses",
                             "miner init --dir m1 --genesis genesis --network network.json", init_miner);
-  add_command<MineOptions>(miner, "serve", "mine, until SIGTERM", "miner serve --dir m1 --passphrase-file passphrase --cpu-share 25", mine);
+  add_command<MineOptions>(miner, "serve", "Mine blocks until stopped", "miner serve --dir m1 --passphrase-file passphrase --cpu-share 25",
+                           mine);
   add_med_status(miner);
 }
 

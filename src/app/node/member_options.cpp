@@ -5,11 +5,12 @@
 namespace caduceus {
 
 void QueryOptions::declare(const Command& command) {
-  command.add_option("--dir", directory, "your folder: a hospital's, a doctor's").required();
-  command.add_option("--genesis", genesis, "the consortium's genesis; the folder of who has a node has one");
-  command.add_option("--node", nodes, "a node to be asked, h2=HOST:PORT; several are tried in turn. Who has one asks that by default");
+  command.add_option("--dir", directory, "Your data directory").required();
+  command.add_option("--genesis", genesis, "The consortium's genesis file; not needed with a node's data directory");
+  command.add_option("--node", nodes,
+                     "A node to query, as h2=HOST:PORT; several are tried in turn. By default your own node, if you run one");
   passphrase.declare(command);
-  command.add_flag("--json", json, "print one JSON object");
+  command.add_flag("--json", json, "Print one JSON object");
 }
 
 Result<QueryOptions::Opened> QueryOptions::open(const std::string& chain, Language language) const {

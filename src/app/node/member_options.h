@@ -19,7 +19,7 @@ struct MemberOptions : LanguageOption {
     command.add_option("--dir", directory, whose).required();
     passphrase.declare(command);
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
   [[nodiscard]] Language spoken() const { return language_of(language); }
   // Reads the passphrase, for which a terminal is asked by this phrase, and opens the keys.

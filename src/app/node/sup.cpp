@@ -24,14 +24,14 @@ struct SubmitOptions : QuestionOptions {
   std::filesystem::path transaction;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--transaction", transaction, "the encoded transaction (docs/formats.md)").required();
+    command.add_option("--transaction", transaction, "The encoded transaction (docs/formats.md)").required();
   }
 };
 struct SblockOptions : QuestionOptions {
   std::optional<std::uint64_t> height;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    command.add_option("--height", height, "the newest by default");
+    command.add_option("--height", height, "The block height; by default the latest");
   }
 };
 struct SupProofOptions : QuestionOptions {
@@ -40,9 +40,9 @@ struct SupProofOptions : QuestionOptions {
   std::string doctor;
   void declare(const Command& command) {
     QuestionOptions::declare(command);
-    const auto of_account = command.add_option("--account", account, "whose account: hospital:NAME or doctor:NAME");
-    const auto by = command.add_option("--hospital", hospital, "whose revocation list").excludes(of_account);
-    command.add_option("--doctor", doctor, "whether this doctor is on it").needs(by);
+    const auto of_account = command.add_option("--account", account, "The account to verify, as hospital:NAME or doctor:NAME");
+    const auto by = command.add_option("--hospital", hospital, "The hospital whose revocation list to check").excludes(of_account);
+    command.add_option("--doctor", doctor, "The doctor to look for on that list").needs(by);
   }
 };
 
@@ -181,10 +181,10 @@ struct SupInitOptions : MemberOptions {
   std::vector<std::string> nodes;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder");
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--listen", listen, "HOST:PORT where this node listens").required();
-    command.add_option("--node", nodes, "where a hospital's node is, h2=HOST:PORT; all of them, this one too").required();
+    MemberOptions::declare(command, "The hospital's data directory");
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--listen", listen, "The HOST:PORT to listen on").required();
+    command.add_option("--node", nodes, "A hospital's node, as h2=HOST:PORT; list all of them, including this one").required();
   }
 };
 
@@ -193,9 +193,9 @@ struct SupServeOptions : MemberOptions {
   std::uint64_t keep_blocks = 0;
 
   void declare(const Command& command) {
-    MemberOptions::declare(command, "the hospital's folder");
-    command.add_option("--threads", threads, "that verify signatures").range(1, 256).shows_default();
-    command.add_option("--keep-blocks", keep_blocks, "how many of the newest blocks stay on disk; all by default. The state always stays")
+    MemberOptions::declare(command, "The hospital's data directory");
+    command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
+    command.add_option("--keep-blocks", keep_blocks, "How many recent blocks to keep; all by default. The state is never pruned")
         .range(std::uint64_t{1}, ~std::uint64_t{0});
   }
 };
@@ -240,23 +240,22 @@ Result<void> serve_sup(const SupServeOptions& options) {
 }
 
 void add_sup_questions(const Command& sup) {
-  add_command<SubmitOptions>(sup, "submit", "have a transaction committed, and wait until it is",
+  add_command<SubmitOptions>(sup, "submit", "Submit a transaction and wait until it is committed",
                              "sup submit --dir h1 --transaction tx --json", sup_submit);
-  add_command<QuestionOptions>(sup, "status", "how far a node is, and whom it is connected to", "sup status --dir h1 --json", sup_status);
-  add_command<SblockOptions>(sup, "block", "a committed block", "sup block --dir h1 --height 5 --json", sup_block);
-  add_command<SupProofOptions>(sup, "proof",
-                               "whether somebody has an account, or is revoked: proved by the newest committed block and checked here",
+  add_command<QuestionOptions>(sup, "status", "Show a node's block height and connected peers", "sup status --dir h1 --json", sup_status);
+  add_command<SblockOptions>(sup, "block", "Show a committed block", "sup block --dir h1 --height 5 --json", sup_block);
+  add_command<SupProofOptions>(sup, "proof", "Verify an account or a revocation against the latest committed block",
                                "sup proof --dir h1 --hospital h1 --doctor dr-lee.h1", sup_proof);
 }
 
 }  // namespace
 
 void add_sup(const Command& app) {
-  const Command sup = app.add_group("sup", "the consortium chain: a hospital's node, and what anybody enrolled asks it");
+  const Command sup = app.add_group("sup", "Run or query a node of the consortium chain (SUP)");
   add_command<SupInitOptions>(
-      sup, "init", "make a hospital's node",
+      sup, "init", "Set up a hospital's SUP node",
       "sup init --dir h1 --genesis genesis --listen 0.0.0.0:7001 --node h1=h1.example:7001 --node h2=h2.example:7001 …", init_sup);
-  add_command<SupServeOptions>(sup, "serve", "take part in SUP, until SIGTERM", "sup serve --dir h1 --passphrase-file passphrase",
+  add_command<SupServeOptions>(sup, "serve", "Run the SUP node until stopped", "sup serve --dir h1 --passphrase-file passphrase",
                                serve_sup);
   add_sup_questions(sup);
 }

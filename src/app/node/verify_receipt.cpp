@@ -20,10 +20,10 @@ struct VerifyReceiptOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("receipt", receipt, "the receipt, as the patient's program or page saved it").required();
-    command.add_option("--genesis", genesis, "the consortium's genesis: the only thing that is believed").required();
+    command.add_option("receipt", receipt, "The receipt file that the patient saved").required();
+    command.add_option("--genesis", genesis, "The consortium's genesis file, which is the only trusted input").required();
     declare_language(command);
-    command.add_flag("--json", json, "print one JSON object");
+    command.add_flag("--json", json, "Print one JSON object");
   }
 };
 
@@ -140,7 +140,7 @@ Result<void> verify_receipt(const VerifyReceiptOptions& options) {
 
 void add_verify(const Command& app) {
   add_command<VerifyReceiptOptions>(app, "verify",
-                                    "whether a record is unchanged, by its receipt: nobody is asked, and no hospital believed",
+                                    "Verify from its receipt that a record is unchanged, offline and without trusting any one hospital",
                                     "verify record.receipt --genesis genesis", verify_receipt);
 }
 

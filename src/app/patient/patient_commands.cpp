@@ -46,9 +46,9 @@ struct PatientInitOptions : SessionOptions<Wallet> {
 
   void declare(const Command& command) {
     SessionOptions::declare(command);
-    command.add_option("--genesis", genesis, "the consortium's genesis").required();
-    command.add_option("--network", network, "its network file: where hospitals and miners listen").required();
-    command.add_option("--relay", relay, "the hospital that is to keep your mail").required();
+    command.add_option("--genesis", genesis, "The consortium's genesis file").required();
+    command.add_option("--network", network, "The network file, with the addresses of all hospitals and miners").required();
+    command.add_option("--relay", relay, "The hospital that will host your mailbox").required();
   }
 };
 
@@ -69,23 +69,22 @@ Result<void> init_patient(const PatientInitOptions& options) {
 }  // namespace
 
 void add_patient_start(const Command& patient) {
-  add_command<StartOptions>(patient, "start", "begin with the invitation that your hospital gave you; after an interruption, go on",
+  add_command<StartOptions>(patient, "start", "Set up your account from a hospital's invitation, or resume an interrupted setup",
                             "patient start invitation.txt --dir pat-a", run_patient_start);
 }
 
 void add_patient_serve(const Command& patient) {
-  add_command<ServeOptions<Wallet>>(patient, "serve",
-                                    "show your pages, and sync every few seconds, until SIGTERM; a line when something came",
+  add_command<ServeOptions<Wallet>>(patient, "serve", "Run the web app and sync until stopped, printing a line when something arrives",
                                     "patient serve --dir pat-a --every 5", serve_patient);
 }
 
 void add_patient(const Command& app) {
-  const Command patient = app.add_group("patient", "a patient's wallet: records, consent, and who read what");
+  const Command patient = app.add_group("patient", "Manage a patient's wallet: records, consent and access history");
   add_patient_start(patient);
-  add_command<PatientInitOptions>(patient, "init", "make the wallet, and the card that hospitals and doctors get",
+  add_command<PatientInitOptions>(patient, "init", "Set up the wallet manually, and create the patient card for hospitals and doctors",
                                   "patient init --dir pat-a --genesis genesis --network network.json --relay h1", init_patient);
-  static_cast<void>(patient.add_group("biometrics", "what opens your index when you cannot"));
-  static_cast<void>(patient.add_group("emergency", "your emergency card, your fingers, and how doctors find you"));
+  static_cast<void>(patient.add_group("biometrics", "Set up emergency access by fingerprint or another biometric scan"));
+  static_cast<void>(patient.add_group("emergency", "Manage your emergency card, your fingerprints, and how doctors find you"));
   add_operations(patient, patient_operations());
   add_patient_serve(patient);
   add_patient_restore(patient);

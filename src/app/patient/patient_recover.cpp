@@ -23,12 +23,11 @@ struct RecoverOptions : SessionOptions<Wallet> {
   void declare(const Command& command) {
     SessionOptions::declare(command);
     const auto from_file =
-        command.add_option("--code-file", code_file, "read the recovery code, or the whole text of its QR code, from this file");
-    command
-        .add_option("--code-fd", code_descriptor, "read it from this open file descriptor; without either it is asked for on the terminal")
+        command.add_option("--code-file", code_file, "Read the recovery code, or the whole text of its QR code, from this file");
+    command.add_option("--code-fd", code_descriptor, "Read it from this file descriptor instead; with neither option, you are prompted")
         .not_negative()
         .excludes(from_file);
-    command.add_option("--at", at, "any hospital's records port, HOST:PORT, if the code is all that you have").one_each_time();
+    command.add_option("--at", at, "The HOST:PORT of any hospital's records service; needed if you have only the code").one_each_time();
   }
 
   // The code never comes from the command line, which every user can read.
@@ -57,7 +56,8 @@ struct ReplaceOptions : RecoverOptions {
 
   void declare(const Command& command) {
     RecoverOptions::declare(command);
-    command.add_option("--old", old, "where the old wallet is, under the same passphrase; or where it is to be recovered by its code")
+    command
+        .add_option("--old", old, "The old wallet's directory, with the same passphrase; or a directory to recover it into with its code")
         .required();
   }
 };
@@ -86,7 +86,7 @@ struct PatientRestoreOptions : SessionOptions<Wallet> {
 
   void declare(const Command& command) {
     SessionOptions::declare(command);
-    command.add_option("--from", from, "the backup").required();
+    command.add_option("--from", from, "The backup file").required();
   }
 };
 
@@ -118,18 +118,17 @@ Result<void> change_patients_passphrase(const PatientChangeOptions& options) {
 }  // namespace
 
 void add_patient_recover(const Command& patient) {
-  add_command<RecoverOptions>(patient, "recover", "a lost wallet, by its recovery code, on another phone or computer",
+  add_command<RecoverOptions>(patient, "recover", "Recover a lost wallet with its recovery code",
                               "patient recover --dir pat-a --at h1.example:7013", recover);
-  add_command<ReplaceOptions>(patient, "replace-keys",
-                              "take your records from a wallet that was stolen into this new one, and end all its grants",
+  add_command<ReplaceOptions>(patient, "replace-keys", "Move your records from a stolen wallet to this new one, and end all the old grants",
                               "patient replace-keys --dir pat-a-new --old pat-a-old", replace);
 }
 
 void add_patient_restore(const Command& patient) {
-  add_command<PatientRestoreOptions>(patient, "restore", "a wallet out of its backup, on another machine",
+  add_command<PatientRestoreOptions>(patient, "restore", "Restore a wallet from a backup file",
                                      "patient restore --from pat-a.backup --dir pat-a", restore_patients_wallet);
-  add_command<PatientChangeOptions>(patient, "change-passphrase", "lock the wallet by another passphrase",
-                                    "patient change-passphrase --dir pat-a", change_patients_passphrase);
+  add_command<PatientChangeOptions>(patient, "change-passphrase", "Change the wallet's passphrase", "patient change-passphrase --dir pat-a",
+                                    change_patients_passphrase);
 }
 
 }  // namespace caduceus

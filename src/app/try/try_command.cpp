@@ -19,10 +19,11 @@ struct TryOptions : LanguageOption {
   bool json = false;
 
   void declare(const Command& command) {
-    command.add_option("--dir", directory, "keep everything in this folder, and go on with it; by default nothing is kept").makes_file();
-    command.add_option("--port", port, "the first of 32 ports on this computer").range(1024, 65'000).shows_default();
+    command.add_option("--dir", directory, "Keep the demo's data in this directory for the next run; by default nothing is kept")
+        .makes_file();
+    command.add_option("--port", port, "The first of the 32 local ports to use").range(1024, 65'000).shows_default();
     declare_language(command);
-    command.add_flag("--json", json, "print the links as one JSON object");
+    command.add_flag("--json", json, "Print the links as one JSON object");
   }
 };
 
@@ -123,8 +124,7 @@ Result<void> run_try(const TryOptions& options) {
 }  // namespace
 
 void add_try(const Command& program) {
-  add_command<TryOptions>(program, "try",
-                          "see all of it in a minute: hospitals, chains and invented people on this computer, with their pages", "try",
+  add_command<TryOptions>(program, "try", "Run a demo on this computer, with four hospitals, fictional users and their web apps", "try",
                           run_try);
 }
 

@@ -14,8 +14,8 @@ BilingualText both_of(const roles::Bilingual<Most>& text) {
 }  // namespace
 
 void DirectoryInput::declare(const Command& command) {
-  command.add_flag("--offline", is_offline, "ask nobody: show what this computer has");
-  command.add_option("--known", known, "the version of an earlier answer: list nothing if it is still current");
+  command.add_flag("--offline", is_offline, "Use only local data, without contacting the network");
+  command.add_option("--known", known, "The version of an earlier answer: list nothing if it is still current");
 }
 
 Reported<DirectoryOutput> list_directory(const Session& session, const Identity& self, const KnownNames& names,

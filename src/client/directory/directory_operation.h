@@ -46,7 +46,7 @@ struct DirectoryInput {
 
 template <class S>
 [[nodiscard]] Operation<S> directory_operation(std::string example, Result<Reported<DirectoryOutput>> (*run)(S&, const DirectoryInput&)) {
-  return operation(Effect::reads, "directory", "list the hospitals and their doctors by name", std::move(example), run);
+  return operation(Effect::reads, "directory", "List the hospitals and their doctors by name", std::move(example), run);
 }
 
 // Runs it for a patient or a doctor, whose own hospital is asked first.

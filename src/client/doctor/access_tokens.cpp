@@ -67,13 +67,12 @@ struct MakeTokenInput : OfflineInput {
 
   void declare(const Command& command) {
     OfflineInput::declare(command);
-    command.add_option("--name", name, "the program that gets it, as you will know it again").required();
-    command.add_option("--may", rights, "what it may do: read, write records, ask patients; several with commas between them")
+    command.add_option("--name", name, "A name for the program that will use the token").required();
+    command.add_option("--may", rights, "The token's permissions: read records, write records, or ask for consent")
         .required()
         .delimiter(',')
         .one_of({"read", "write", "ask"});
-    command.add_option("--known", known, "only for this patient, by name or id, as doctor patients lists them; give it once for each")
-        .one_each_time();
+    command.add_option("--known", known, "Limit the token to this patient: a name or id from caduceus doctor patients").one_each_time();
   }
 };
 struct RevokeTokenInput : OfflineInput {
@@ -81,7 +80,7 @@ struct RevokeTokenInput : OfflineInput {
 
   void declare(const Command& command) {
     OfflineInput::declare(command);
-    command.add_option("--token,token", token, "the token's id, as token list shows it; its beginning is enough").required();
+    command.add_option("--token,token", token, "The token's id or its prefix, from caduceus doctor token list").required();
   }
 };
 
@@ -256,12 +255,12 @@ Result<std::size_t> change_passphrase_and_end_tokens(const fs::path& folder, con
 }
 
 void add_tokens(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "token make", "let another program ask your agent by FHIR: the token is shown once",
+  table.push_back(operation(Effect::writes, "token make", "Create a FHIR API token, which is shown only once",
                             "doctor token make --dir dr-lee --name 'ward system' --may read,write", make_token));
-  table.push_back(operation(Effect::reads, "token list", "which programs have a token, what for, and when it was used",
+  table.push_back(operation(Effect::reads, "token list", "List the tokens, with their permissions and last use",
                             "doctor token list --dir dr-lee", list_tokens));
-  table.push_back(operation(Effect::writes, "token revoke", "end a token: the next request with it is refused",
-                            "doctor token revoke 3f --dir dr-lee", revoke_token));
+  table.push_back(
+      operation(Effect::writes, "token revoke", "Revoke a token immediately", "doctor token revoke 3f --dir dr-lee", revoke_token));
 }
 
 }  // namespace caduceus

@@ -53,10 +53,8 @@ Result<Identity> parse_identity(const DoctorSession& session, const std::string&
 }  // namespace
 
 void CardInput::declare(const Command& command) {
-  const auto by_card = command.add_option("--patient", card, "the patient's card");
-  command
-      .add_option("--known", known, "instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them")
-      .excludes(by_card);
+  const auto by_card = command.add_option("--patient", card, "The file with the patient's card");
+  command.add_option("--known", known, "Instead of a card: the patient's name or id, from caduceus doctor patients").excludes(by_card);
 }
 
 Result<roles::Card> CardInput::read(const DoctorSession& session) const {

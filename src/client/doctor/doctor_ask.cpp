@@ -60,26 +60,26 @@ struct AskInput {
   void declare(const Command& command) {
     patient.declare(command);
     const Option one_hospital = command.add_option(
-        "--hospital", hospital, "ask for one hospital's records only: h2; without it, for all of the patient's hospitals");
+        "--hospital", hospital, "Request only this hospital's records, such as h2; by default those of all the patient's hospitals");
     Option by_topic =
-        command.add_option("--topics", topics, "what you need; the default is what the summary needs, or all records of a period")
+        command.add_option("--topics", topics, "The topics that you need; by default the summary, or all records if you give a period")
             .delimiter(',')
             .excludes(one_hospital);
     std::apply([&](auto... keys) { by_topic.one_of({"summary", "all", std::string(keys)...}); }, clinical::topic_keys);
-    command.add_option("--from", from, "the period's first year, month or day: 2020-03").excludes(one_hospital);
-    command.add_option("--to", to, "the period's last year, month or day").excludes(one_hospital);
+    command.add_option("--from", from, "The period's first year, month or day: 2020-03").excludes(one_hospital);
+    command.add_option("--to", to, "The period's last year, month or day").excludes(one_hospital);
     const Option passed_on =
-        command.add_option("--colleague", colleague, "pass the request on to this doctor, who gets the answer: dr-chen.h2")
+        command.add_option("--colleague", colleague, "Pass the request on to this doctor, who gets the answer: dr-chen.h2")
             .excludes(one_hospital);
-    command.add_option("--purpose", purpose, "what for, in a word or two").required();
-    command.add_option("--words", words, "what you would like to read, and why: for the patient");
-    command.add_option("--hours", hours, "for how long").range(std::uint64_t{1}, std::uint64_t{87'600});
-    command.add_option("--uses", uses, "how often").range(1U, Policy::most_uses);
-    const Option folder = command.add_option("--out", out, "with --wait: the folder that the records go to").makes_file();
-    const Option waits = command.add_flag("--wait", wait, "wait for the answer, and fetch the records when the patient says yes")
+    command.add_option("--purpose", purpose, "The purpose, in a word or two").required();
+    command.add_option("--words", words, "A message for the patient: what you would like to read, and why");
+    command.add_option("--hours", hours, "How many hours of access to request").range(std::uint64_t{1}, std::uint64_t{87'600});
+    command.add_option("--uses", uses, "How many times you need to fetch the records").range(1U, Policy::most_uses);
+    const Option folder = command.add_option("--out", out, "The directory in which to save the records").makes_file();
+    const Option waits = command.add_flag("--wait", wait, "Wait for the answer, and fetch the records if the patient consents")
                              .needs(folder)
                              .excludes(passed_on);
-    command.add_option("--minutes", minutes, "with --wait: give up after so many; without it when the request ends")
+    command.add_option("--minutes", minutes, "Stop waiting after this many minutes; by default when the request expires")
         .range(std::uint64_t{1}, std::uint64_t{100'000})
         .needs(waits);
   }
@@ -214,7 +214,7 @@ Result<PatientsAnswer> wait_for_answer(DoctorSession& session, const roles::Ques
 }
 
 void add_asking(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "ask", "ask a patient to let you read records",
+  table.push_back(operation(Effect::writes, "ask", "Request a patient's consent to read records",
                             "doctor ask --dir dr-lee --patient card --purpose treatment --topics medicines,results --from 2020", ask));
 }
 

@@ -150,7 +150,7 @@ void TypedPin::declare(const Command& command) {
   has_terminal_ =
       std::ranges::any_of(command.description().options, [](const OptionDescription& option) { return option.key() == "passphrase-file"; });
   if (has_terminal_) {
-    command.add_option("--pin-file", file_, "the file whose first line is your PIN; without it you are asked");
+    command.add_option("--pin-file", file_, "Read your PIN from the first line of this file; by default you are prompted");
   } else {
     command.add_option("--pin", text_, "your PIN for emergencies");
   }
@@ -173,7 +173,7 @@ Result<PinOptions> TypedPin::confirming(const DoctorSession& session) const {
 
 void add_pin(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(
-      operation(Effect::writes, "pin", "choose the PIN that confirms emergencies to your hospital", "doctor pin --dir dr-lee", choose_pin));
+      operation(Effect::writes, "pin", "Set the PIN with which you confirm emergency access", "doctor pin --dir dr-lee", choose_pin));
 }
 
 }  // namespace caduceus

@@ -128,7 +128,7 @@ struct ChartOfInput : ChartScopeInput {
 
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
-    command.add_flag("--brief", is_brief, "only what holds now, without the history and the list of records");
+    command.add_flag("--brief", is_brief, "Show only current entries, without the history or the list of records");
   }
 };
 struct ShowRecordInput : OfflineInput {
@@ -137,7 +137,7 @@ struct ShowRecordInput : OfflineInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--record", record, "which record: h2:1.2").required();
+    command.add_option("--record", record, "The record number, such as h2:1.2").required();
     OfflineInput::declare(command);
   }
 };
@@ -245,7 +245,7 @@ DoctorChart chart_of(std::vector<ReadableRecord> records, const roles::WriteSet&
 
 void ChartScopeInput::declare(const Command& command) {
   patient.declare(command);
-  command.add_option("--case", of_case, "instead of a patient: an emergency, as emergency open gave it");
+  command.add_option("--case", of_case, "Instead of a patient: the id from caduceus doctor emergency open");
   OfflineInput::declare(command);
 }
 
@@ -276,9 +276,9 @@ DoctorSummary add_chart(const DoctorChart& chart, Report& report, ChartExtent ex
 
 void add_charts(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::reads, "chart",
-                            "sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results",
+                            "Summarise a patient's fetched records: alerts, allergies, medicines, problems and results",
                             "doctor chart --dir dr-lee --patient card", show_chart));
-  table.push_back(operation(Effect::reads, "show", "show one FHIR record in words, with its status",
+  table.push_back(operation(Effect::reads, "show", "Show one FHIR record as readable text, with its status",
                             "doctor show --dir dr-lee --patient card --record h1:1.2", show_record));
 }
 

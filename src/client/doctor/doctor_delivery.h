@@ -60,7 +60,7 @@ void deliver_first(DoctorSession& session, Report& report, std::uint64_t most_by
 struct OfflineInput {
   bool is_offline = false;
 
-  void declare(const Command& command) { command.add_flag("--offline", is_offline, "ask nobody: show what this computer has"); }
+  void declare(const Command& command) { command.add_flag("--offline", is_offline, "Use only local data, without contacting the network"); }
   void deliver_first(DoctorSession& session, Report& report) const {
     if (!is_offline) caduceus::deliver_first(session, report);
   }

@@ -31,10 +31,10 @@ struct DraftInput : OfflineInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--form", form, "the form that the draft is of")
+    command.add_option("--form", form, "The form that the draft belongs to")
         .required()
         .one_of({"note", "allergy", "prescribe", "stop", "resolve"});
-    command.add_option("--text", text, "the draft; without it the draft is deleted");
+    command.add_option("--text", text, "The draft's contents; omit this to delete the draft");
     OfflineInput::declare(command);
   }
 };
@@ -64,9 +64,9 @@ Result<Reported<DraftRows>> list_drafts(DoctorSession& session, const OfflineInp
 }  // namespace
 
 void add_drafts(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "draft save", "keep or delete a draft of the web app",
+  table.push_back(operation(Effect::writes, "draft save", "Save or delete a draft",
                             "doctor draft save --dir dr-lee --patient card --form note", save_draft));
-  table.push_back(operation(Effect::reads, "draft list", "list your unsigned drafts", "doctor draft list --dir dr-lee", list_drafts));
+  table.push_back(operation(Effect::reads, "draft list", "List your unsigned drafts", "doctor draft list --dir dr-lee", list_drafts));
 }
 
 }  // namespace caduceus

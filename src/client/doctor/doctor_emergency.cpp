@@ -98,7 +98,7 @@ struct OpenInput {
   void declare(const Command& command) {
     patient.declare(command);
     const Option by_scan = scan.declare(command);
-    command.add_option("--card", card, "a file with the code of the emergency card, which also names the patient")
+    command.add_option("--card", card, "A file with the emergency card's code, which also identifies the patient")
         .excludes(by_scan)
         .is_secret();
     reason.declare(command);
@@ -114,11 +114,12 @@ struct ReadInput {
   TypedPin pin;
 
   void declare(const Command& command) {
-    command.add_option("--case", of_case, "what emergency open gave; its beginning is enough").required();
-    const auto which = command.add_option("--records", records, "which records: h2:1.1,h3:2.4");
-    const auto words = command.add_option("--keyword", keywords, "all records with a keyword that has one of these in it").excludes(which);
-    command.add_flag("--all", all, "all records of the index").excludes(which).excludes(words);
-    command.add_option("--out", out, "the folder that the records go to").required().makes_file();
+    command.add_option("--case", of_case, "The id from caduceus doctor emergency open, or its prefix").required();
+    const auto which = command.add_option("--records", records, "The records to fetch, such as h2:1.1,h3:2.4");
+    const auto words =
+        command.add_option("--keyword", keywords, "Fetch all records with a keyword that contains this text").excludes(which);
+    command.add_flag("--all", all, "Fetch all records in the index").excludes(which).excludes(words);
+    command.add_option("--out", out, "The directory in which to save the records").required().makes_file();
     pin.declare(command);
   }
 };
@@ -240,7 +241,7 @@ struct RefreshInput {
   std::string of_case;
 
   void declare(const Command& command) {
-    command.add_option("--case", of_case, "what emergency open gave; its beginning is enough").required();
+    command.add_option("--case", of_case, "The id from caduceus doctor emergency open, or its prefix").required();
   }
 };
 Result<Reported<OpenedCase>> refresh_case(DoctorSession& session, const RefreshInput& input) {
@@ -351,13 +352,13 @@ Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std:
 }
 
 void add_emergencies(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "emergency open", "open a patient's index by their emergency card, or by a finger",
+  table.push_back(operation(Effect::writes, "emergency open", "Unlock a patient's emergency index with their emergency card or fingerprint",
                             "doctor emergency open --dir dr-lee --patient card --scan touches --reason unconscious", open_index));
-  table.push_back(operation(Effect::reads, "emergency cases", "the indexes that are open, and which records they name",
+  table.push_back(operation(Effect::reads, "emergency cases", "List your open emergency accesses and their records",
                             "doctor emergency cases --dir dr-lee", cases));
-  table.push_back(operation(Effect::writes, "emergency refresh", "ask the patient's hospitals again for records that the index lacks",
+  table.push_back(operation(Effect::writes, "emergency refresh", "Ask the patient's hospitals again for records that the index lacks",
                             "doctor emergency refresh --dir dr-lee --case 3f…", refresh_case));
-  table.push_back(operation(Effect::writes, "emergency read", "read records that the index names: a summary first, then the files",
+  table.push_back(operation(Effect::writes, "emergency read", "Fetch records from an unlocked index, and show a summary and the files",
                             "doctor emergency read --dir dr-lee --case 3f… --all --out fetched", read_records));
   table.push_back(touch_operation<DoctorSession>("doctor finger touch --dir dr-lee --picture touch.png"));
 }

@@ -143,12 +143,11 @@ struct FetchInput {
   bool is_new = false;
 
   void declare(const Command& command) {
-    command.add_option("--grant", grant, "the grant's id; its beginning is enough").required();
-    const Option which = command.add_option("--records", records, "of the grant's records these: 1.1,1.3");
-    command.add_option("--out", out, "the folder that the records go to").required().makes_file();
-    const Option repeats =
-        command.add_flag("--again", again, "send the newest request by this grant once more, byte for byte").excludes(which);
-    command.add_flag("--new", is_new, "ask the hospital although the records lie in the folder already: it counts as a use")
+    command.add_option("--grant", grant, "The grant's id or its prefix").required();
+    const Option which = command.add_option("--records", records, "Only these records of the grant: 1.1,1.3");
+    command.add_option("--out", out, "The directory in which to save the records").required().makes_file();
+    const Option repeats = command.add_flag("--again", again, "Resend this grant's latest request unchanged").excludes(which);
+    command.add_flag("--new", is_new, "Fetch the records even if they are already in the directory; this counts as a use")
         .excludes(repeats);
   }
 };
@@ -314,7 +313,7 @@ Result<std::optional<Reading>> fetch_again(DoctorSession& session, const roles::
 }
 
 void add_fetching(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "fetch", "read records by a grant, and hold them against the chain",
+  table.push_back(operation(Effect::writes, "fetch", "Fetch the records of a grant, and verify them against the chain",
                             "doctor fetch --dir dr-lee --grant 3f… --records 1.1,1.2 --out fetched", fetch));
 }
 

@@ -62,7 +62,9 @@ struct BackupInput {
   std::filesystem::path out;
 
   void declare(const Command& command) {
-    command.add_option("--out", out, "a new file, outside the doctor's folder: best on another disk").required().makes_file();
+    command.add_option("--out", out, "The file to create, outside the data directory and preferably on another disk")
+        .required()
+        .makes_file();
   }
 };
 
@@ -119,7 +121,7 @@ Result<BackedUp> restore_doctor(const std::filesystem::path& from, const SecretB
 }
 
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "backup", "your whole folder in one file, under its passphrase",
+  table.push_back(operation(Effect::writes, "backup", "Back up your data directory to one file, encrypted with its passphrase",
                             "doctor backup --dir dr-lee --out dr-lee.backup", back_up));
 }
 

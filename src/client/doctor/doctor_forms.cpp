@@ -19,7 +19,7 @@ struct FormInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--time", time, "when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC");
+    command.add_option("--time", time, "The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC");
   }
 };
 struct NoteFormInput : FormInput {
@@ -27,18 +27,18 @@ struct NoteFormInput : FormInput {
 
   void declare(const Command& command) {
     FormInput::declare(command);
-    command.add_option("--text", text, "the note").required();
-    command.add_option("--title", title, "the note's title, which the hospital's front desk sees, too");
+    command.add_option("--text", text, "The note's text").required();
+    command.add_option("--title", title, "The note's title, which the hospital's front desk can also see");
   }
 };
 struct AllergyFormInput : FormInput, fhir::AllergyForm {
   void declare(const Command& command) {
     FormInput::declare(command);
-    command.add_option("--substance", substance, "what the patient is allergic to").required();
-    command.add_option("--reaction", reaction, "what happens");
-    command.add_option("--criticality", criticality, "high if it can threaten life; leave it out if that is not known")
+    command.add_option("--substance", substance, "What the patient is allergic to").required();
+    command.add_option("--reaction", reaction, "The allergic reaction");
+    command.add_option("--criticality", criticality, "Use high if the allergy can be life-threatening; omit this if unknown")
         .one_of({"high", "low"});
-    command.add_flag("--suspected", is_suspected, "the allergy is not confirmed");
+    command.add_flag("--suspected", is_suspected, "Mark the allergy as unconfirmed");
   }
 };
 struct OrderFormInput : FormInput {
@@ -47,10 +47,10 @@ struct OrderFormInput : FormInput {
 
   void declare(const Command& command) {
     FormInput::declare(command);
-    command.add_option("--medicine", medicine, "its name and strength").required();
-    command.add_option("--dosage", dosage, "how much, how often, and by which route").required();
-    command.add_option("--days", days, "for so many days; without it until it is stopped").range(1, 3650);
-    command.add_option("--reason", reason, "why, for the patient and their other doctors");
+    command.add_option("--medicine", medicine, "The medicine's name and strength").required();
+    command.add_option("--dosage", dosage, "The dose, frequency and route").required();
+    command.add_option("--days", days, "The duration in days; by default until it is stopped").range(1, 3650);
+    command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors");
   }
 };
 struct EndingFormInput : FormInput {
@@ -58,8 +58,8 @@ struct EndingFormInput : FormInput {
 
   void declare(const Command& command) {
     FormInput::declare(command);
-    command.add_option("--entry", entry, "the line of the chart: its id, or a part of its name that no other line has").required();
-    command.add_option("--reason", reason, "why, for the patient and their other doctors");
+    command.add_option("--entry", entry, "The chart entry's id, or a unique part of its name").required();
+    command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors");
   }
 };
 
@@ -179,17 +179,17 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
 }  // namespace
 
 void add_forms(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "note", "sign a note",
+  table.push_back(operation(Effect::writes, "note", "Write and sign a clinical note",
                             "doctor note --dir dr-lee --patient card --text 'The wound is healing well.'", sign_note));
-  table.push_back(operation(Effect::writes, "allergy", "record an allergy",
+  table.push_back(operation(Effect::writes, "allergy", "Record an allergy",
                             "doctor allergy --dir dr-lee --patient card --substance Penicillin --reaction hives", sign_allergy));
-  table.push_back(operation(Effect::writes, "prescribe", "record that a medicine is started; nothing goes to a pharmacy",
+  table.push_back(operation(Effect::writes, "prescribe", "Record the start of a medicine; nothing is sent to a pharmacy",
                             "doctor prescribe --dir dr-lee --patient card --medicine 'Ramipril 5 mg' --dosage '1 tablet every morning'",
                             sign_order));
-  table.push_back(operation(Effect::writes, "stop", "stop a medicine of the chart, whichever hospital started it",
+  table.push_back(operation(Effect::writes, "stop", "Stop a medicine in the chart, whichever hospital started it",
                             "doctor stop --dir dr-lee --patient card --entry ramipril --reason cough",
                             sign_ending<clinical::Kind::medicine>));
-  table.push_back(operation(Effect::writes, "resolve", "end a problem of the chart",
+  table.push_back(operation(Effect::writes, "resolve", "Mark a problem in the chart as resolved",
                             "doctor resolve --dir dr-lee --patient card --entry sinusitis", sign_ending<clinical::Kind::problem>));
 }
 

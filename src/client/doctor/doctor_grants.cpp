@@ -235,7 +235,7 @@ AnswerStateName name_of(roles::AnswerState state) {
 }
 
 void add_doctor_grants(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::reads, "grants", "what patients granted you, denied, or have not answered yet",
+  table.push_back(operation(Effect::reads, "grants", "List your granted, declined and unanswered consent requests",
                             "doctor grants --dir dr-lee", grants));
 }
 

@@ -159,10 +159,10 @@ Result<Reported<PatientLocks>> show_locks(DoctorSession& session, const CardInpu
 
 void add_lookup(std::vector<Operation<DoctorSession>>& table) {
   table.push_back(operation(Effect::writes, "emergency find",
-                            "find a patient without a card; the search is recorded, and the patient sees it",
+                            "Find a patient without a card; the search is recorded, and the patient sees it",
                             "doctor emergency find --dir dr-lee --name 'Ann Lee' --born 1948-01-31 --reason unconscious", find_patient));
   table.push_back(operation(Effect::reads, "emergency locks",
-                            "show which fingers a patient has enrolled, and whether they have an emergency card",
+                            "Show which fingers a patient has enrolled, and whether they have an emergency card",
                             "doctor emergency locks --dir dr-lee --patient card", show_locks));
 }
 

@@ -54,7 +54,7 @@ struct MeetInput : OfflineInput {
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--name", name, "what your list calls the patient until records give a name");
+    command.add_option("--name", name, "The name to show until the patient's records provide one");
     OfflineInput::declare(command);
   }
 };
@@ -91,9 +91,9 @@ void label_by_chart(DoctorSession& session, const Identity& patient, const clini
 }
 
 void add_patient_list(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::reads, "patients", "the patients whose cards you were shown, by name", "doctor patients --dir dr-lee",
-                            list_patients));
-  table.push_back(operation(Effect::writes, "meet", "add a patient to your list by their card",
+  table.push_back(
+      operation(Effect::reads, "patients", "List the patients whose cards you have seen", "doctor patients --dir dr-lee", list_patients));
+  table.push_back(operation(Effect::writes, "meet", "Add a patient to your list from their card",
                             "doctor meet --dir dr-lee --patient card --name 'Ann Lee'", meet_patient));
 }
 

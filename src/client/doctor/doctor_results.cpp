@@ -50,7 +50,7 @@ struct ResultsInput : ChartScopeInput {
 
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
-    command.add_option("--test", test, "only the tests with this in their name");
+    command.add_option("--test", test, "Only tests whose name contains this text");
   }
 };
 
@@ -130,7 +130,7 @@ Result<Reported<ChartResults>> show_results(DoctorSession& session, const Result
 }  // namespace
 
 void add_results(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::reads, "results", "list a patient's results and vital signs over time, with their ranges",
+  table.push_back(operation(Effect::reads, "results", "List a patient's results and vital signs over time, with their ranges",
                             "doctor results --dir dr-lee --patient card --test creatinine", show_results));
 }
 

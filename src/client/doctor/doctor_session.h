@@ -22,7 +22,7 @@ namespace caduceus {
 
 class DoctorSession final : public Session {
  public:
-  static constexpr std::string_view folder_is = "the doctor's folder";
+  static constexpr std::string_view folder_is = "The doctor's data directory";
   static constexpr Phrase asks_passphrase = Phrase::your_passphrase;
 
   // Failure: `doctor init` was not run, the passphrase is another one, or another process is in the folder.

@@ -188,10 +188,10 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
 }
 
 void add_doctor_status(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "sync", "read the mail, and send what waits: letters, and records that were signed",
+  table.push_back(operation(Effect::writes, "sync", "Receive messages, and send pending messages and signed records",
                             "doctor sync --dir dr-lee", sync));
   table.push_back(
-      operation(Effect::reads, "status", "the licence, what waits, and what to do now", "doctor status --dir dr-lee --json", status));
+      operation(Effect::reads, "status", "Show your licence, pending work and any warnings", "doctor status --dir dr-lee --json", status));
 }
 
 }  // namespace caduceus

@@ -39,7 +39,7 @@ struct TimelineInput : ChartScopeInput {
 
   void declare(const Command& command) {
     ChartScopeInput::declare(command);
-    command.add_option("--search", search, "only the records that contain all of these words");
+    command.add_option("--search", search, "Only the records that contain all of these words");
   }
 };
 
@@ -131,7 +131,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
 }  // namespace
 
 void add_timeline(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::reads, "timeline", "list a patient's records from all hospitals, or search their contents",
+  table.push_back(operation(Effect::reads, "timeline", "List a patient's records from all hospitals, or search their contents",
                             "doctor timeline --dir dr-lee --patient card --search warfarin", show_timeline));
 }
 

@@ -27,7 +27,7 @@ struct WriteInput {
   void declare(const Command& command) {
     chart.declare(command);
     sources.declare(command);
-    command.add_flag("--again", again, "write also what you have written for this patient before");
+    command.add_flag("--again", again, "Also write files that you have already written for this patient");
   }
 };
 struct WrittenInput : OfflineInput {
@@ -100,7 +100,7 @@ struct WrongRecordInput {
 
   void declare(const Command& command) {
     chart.declare(command);
-    command.add_option("--record", record, "the record that is wrong: 1.2, as doctor written lists it").required();
+    command.add_option("--record", record, "The number of the incorrect record, such as 1.2, from caduceus doctor written").required();
   }
 };
 struct CorrectInput : WrongRecordInput {
@@ -116,7 +116,7 @@ struct WithdrawInput : WrongRecordInput {
 
   void declare(const Command& command) {
     WrongRecordInput::declare(command);
-    command.add_option("--reason", reason, "why it does not hold, for the patient and their doctors").required();
+    command.add_option("--reason", reason, "The reason for the withdrawal, shown to the patient and their doctors").required();
   }
 };
 
@@ -209,18 +209,18 @@ Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInp
 
 void add_writing(std::vector<Operation<DoctorSession>>& table) {
   add_checking(table);
-  table.push_back(operation(Effect::writes, "write", "write records for a patient who has been at your hospital",
+  table.push_back(operation(Effect::writes, "write", "Write records for a patient who is linked to your hospital",
                             "doctor write --dir dr-lee --patient card letter.pdf --title \"Discharge letter\" --keyword penicillin",
                             write_for_patient));
-  table.push_back(
-      operation(Effect::reads, "written", "what you have written for a patient", "doctor written --dir dr-lee --patient card", written));
+  table.push_back(operation(Effect::reads, "written", "List the records that you have written for a patient",
+                            "doctor written --dir dr-lee --patient card", written));
 }
 
 void add_corrections(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "correct", "write a record that takes the place of one of yours",
+  table.push_back(operation(Effect::writes, "correct", "Replace one of your records with a corrected version",
                             "doctor correct --dir dr-lee --patient card --record 1.2 letter.pdf", correct_record));
-  table.push_back(operation(Effect::writes, "withdraw", "say that one of your records does not hold, when nothing takes its place",
-                            "doctor withdraw --dir dr-lee --patient card --record 1.2 --reason \"of another patient\"", withdraw));
+  table.push_back(operation(Effect::writes, "withdraw", "Withdraw one of your records without replacing it",
+                            "doctor withdraw --dir dr-lee --patient card --record 1.2 --reason \"wrong patient\"", withdraw));
 }
 
 }  // namespace caduceus

@@ -136,9 +136,8 @@ Result<ReservedSlot> take_slot(DoctorSession& session) {
 
 void ChartInput::declare(const Command& command) {
   patient.declare(command);
-  command.add_option("--patient-name", patient_name,
-                     "whose card it is; without it, the name that came with the first records written for it");
-  command.add_flag("--yes", is_sure, "write them although the names in the records speak against this card");
+  command.add_option("--patient-name", patient_name, "The patient's name; by default taken from the first records written for this card");
+  command.add_flag("--yes", is_sure, "Write the records even if they appear to belong to another patient");
 }
 
 Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const std::optional<TransactionHash>& replaced) {

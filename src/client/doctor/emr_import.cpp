@@ -201,10 +201,9 @@ Result<void> copy_durably(const std::filesystem::path& from, const std::filesyst
 }
 
 void EmrWords::declare(const Command& command) {
-  command.add_option("--title", title, "what it is, for a text, an image or another file that is no FHIR");
-  command.add_option("--date", date, "when it was, before the title: 2023, 2023-05 or 2023-05-17");
-  command.add_option("--keyword", keywords, "what an emergency finds it by, such as an allergy; give it once for each keyword")
-      .one_each_time();
+  command.add_option("--title", title, "The title of a file that is not FHIR, such as a text or an image");
+  command.add_option("--date", date, "The date to put before the title: 2023, 2023-05 or 2023-05-17");
+  command.add_option("--keyword", keywords, "A keyword by which emergency doctors can find the record, such as an allergy").one_each_time();
 }
 
 Result<void> EmrWords::check(const Session& session, std::size_t files) const {

@@ -227,10 +227,10 @@ std::string LeftOut::in_words(const Session& session) const {
 }
 
 void SourceInput::declare(const Command& command) {
-  command.add_option("files", files, "what is to be written: texts, images, documents, FHIR; they are imported first");
+  command.add_option("files", files, "The files to import and write: text, images, documents or FHIR");
   words.declare(command);
-  command.add_option("--emr", emr, "instead of files, a folder that caduceus emr import made");
-  command.add_option("--only", only, "of its records these, by their places in index.json, from 0: 0,3,4").delimiter(',');
+  command.add_option("--emr", emr, "Instead of files: a directory created by caduceus emr import");
+  command.add_option("--only", only, "Only these records, by position in index.json, counting from 0: 0,3,4").delimiter(',');
 }
 
 Result<void> SourceInput::check(const Session& session) const {
@@ -252,7 +252,8 @@ Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, P
 }
 
 void add_checking(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::reads, "check", "say what write would make of files, and whose they seem to be; nothing is written",
+  table.push_back(operation(Effect::reads, "check",
+                            "Preview the records that files would produce, and check the patient match; nothing is written",
                             "doctor check --dir dr-lee --patient card bundle.json letter.pdf", check_files));
 }
 

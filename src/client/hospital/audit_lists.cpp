@@ -36,10 +36,10 @@ Result<std::string> filtered_name(const Session& session, Role role, const std::
 }  // namespace
 
 void AuditFilterInput::declare(const Command& command) {
-  command.add_option("--from", from, "the first day, in local time: 2026-12-01; or milliseconds since 1970");
-  command.add_option("--to", to, "the last day, in local time; or milliseconds since 1970");
-  command.add_option("--doctor", doctor, "only this doctor: the account name, or its beginning");
-  command.add_option("--patient", patient, "only this patient: the patient number, or its beginning");
+  command.add_option("--from", from, "The first day, in local time: 2026-12-01; or milliseconds since 1970");
+  command.add_option("--to", to, "The last day, in local time; or milliseconds since 1970");
+  command.add_option("--doctor", doctor, "Only this doctor: an account name or its prefix");
+  command.add_option("--patient", patient, "Only this patient: a patient id or its prefix");
 }
 
 Result<roles::AuditFilter> AuditFilterInput::read(const Session& session) const {

@@ -11,7 +11,7 @@ namespace caduceus {
 
 class Desk final : public Session {
  public:
-  static constexpr std::string_view folder_is = "the hospital's folder";
+  static constexpr std::string_view folder_is = "The hospital's data directory";
   static constexpr Phrase asks_passphrase = Phrase::desk_passphrase;
 
   // Opens the folder of who enrolled there. Before `hospital init` the desk has no node: it can hire doctors and revoke

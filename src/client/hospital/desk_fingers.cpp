@@ -32,7 +32,8 @@ Result<Reported<DeskFingerCode>> make_finger_code(Desk& desk, const FingerCodeIn
 
 void add_fingers(std::vector<Operation<Desk>>& table) {
   table.push_back(touch_operation<Desk>("hospital finger touch --dir h1 --picture touch.png"));
-  table.push_back(operation(Effect::reads, "finger code", "turn four touches into the code with which a patient enrols the finger",
+  table.push_back(operation(Effect::reads, "finger code",
+                            "Turn four fingerprint images into a code with which the patient enrols the finger",
                             "hospital finger code --dir h1 --scan touches --finger right-index", make_finger_code));
 }
 

@@ -168,7 +168,7 @@ Result<Audited> audit_log(Desk& desk, const std::vector<roles::LogEntry>& entrie
 }
 
 void add_access_log(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "audit", "check its access log, against SUP too", "hospital audit --dir h1", audit));
+  table.push_back(operation(Effect::reads, "audit", "Verify the audit log, and check it against SUP", "hospital audit --dir h1", audit));
 }
 
 }  // namespace caduceus

@@ -8,12 +8,13 @@
 namespace caduceus {
 
 void BlobOptions::declare(const Command& command) {
-  const auto blobs = command.add_option("--blobs", place, "where records' bytes are: s3://BUCKET; in the hospital's folder by default");
-  command.add_option("--s3-endpoint", endpoint, "the S3 service: https://HOST:PORT").needs(blobs);
-  command.add_option("--s3-credentials", credentials, "a file of mode 0600: aws_access_key_id = …, aws_secret_access_key = …").needs(blobs);
-  command.add_option("--s3-ca", ca, "PEM file of the CA that signed the service's certificate; those of this system by default")
+  const auto blobs =
+      command.add_option("--blobs", place, "Where to store record contents, as s3://BUCKET; by default in the data directory");
+  command.add_option("--s3-endpoint", endpoint, "The S3 endpoint, as https://HOST:PORT").needs(blobs);
+  command.add_option("--s3-credentials", credentials, "A file with mode 0600 that sets aws_access_key_id and aws_secret_access_key")
       .needs(blobs);
-  command.add_option("--s3-region", region, "as the service calls it").needs(blobs).shows_default();
+  command.add_option("--s3-ca", ca, "The CA certificate of the S3 service (PEM); by default the system's CAs").needs(blobs);
+  command.add_option("--s3-region", region, "The S3 region").needs(blobs).shows_default();
 }
 
 Result<BlobService> BlobOptions::service(Language language) const {

@@ -16,15 +16,15 @@ namespace {
 struct TakeOverInput {
   std::string hospital;
 
-  void declare(const Command& command) { command.add_option("--hospital", hospital, "the member that closes").required(); }
+  void declare(const Command& command) { command.add_option("--hospital", hospital, "The member that is closing").required(); }
 };
 struct CloseInput {
   std::string successor;
   bool is_for_good = false;
 
   void declare(const Command& command) {
-    command.add_option("--successor", successor, "the member that has agreed to keep the records, by hospital take-over").required();
-    command.add_flag("--for-good", is_for_good, "your word that the hospital leaves: it cannot come back under this name");
+    command.add_option("--successor", successor, "The member that agreed to keep the records, with caduceus hospital take-over").required();
+    command.add_flag("--for-good", is_for_good, "Confirm that the hospital is leaving; it cannot rejoin under this name");
   }
 };
 
@@ -189,9 +189,9 @@ Result<Reported<AgreedTakeOver>> take_over(Desk& desk, const TakeOverInput& inpu
 }  // namespace
 
 void add_closing(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "take-over", "agree to keep the records of a member that closes",
+  table.push_back(operation(Effect::writes, "take-over", "Agree to take over the records of a member that is closing",
                             "hospital take-over --dir h1 --hospital h4", take_over));
-  table.push_back(operation(Effect::writes, "close", "hand all records over to a successor, tell each patient, and leave the consortium",
+  table.push_back(operation(Effect::writes, "close", "Transfer all records to a successor, notify the patients, and leave the consortium",
                             "hospital close --dir h4 --successor h1 --for-good", close_hospital));
 }
 

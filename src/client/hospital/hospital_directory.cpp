@@ -31,11 +31,11 @@ struct HospitalProfileInput {
   roles::HospitalProfile profile;
 
   void declare(const Command& command) {
-    command.add_option("--name", profile.name.english.value, "the hospital's name in English");
-    command.add_option("--name-zh", profile.name.chinese.value, "the hospital's name in Chinese");
-    command.add_option("--address", profile.address.english.value, "its street address in English");
-    command.add_option("--address-zh", profile.address.chinese.value, "its street address in Chinese");
-    command.add_option("--telephone", profile.telephone.value, "the number that patients and other hospitals call");
+    command.add_option("--name", profile.name.english.value, "The hospital's name in English");
+    command.add_option("--name-zh", profile.name.chinese.value, "The hospital's name in Chinese");
+    command.add_option("--address", profile.address.english.value, "The street address in English");
+    command.add_option("--address-zh", profile.address.chinese.value, "The street address in Chinese");
+    command.add_option("--telephone", profile.telephone.value, "The number that patients and other hospitals call");
   }
 
   [[nodiscard]] Result<void> check(const Speaker& speaker) const {
@@ -53,7 +53,7 @@ struct NameDoctorInput : DoctorProfileInput {
   std::string doctor;
 
   void declare(const Command& command) {
-    command.add_option("--doctor", doctor, "the doctor's name, as hospital doctors lists it").required();
+    command.add_option("--doctor", doctor, "The doctor's account name, from caduceus hospital doctors").required();
     DoctorProfileInput::declare(command);
   }
 };
@@ -115,10 +115,10 @@ Result<Reported<DirectoryOutput>> desks_directory(Desk& desk, const DirectoryInp
 }  // namespace
 
 void DoctorProfileInput::declare(const Command& command) {
-  command.add_option("--full-name", profile.name.english.value, "the doctor's name as patients see it, in English");
-  command.add_option("--full-name-zh", profile.name.chinese.value, "the doctor's name as patients see it, in Chinese");
-  command.add_option("--speciality", profile.speciality.english.value, "the doctor's speciality in English");
-  command.add_option("--speciality-zh", profile.speciality.chinese.value, "the doctor's speciality in Chinese");
+  command.add_option("--full-name", profile.name.english.value, "The doctor's name as patients see it, in English");
+  command.add_option("--full-name-zh", profile.name.chinese.value, "The doctor's name as patients see it, in Chinese");
+  command.add_option("--speciality", profile.speciality.english.value, "The doctor's speciality in English");
+  command.add_option("--speciality-zh", profile.speciality.chinese.value, "The doctor's speciality in Chinese");
 }
 
 Result<void> DoctorProfileInput::check(const Speaker& speaker) const {
@@ -141,9 +141,9 @@ void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospita
 
 void add_hospital_directory(std::vector<Operation<Desk>>& table) {
   table.push_back(directory_operation("hospital directory --dir h1", desks_directory));
-  table.push_back(operation(Effect::writes, "profile", "publish the hospital's name, address and telephone, in place of the earlier ones",
+  table.push_back(operation(Effect::writes, "profile", "Publish or replace the hospital's name, address and telephone number",
                             "hospital profile --dir h1 --name \"Riverside General Hospital\" --telephone \"020 7946 0101\"", set_profile));
-  table.push_back(operation(Effect::writes, "name-doctor", "publish a doctor's name and speciality, in place of the earlier ones",
+  table.push_back(operation(Effect::writes, "name-doctor", "Publish or replace a doctor's name and speciality",
                             "hospital name-doctor --dir h1 --doctor dr-lee.h1 --full-name \"Dr Grace Lee\" --speciality Cardiology",
                             name_doctor));
 }

@@ -17,8 +17,8 @@ struct AnswerInput {
   std::string words;
 
   void declare(const Command& command) {
-    command.add_option("--dispute", dispute, "which, in hexadecimal: the beginning is enough").required();
-    command.add_option("--words", words, "the answer: the patient gets it, and SUP its hash").required();
+    command.add_option("--dispute", dispute, "The dispute's id or its prefix").required();
+    command.add_option("--words", words, "The answer; the patient receives the text, and SUP records its hash").required();
   }
 };
 
@@ -142,10 +142,10 @@ Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
 }  // namespace
 
 void add_disputes(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "disputes", "what patients dispute of emergency requests that it backed",
+  table.push_back(operation(Effect::reads, "disputes", "List patients' disputes of emergency accesses that this hospital endorsed",
                             "hospital disputes --dir h1", disputes));
-  table.push_back(operation(Effect::writes, "answer", "answer a dispute, on SUP",
-                            "hospital answer --dir h1 --dispute 5f3a91c2 --words \"she was unconscious\"", answer));
+  table.push_back(operation(Effect::writes, "answer", "Answer a patient's dispute",
+                            "hospital answer --dir h1 --dispute 5f3a91c2 --words \"The patient was unconscious.\"", answer));
 }
 
 }  // namespace caduceus

@@ -19,8 +19,9 @@ struct SupInput {
   std::vector<std::string> nodes;
 
   void declare(const Command& command) {
-    command.add_option("--genesis", genesis, "the consortium's genesis; by default the folder's");
-    command.add_option("--node", nodes, "a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first");
+    command.add_option("--genesis", genesis, "The consortium's genesis file; by default the one in the data directory");
+    command.add_option("--node", nodes,
+                       "A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first");
   }
 };
 struct LicenceInput : SupInput {
@@ -29,15 +30,15 @@ struct LicenceInput : SupInput {
 
   void declare(const Command& command) {
     SupInput::declare(command);
-    command.add_option("--doctor", doctor, "the doctor's name, as hospital doctors lists it");
-    command.add_option("--licence", licence, "a licence of the doctor, in place of the name; one that ends later counts nevertheless");
+    command.add_option("--doctor", doctor, "The doctor's account name, from caduceus hospital doctors");
+    command.add_option("--licence", licence, "Identify the doctor by a licence file; licences that expire later are also affected");
   }
 };
 struct DoctorInput {
   std::string doctor;
 
   void declare(const Command& command) {
-    command.add_option("--doctor", doctor, "the doctor's name, as hospital doctors lists it").required();
+    command.add_option("--doctor", doctor, "The doctor's account name, from caduceus hospital doctors").required();
   }
 };
 
@@ -46,7 +47,7 @@ struct RenewInput : DoctorInput {
 
   void declare(const Command& command) {
     DoctorInput::declare(command);
-    command.add_option("--days", days, "for how long the new licence is valid, from today").range(1, 3660).shows_default();
+    command.add_option("--days", days, "How many days the new licence is valid, from today").range(1, 3660).shows_default();
   }
 };
 
@@ -277,17 +278,17 @@ Result<Reported<ResetPinOutput>> reset_pin(Desk& desk, const DoctorInput& input)
 
 void add_doctors(std::vector<Operation<Desk>>& table) {
   const std::string example = " --dir h1 --doctor dr-lee.h1";
-  table.push_back(operation(Effect::reads, "doctors", "list its doctors: until when they have a licence, and who is revoked",
+  table.push_back(operation(Effect::reads, "doctors", "List the hospital's doctors, with licence expiry and revocation status",
                             "hospital doctors --dir h1", doctors));
-  table.push_back(operation(Effect::writes, "renew", "renew a doctor's licence; the doctor's agent collects it by itself",
+  table.push_back(operation(Effect::writes, "renew", "Renew a doctor's licence; the doctor's app collects it automatically",
                             "hospital renew" + example, renew_licences));
-  table.push_back(operation(Effect::writes, "revoke", "put a doctor on the revocation list", "hospital revoke" + example, revoke));
+  table.push_back(operation(Effect::writes, "revoke", "Put a doctor on the revocation list", "hospital revoke" + example, revoke));
   table.push_back(
-      operation(Effect::writes, "reinstate", "take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
+      operation(Effect::writes, "reinstate", "Take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
 }
 
 void add_pins(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "reset-pin", "let a doctor choose the PIN anew that confirms emergencies",
+  table.push_back(operation(Effect::writes, "reset-pin", "Reset a doctor's emergency access PIN, so that they can choose a new one",
                             "hospital reset-pin --dir h1 --doctor dr-lee.h1", reset_pin));
 }
 

@@ -16,7 +16,7 @@ struct EmergenciesInput {
 
   void declare(const Command& command) {
     filter.declare(command);
-    command.add_flag("--open", only_open, "only those that are not reviewed, or are to be looked into");
+    command.add_flag("--open", only_open, "Only those that are unreviewed or need investigation");
   }
 };
 
@@ -25,13 +25,12 @@ struct ReviewInput {
   std::optional<std::uint32_t> requests;
 
   void declare(const Command& command) {
-    command.add_option("--emergency", emergency, "which, as hospital emergencies lists it").required();
-    command.add_option("--verdict", verdict, "justified, or investigate if it is to be looked into")
-        .required()
-        .one_of({"justified", "investigate"});
-    command.add_option("--note", note, "what you checked or found");
-    command.add_option("--reviewer", reviewer, "your name; the staff portal takes that of the person who is signed in");
-    command.add_option("--requests", requests, "how many requests you saw in it; the review is refused if that has changed");
+    command.add_option("--emergency", emergency, "The id of the access, from caduceus hospital emergencies").required();
+    command.add_option("--verdict", verdict, "The outcome of the review").required().one_of({"justified", "investigate"});
+    command.add_option("--note", note, "What you checked or found");
+    command.add_option("--reviewer", reviewer, "Your name; the staff portal uses the name of the signed-in user");
+    command.add_option("--requests", requests,
+                       "How many requests the access had when you checked; the review is refused if that has changed");
   }
 };
 
@@ -157,9 +156,9 @@ Result<Reported<KeptReview>> keep_review(Desk& desk, const ReviewInput& input) {
 }  // namespace
 
 void add_emergency_review(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "emergencies", "list emergency access to this hospital's records or by its doctors",
+  table.push_back(operation(Effect::reads, "emergencies", "List emergency accesses to this hospital's records or by its doctors",
                             "hospital emergencies --dir h1 --from 2026-12-01", show_emergencies));
-  table.push_back(operation(Effect::writes, "review", "mark an emergency as justified, or as one to look into",
+  table.push_back(operation(Effect::writes, "review", "Mark an emergency access as justified or as needing investigation",
                             "hospital review --dir h1 --emergency 5f3a91c207be --verdict justified --reviewer \"Mei Lin\"", keep_review));
 }
 

@@ -172,9 +172,9 @@ struct NameInput {
   roles::PatientName name;
 
   void declare(const Command& command) {
-    command.add_option("--patient", patient, "the patient's whole name in the network, as their card has it").required();
-    command.add_option("--known-as", name.known_as.value, "the patient's name, for this hospital's staff").required();
-    command.add_option("--born", name.born.value, "the patient's date of birth: 1950-03-02");
+    command.add_option("--patient", patient, "The full patient id, as on the patient's card").required();
+    command.add_option("--known-as", name.known_as.value, "The patient's name, for this hospital's staff").required();
+    command.add_option("--born", name.born.value, "The patient's date of birth: 1950-03-02");
   }
 };
 
@@ -206,9 +206,9 @@ struct ReadmitInput {
   std::string reason;
 
   void declare(const Command& command) {
-    command.add_option("--patient", patient, "the patient's identity from now on, as their card has it").required();
-    command.add_option("--before", before, "the earlier identity of a patient who has enrolled anew: its beginning is enough");
-    command.add_option("--reason", reason, "how you identified the patient, and what happened: it appears in their notice").required();
+    command.add_option("--patient", patient, "The patient's current id, as on their card").required();
+    command.add_option("--before", before, "The previous id or its prefix, if the patient has enrolled again");
+    command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").required();
   }
 };
 
@@ -255,19 +255,19 @@ Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& inpu
 }  // namespace
 
 void InviteInput::declare(const Command& command) {
-  command.add_option("--authority", authority, "HOST:PORT of the enrolment authority; by default as the network file has it");
-  command.add_option("--role", role, "doctor or patient; after the hand-over also miner or hospital")
+  command.add_option("--authority", authority, "The enrolment authority's HOST:PORT; by default taken from the network file");
+  command.add_option("--role", role, "The new member's role; miners and hospitals can be invited only after the hand-over")
       .required()
       .one_of({"doctor", "patient", "miner", "hospital"});
-  command.add_option("--name", name, "the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random");
+  command.add_option("--name", name, "The account name (a-z, 0-9, dots and hyphens); a patient gets a random one");
   doctor.declare(command);
-  command.add_option("--version", version, "the version of the keys: one more than before, for somebody who enrols again").positive();
-  command.add_option("--days", days, "for how long a doctor's licence is valid; 365 by default")
+  command.add_option("--version", version, "The key version; increase it by one when someone enrols again").positive();
+  command.add_option("--days", days, "How many days a doctor's licence is valid; 365 by default")
       .range(std::uint64_t{1}, std::uint64_t{3660});
-  const auto known_as =
-      command.add_option("--known-as", person.known_as.value, "a patient's name, for this hospital's own lists: nobody else learns it");
-  command.add_option("--born", person.born.value, "the patient's date of birth, for the same lists: 1950-03-02").needs(known_as);
-  command.add_option("--out", out, "a file for the invitation, which the newcomer gets by a safe way").makes_file();
+  const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
+  command.add_option("--born", person.born.value, "The patient's date of birth, such as 1950-03-02, which only this hospital sees")
+      .needs(known_as);
+  command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel").makes_file();
 }
 
 Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& speaker) const {
@@ -331,7 +331,7 @@ Result<Reported<MadeInvitation>> invite_at_desk(Desk& desk, const InviteInput& i
 }  // namespace
 
 Operation<Desk> invite_operation() {
-  return operation(Effect::writes, "invite", "invite a patient or a doctor: one text to hand over",
+  return operation(Effect::writes, "invite", "Create an invitation for a patient or a doctor",
                    "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk);
 }
 
@@ -349,13 +349,13 @@ Result<NamesOfPatients> all_patient_names(Desk& desk) {
 }
 
 void add_invitations(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "name-patient", "say as whom this hospital knows a patient",
+  table.push_back(operation(Effect::writes, "name-patient", "Set a patient's name and date of birth in this hospital's register",
                             "hospital name-patient --dir h1 --patient d077e5ce11a4b0c95f3e --known-as \"Ann Lee\" --born 1950-03-02",
                             name_patient));
 }
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "readmit", "let a patient in again who lost their keys, and is at the front desk",
+  table.push_back(operation(Effect::writes, "readmit", "Readmit a patient who has lost their keys and come to the front desk",
                             "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
 }
 

@@ -23,14 +23,14 @@ struct LogInput {
   std::string kind;
 
   void declare(const Command& command) {
-    command.add_option("--after", after, "entries after this number");
-    command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
-    const Option sent = command.add_flag("--to-patients", to_patients, "list the records that were sent to their own patients instead");
+    command.add_option("--after", after, "Only entries after this number");
+    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
+    const Option sent = command.add_flag("--to-patients", to_patients, "List the records that were sent to their own patients instead");
     filter.declare(command);
-    command.add_option("--kind", kind, "only this kind of access; emergency stands for looked_up, opened and read")
+    command.add_option("--kind", kind, "Only this kind of access; emergency covers looked_up, opened and read")
         .one_of({"consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"})
         .excludes(sent);
-    command.add_flag("--csv", is_csv, "print CSV for a spreadsheet");
+    command.add_flag("--csv", is_csv, "Print CSV for a spreadsheet");
   }
 };
 
@@ -203,9 +203,10 @@ Result<Reported<LoggedDoctors>> logged_doctors(Desk& desk, const NoInput& /*inpu
 }  // namespace
 
 void add_log_search(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "log", "its access log: who was given what, and by what right",
+  table.push_back(operation(Effect::reads, "log", "Show the audit log: who accessed which records, and on what basis",
                             "hospital log --dir h1 --from 2026-12-01 --kind emergency --csv", show_log));
-  table.push_back(operation(Effect::reads, "logged-doctors", "list the doctors, of any hospital, in the access log and the emergencies",
+  table.push_back(operation(Effect::reads, "logged-doctors",
+                            "List the doctors, from any hospital, who appear in the audit log or in emergency accesses",
                             "hospital logged-doctors --dir h1", logged_doctors));
 }
 

@@ -22,7 +22,9 @@ namespace {
 struct ApplyInput {
   std::filesystem::path out;
 
-  void declare(const Command& command) { command.add_option("--out", out, "the application, for a member").required().makes_file(); }
+  void declare(const Command& command) {
+    command.add_option("--out", out, "The application file to create; send it to a member").required().makes_file();
+  }
 };
 struct AdmitInput {
   std::filesystem::path application;
@@ -31,10 +33,11 @@ struct AdmitInput {
   bool withdraws = false;
 
   void declare(const Command& command) {
-    const Option file = command.add_option("--application", application, "what the newcomer made by hospital apply");
-    command.add_option("--hospital", hospital, "the newcomer's name, if another member has approved of it already").excludes(file);
-    command.add_option("--fingerprint", fingerprint, "of the enrolment or the application, as the newcomer's operator reads it out to you");
-    command.add_flag("--withdraw", withdraws, "take this hospital's approval back");
+    const Option file = command.add_option("--application", application, "The applicant's file, from caduceus hospital apply");
+    command.add_option("--hospital", hospital, "The applicant's name, if another member has already voted for it").excludes(file);
+    command.add_option("--fingerprint", fingerprint,
+                       "The fingerprint of the enrolment or application, as read to you by the applicant's operator");
+    command.add_flag("--withdraw", withdraws, "Withdraw this hospital's vote");
   }
 };
 struct ExpelInput {
@@ -42,8 +45,8 @@ struct ExpelInput {
   bool withdraws = false;
 
   void declare(const Command& command) {
-    command.add_option("--hospital", hospital, "whose keys were stolen, or who lies").required();
-    command.add_flag("--withdraw", withdraws, "take this hospital's approval back");
+    command.add_option("--hospital", hospital, "The member to expel, for example because its keys were stolen").required();
+    command.add_flag("--withdraw", withdraws, "Withdraw this hospital's vote");
   }
 };
 struct RotateInput {
@@ -51,8 +54,8 @@ struct RotateInput {
   bool cancels = false;
 
   void declare(const Command& command) {
-    const Option on = command.add_option("--on", day, "the day, 2027-01-31, at whose beginning in UTC the node does it; now by default");
-    command.add_flag("--cancel", cancels, "call a rotation off that is planned").excludes(on);
+    const Option on = command.add_option("--on", day, "Rotate at 00:00 UTC on this date, such as 2027-01-31; by default now");
+    command.add_flag("--cancel", cancels, "Cancel a scheduled rotation").excludes(on);
   }
 };
 
@@ -344,21 +347,21 @@ Result<Reported<MasterShares>> shares(Desk& desk, const NoInput& /*input*/) {
 }  // namespace
 
 void add_members(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "members", "who belongs to the consortium, who is about to, and what has changed",
+  table.push_back(operation(Effect::reads, "members", "List current and pending members, and past membership changes",
                             "hospital members --dir h1", members));
-  table.push_back(operation(Effect::writes, "apply", "ask for a seat in the consortium, or for a lost key of it to be replaced",
+  table.push_back(operation(Effect::writes, "apply", "Apply to join the consortium, or to replace a lost validator key",
                             "hospital apply --dir h5 --out h5.application", apply));
-  table.push_back(operation(Effect::writes, "admit", "approve of a hospital that has applied; it joins when a quorum has",
+  table.push_back(operation(Effect::writes, "admit", "Vote to admit a hospital; it joins when a quorum has voted",
                             "hospital admit --dir h1 --application h5.application --fingerprint \"3fa2 90bc …\"", admit));
-  table.push_back(operation(Effect::writes, "expel", "approve of shutting a member out for good; it is when a quorum has",
+  table.push_back(operation(Effect::writes, "expel", "Vote to expel a member permanently; it takes effect when a quorum has voted",
                             "hospital expel --dir h1 --hospital h4", expel));
-  table.push_back(operation(Effect::writes, "rotate", "replace the key by which this hospital votes, now or on a day",
+  table.push_back(operation(Effect::writes, "rotate", "Rotate this hospital's validator key, now or on a given date",
                             "hospital rotate --dir h1 --on 2027-01-31", rotate));
 }
 
 void add_shares(std::vector<Operation<Desk>>& table) {
   table.push_back(
-      operation(Effect::reads, "shares", "which hospitals hold the master secrets together", "hospital shares --dir h1", shares));
+      operation(Effect::reads, "shares", "Show which hospitals hold shares of the master secrets", "hospital shares --dir h1", shares));
 }
 
 }  // namespace caduceus

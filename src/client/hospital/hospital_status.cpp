@@ -308,7 +308,7 @@ std::vector<std::string> warnings_of(const HospitalState& state, Language langua
 }
 
 void add_hospital_status(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "status", "what its node keeps, where it is on both chains, and what needs attention",
+  table.push_back(operation(Effect::reads, "status", "Show the node's storage, its progress on both chains, and any warnings",
                             "hospital status --dir h1", status));
 }
 

@@ -10,8 +10,9 @@ struct SystemsInput {
   bool is_cleared = false;
 
   void declare(const Command& command) {
-    const Option named = command.add_option("--system", systems, "the URI of a system of record numbers; these replace those named before");
-    command.add_flag("--none", is_cleared, "name no system any more").excludes(named);
+    const Option named =
+        command.add_option("--system", systems, "The URI of an identifier system; the given systems replace the current list");
+    command.add_flag("--none", is_cleared, "Clear the list").excludes(named);
   }
 };
 
@@ -40,7 +41,8 @@ Result<Reported<HospitalIdentifierSystems>> identifier_systems(Desk& desk, const
 }  // namespace
 
 void add_identifier_systems(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "identifiers", "show or name the identifier systems that tell this hospital's patients apart",
+  table.push_back(operation(Effect::writes, "identifiers",
+                            "Show or set the identifier (MRN) systems used to match this hospital's patients",
                             "hospital identifiers --dir h1 --system urn:example:mrn", identifier_systems));
 }
 

@@ -11,8 +11,8 @@ struct NamesakesInput {
   roles::PatientName name;
 
   void declare(const Command& command) {
-    command.add_option("--known-as", name.known_as.value, "the name to look for; case, accents and word order do not count").required();
-    command.add_option("--born", name.born.value, "the birth date to look for: 1950-03-02").required();
+    command.add_option("--known-as", name.known_as.value, "The name to look for; case, accents and word order are ignored").required();
+    command.add_option("--born", name.born.value, "The birth date to look for: 1950-03-02").required();
   }
 };
 
@@ -74,9 +74,9 @@ Result<std::vector<NamesakeRow>> warn_of_namesakes(const ConsoleClient& node, co
 }
 
 void add_invitation_lists(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "invitations", "list the invitations of patients and doctors that were not used",
+  table.push_back(operation(Effect::reads, "invitations", "List unused invitations for patients and doctors",
                             "hospital invitations --dir h1", show_invitations));
-  table.push_back(operation(Effect::reads, "namesakes", "find registered patients with the same name and birth date",
+  table.push_back(operation(Effect::reads, "namesakes", "Find registered patients with the same name and birth date",
                             "hospital namesakes --dir h1 --known-as \"Ann Lee\" --born 1950-03-02", show_namesakes));
 }
 

@@ -22,13 +22,11 @@ struct HireInput {
   DoctorProfileInput named;
 
   void declare(const Command& command) {
-    command.add_option("--doctor", doctor, "the doctor's public file").required();
-    command
-        .add_option("--device", device,
-                    "which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for the first")
+    command.add_option("--doctor", doctor, "The doctor's public file").required();
+    command.add_option("--device", device, "The number of the doctor's device; each device needs its own. 0 by default")
         .range(0, devices_per_signer - 1U);
-    command.add_option("--days", days, "for how long it is valid").range(1, 3660).shows_default();
-    command.add_option("--out", out, "the licence").required().makes_file();
+    command.add_option("--days", days, "How many days the licence is valid").range(1, 3660).shows_default();
+    command.add_option("--out", out, "The licence file to create").required().makes_file();
     named.declare(command);
   }
 };
@@ -171,7 +169,7 @@ Result<SignedLicence> licence_to_revoke(const KeptLicences& kept, const std::str
 }
 
 void add_hiring(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "hire", "give a doctor a licence",
+  table.push_back(operation(Effect::writes, "hire", "Issue a licence to a doctor",
                             "hospital hire --dir h1 --doctor dr-lee/member --device 0 --out dr-lee.licence", hire));
 }
 

@@ -37,11 +37,11 @@ struct RecordsInput {
   std::optional<std::uint64_t> newest;
 
   void declare(const Command& command) {
-    command.add_option("--patient", search.patient, "only of this patient: the beginning of their name");
-    command.add_option("--doctor", search.doctor, "only by this doctor: the beginning of their name");
-    command.add_option("--since", since, "only what was written from this day on: 2026-12-01");
-    command.add_option("--title", search.title, "only with this word in the title");
-    command.add_option("--newest", newest, "only so many: the newest ones, the newest first").positive();
+    command.add_option("--patient", search.patient, "Only this patient: a patient id or its prefix");
+    command.add_option("--doctor", search.doctor, "Only this author: an account name or its prefix");
+    command.add_option("--since", since, "Only records written on or after this date: 2026-12-01");
+    command.add_option("--title", search.title, "Only records with this word in the title");
+    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
   }
 };
 
@@ -51,9 +51,10 @@ struct EraseInput {
   std::string reason;
 
   void declare(const Command& command) {
-    command.add_option("--record,--htxm", record, "its place, like 1.24, with --patient; or its htxM, of which the beginning is enough");
-    command.add_option("--patient", patient, "whose record it is: the beginning of the patient's name");
-    command.add_option("--reason", reason, "on whose order, and why: it stands in the receipt that the patient gets").required();
+    command.add_option("--record,--htxm", record,
+                       "The record number, such as 1.24, with --patient; or the record's id on MED (htxM) or its prefix");
+    command.add_option("--patient", patient, "The record's patient: a patient id or its prefix");
+    command.add_option("--reason", reason, "Who ordered the erasure, and why; this appears in the patient's receipt").required();
   }
 };
 
@@ -278,12 +279,12 @@ std::vector<KnownPatient> patients_in(std::span<const ListedRecord> records, con
 }
 
 void add_record_search(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::reads, "records", "find records by patient, doctor, day or title",
+  table.push_back(operation(Effect::reads, "records", "Find records by patient, doctor, date or title",
                             "hospital records --dir h1 --doctor dr-lee --since 2026-12-01", records));
-  table.push_back(operation(Effect::reads, "patients", "the patients who are known here, and what the hospital has of each",
-                            "hospital patients --dir h1", patients));
-  table.push_back(operation(Effect::writes, "erase", "destroy a record's key and salt",
-                            "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"order of a court\"", erase));
+  table.push_back(
+      operation(Effect::reads, "patients", "List the registered patients and their record counts", "hospital patients --dir h1", patients));
+  table.push_back(operation(Effect::writes, "erase", "Permanently erase a record by destroying its key and salt",
+                            "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"court order\"", erase));
 }
 
 }  // namespace caduceus

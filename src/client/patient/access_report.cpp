@@ -84,7 +84,7 @@ struct AccessesInput : ListInput {
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    command.add_option("--newest", newest, "at most so many, the newest first").positive();
+    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
   }
 };
 
@@ -265,7 +265,8 @@ std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Acces
 }
 
 void add_accesses(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "accesses", "who read what, when and why: hospitals' logs, held against SUP",
+  table.push_back(operation(Effect::reads, "accesses",
+                            "See who opened your records, when and why; the hospitals' audit logs are checked against SUP",
                             "patient accesses --dir pat-a", accesses));
 }
 

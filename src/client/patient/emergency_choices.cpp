@@ -17,7 +17,7 @@ struct FindMeInput {
 
   void declare(const Command& command) {
     by.declare(command);
-    command.add_flag("--off", is_off, "let nobody find you any more");
+    command.add_flag("--off", is_off, "Turn the lookup off");
   }
 };
 
@@ -73,7 +73,8 @@ EmergencyChoicesOutput say_choices(Wallet& wallet, Report& report) {
 }
 
 void add_emergency_lookup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "emergency lookup", "let doctors find you without your card; your finger then confirms it",
+  table.push_back(operation(Effect::writes, "emergency lookup",
+                            "Let doctors find you without your card; your fingerprint then confirms who you are",
                             "patient emergency lookup --dir pat-a --name 'Ann Lee' --born 1948-01-31", choose_lookup));
 }
 

@@ -52,7 +52,9 @@ struct LockChange {
 struct WaitOption {
   std::uint64_t seconds = 600;
 
-  void declare(const Command& command) { command.add_option("--patience", seconds, "how many seconds to wait for MED").range(0, 3600); }
+  void declare(const Command& command) {
+    command.add_option("--patience", seconds, "How many seconds to wait for the public chain (MED)").range(0, 3600);
+  }
 };
 
 // The change is stored, so what fails from here on is tried again by each sync.
@@ -73,9 +75,9 @@ struct EmergencyCardInput {
   WaitOption wait;
 
   void declare(const Command& command) {
-    const auto anew = command.add_flag("--new", is_new, "make a new card, which cancels the old one");
-    command.add_flag("--offline", is_offline, "only show the card, if there is one").excludes(anew);
-    command.add_option("--out", out, "write the code to this file instead of showing it").makes_file();
+    const auto anew = command.add_flag("--new", is_new, "Create a new card, which cancels the old one");
+    command.add_flag("--offline", is_offline, "Only show the card, if there is one").excludes(anew);
+    command.add_option("--out", out, "Write the code to this file instead of showing it").makes_file();
     replace.declare(command);
     wait.declare(command);
   }
@@ -119,7 +121,7 @@ struct DeskFingerInput {
   WaitOption wait;
 
   void declare(const Command& command) {
-    command.add_option("--code", code, "a file with the front desk's code").required().is_secret();
+    command.add_option("--code", code, "A file with the front desk's code").required().is_secret();
     replace.declare(command);
     wait.declare(command);
   }
@@ -139,7 +141,7 @@ struct RemoveLockInput {
   WaitOption wait;
 
   void declare(const Command& command) {
-    command.add_option("--lock,lock", lock, "card, scan, or a finger such as right-index").required();
+    command.add_option("--lock,lock", lock, "What to remove: card, scan, or a finger such as right-index").required();
     wait.declare(command);
   }
 };
@@ -204,11 +206,11 @@ EmergencySetupOutput say_emergency_setup(Wallet& wallet, Report& report) {
 }
 
 void add_emergency_setup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "emergency card", "make or show the card whose code opens your records in an emergency",
+  table.push_back(operation(Effect::writes, "emergency card", "Create or show the card that unlocks your records in an emergency",
                             "patient emergency card --dir pat-a", emergency_card));
-  table.push_back(operation(Effect::writes, "emergency finger", "enrol a finger that the front desk has scanned",
+  table.push_back(operation(Effect::writes, "emergency finger", "Enrol a finger that the front desk has scanned",
                             "patient emergency finger --dir pat-a --code finger.txt", enrol_desk_finger));
-  table.push_back(operation(Effect::writes, "emergency remove", "stop your card or a finger from opening your records",
+  table.push_back(operation(Effect::writes, "emergency remove", "Stop a card or finger from unlocking your records",
                             "patient emergency remove --dir pat-a left-thumb", remove_lock));
 }
 

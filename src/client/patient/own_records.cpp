@@ -25,8 +25,8 @@ struct RecordsInput : ListInput {
 
   void declare(const Command& command) {
     const Option offline = ListInput::declare(command);
-    command.add_flag("--verify", verify, "fail if MED cannot be asked where each of them stands").excludes(offline);
-    command.add_option("--newest", newest, "at most so many, the newest first").positive();
+    command.add_flag("--verify", verify, "Fail if the records' status cannot be checked on MED").excludes(offline);
+    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
   }
 };
 
@@ -207,7 +207,7 @@ std::string correction_in_words(Language language, const Corrections& all, const
 }
 
 void add_records(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "records", "your records: date, hospital, title, and whether they are on the chain",
+  table.push_back(operation(Effect::reads, "records", "List your records, with date, hospital, title and status on the chain",
                             "patient records --dir pat-a", records));
 }
 

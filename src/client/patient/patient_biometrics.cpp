@@ -26,7 +26,7 @@ struct EnrolInput {
 
   void declare(const Command& command) {
     scan.declare(command).required().expected(1, 10);
-    command.add_option("--holder", holders, "a hospital that is to hold the keyslot; several");
+    command.add_option("--holder", holders, "A hospital that will store your protected emergency key (keyslot)");
     replace.declare(command);
   }
 };
@@ -34,7 +34,9 @@ struct EnrolInput {
 struct PublishInput {
   std::uint64_t patience = usual_patience;
 
-  void declare(const Command& command) { command.add_option("--patience", patience, "how many seconds to wait for MED").range(1, 3600); }
+  void declare(const Command& command) {
+    command.add_option("--patience", patience, "How many seconds to wait for the public chain (MED)").range(1, 3600);
+  }
 };
 
 struct BiometricsOutput {
@@ -142,10 +144,10 @@ Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const Publish
 }  // namespace
 
 void add_emergency_index(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "biometrics enrol", "lock your index by a scan, and give the keyslot to hospitals",
+  table.push_back(operation(Effect::writes, "biometrics enrol", "Enrol a finger or scan that unlocks your records in an emergency",
                             "patient biometrics enrol --dir pat-a --scan touches --finger right-index", enrol));
-  table.push_back(
-      operation(Effect::writes, "publish", "put your records into your index on MED", "patient publish --dir pat-a", publish_index));
+  table.push_back(operation(Effect::writes, "publish", "Add your records to your encrypted emergency index on MED",
+                            "patient publish --dir pat-a", publish_index));
 }
 
 }  // namespace caduceus

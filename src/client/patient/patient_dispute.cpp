@@ -14,8 +14,8 @@ struct DisputeInput {
   std::string words;
 
   void declare(const Command& command) {
-    command.add_option("--htxu,htxu", htxu, "the emergency request: what caduceus patient accesses shows behind it");
-    command.add_option("--words", words, "what you have against it; the hospital that backed it gets them").required();
+    command.add_option("--htxu,htxu", htxu, "The id of the emergency access, from caduceus patient accesses");
+    command.add_option("--words", words, "Your objection, which is sent to the hospital that endorsed the access").required();
   }
 };
 
@@ -66,7 +66,7 @@ Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInpu
 }  // namespace
 
 void add_disputes(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "dispute", "say on SUP that an emergency request was wrong",
+  table.push_back(operation(Effect::writes, "dispute", "Dispute an emergency access to your records",
                             "patient dispute 5d12ab34 --dir pat-a --words 'I was awake.'", dispute));
 }
 

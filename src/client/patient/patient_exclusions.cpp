@@ -19,8 +19,8 @@ struct IncludeInput {
   std::string hospital;
 
   void declare(const Command& command) {
-    const Option one = command.add_option("--record", record, "a record, with all its versions: h2:1.2");
-    command.add_option("--hospital", hospital, "a hospital, with all that it has and will have").excludes(one);
+    const Option one = command.add_option("--record", record, "A record, with all its versions: h2:1.2");
+    command.add_option("--hospital", hospital, "A hospital, with all your current and future records there").excludes(one);
   }
 };
 struct ExcludeInput : IncludeInput {
@@ -28,7 +28,7 @@ struct ExcludeInput : IncludeInput {
 
   void declare(const Command& command) {
     IncludeInput::declare(command);
-    command.add_flag("--yes", is_sure, "you have read the warning");
+    command.add_flag("--yes", is_sure, "Confirm that you have read the warning");
   }
 };
 
@@ -37,8 +37,8 @@ struct ExclusionsInput : ListInput {
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    const Option one = command.add_option("--record", target.record, "also say what excluding this record would do: h2:1.2");
-    command.add_option("--hospital", target.hospital, "the same for this hospital").excludes(one);
+    const Option one = command.add_option("--record", target.record, "Also show the effect of excluding this record: h2:1.2");
+    command.add_option("--hospital", target.hospital, "Also show the effect of excluding this hospital").excludes(one);
   }
 };
 
@@ -168,11 +168,11 @@ Result<Reported<ExclusionListOutput>> list_exclusions(Wallet& wallet, const Excl
 }  // namespace
 
 void add_exclusions(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "exclude", "keep a record or a hospital out of emergency access",
+  table.push_back(operation(Effect::writes, "exclude", "Exclude a record or a hospital from emergency access",
                             "patient exclude --dir pat-a --record h1:1.2 --yes", exclude));
-  table.push_back(operation(Effect::writes, "include", "let emergency access have an excluded record or hospital again",
+  table.push_back(operation(Effect::writes, "include", "Allow emergency access to an excluded record or hospital again",
                             "patient include --dir pat-a --record h1:1.2", include));
-  table.push_back(operation(Effect::reads, "exclusions", "list what you have excluded from emergency access",
+  table.push_back(operation(Effect::reads, "exclusions", "List what you have excluded from emergency access",
                             "patient exclusions --dir pat-a", list_exclusions));
 }
 

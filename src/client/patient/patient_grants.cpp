@@ -72,25 +72,27 @@ struct GrantInput {
   bool is_sure = false;
 
   void declare(const Command& command) {
-    const auto asked = command.add_option("--question,question", question,
-                                          "the request that you answer: its number in caduceus patient requests, or its id");
+    const auto asked = command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
     const auto by_name =
-        command.add_option("--doctor", doctor, "without a request: the doctor's name, or their public file").excludes(asked);
-    command.add_option("--card", card, "the same: what the doctor gave you, their public file or licence")
+        command.add_option("--doctor", doctor, "Without a request: the doctor's account name or public file").excludes(asked);
+    command.add_option("--card", card, "Without a request: the public file or licence that the doctor gave you")
         .excludes(asked)
         .excludes(by_name);
-    command.add_option("--hospital", hospital, "without a request: where the records lie").excludes(asked);
-    command.add_option("--purpose", purpose, "without a request: what for").excludes(asked);
-    command.add_option("--records", choice.records, "which of your records, h1:1.1,h2:1.2; without it, those of caduceus patient proposal");
-    command.add_option("--add", choice.add, "share these records as well").needs(asked);
-    command.add_option("--without", choice.without, "do not share these records").needs(asked);
-    command.add_flag("--without-updates", choice.may_lack_updates, "share records even without the later ones that stop or correct them")
+    command.add_option("--hospital", hospital, "Without a request: the hospital that stores the records").excludes(asked);
+    command.add_option("--purpose", purpose, "Without a request: the purpose of the access").excludes(asked);
+    command.add_option("--records", choice.records,
+                       "The records to share, such as h1:1.1,h2:1.2; by default those from caduceus patient proposal");
+    command.add_option("--add", choice.add, "Share these records as well").needs(asked);
+    command.add_option("--without", choice.without, "Do not share these records").needs(asked);
+    command.add_flag("--without-updates", choice.may_lack_updates, "Share records even without the later ones that stop or correct them")
         .needs(asked);
     const auto in_hours =
-        command.add_option("--hours", hours, "for how long; without it, as long as the doctor asked for").range(1, std::uint64_t{24} * 366);
-    command.add_option("--seconds", seconds, "the same").excludes(in_hours).positive();
-    command.add_option("--uses", uses, "how often; without it, as often as the doctor asked for, or once").range(1, Policy::most_uses);
-    command.add_flag("--yes", is_sure, "also to a doctor whose hospital has dismissed them");
+        command.add_option("--hours", hours, "How many hours the access lasts; by default as long as the doctor requested")
+            .range(1, std::uint64_t{24} * 366);
+    command.add_option("--seconds", seconds, "How many seconds the access lasts").excludes(in_hours).positive();
+    command.add_option("--uses", uses, "How many times the records may be fetched; by default as requested, or once")
+        .range(1, Policy::most_uses);
+    command.add_flag("--yes", is_sure, "Share even if the doctor's hospital has dismissed them");
   }
   [[nodiscard]] std::optional<Time> until(Time now) const {
     if (hours) return now + *hours * ms_an_hour;
@@ -225,7 +227,7 @@ struct RevokeInput {
   std::string grant;
 
   void declare(const Command& command) {
-    command.add_option("--grant,grant", grant, "which one: its number in caduceus patient grants, or its id");
+    command.add_option("--grant,grant", grant, "The grant's id, or its number in caduceus patient grants");
   }
 };
 
@@ -352,14 +354,14 @@ std::string standing_in_words(Language language, const pat::HeldGrant& grant, st
 }
 
 void add_granting(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "grant", "let a doctor read some records, for a while",
+  table.push_back(operation(Effect::writes, "grant", "Let a doctor read selected records for a limited time",
                             "patient grant 1 --dir pat-a --records 1.1,1.2 --hours 24 --uses 3", grant));
 }
 
 void add_grants(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "grants", "what you granted, how often it was used, and what has ended",
+  table.push_back(operation(Effect::reads, "grants", "List the access that you have granted, with its use and status",
                             "patient grants --dir pat-a", grants));
-  table.push_back(operation(Effect::writes, "revoke", "take a grant back; the hospital has it on disk when this ends",
+  table.push_back(operation(Effect::writes, "revoke", "Revoke a grant, and wait for the hospital to confirm it",
                             "patient revoke 1 --dir pat-a", revoke));
 }
 

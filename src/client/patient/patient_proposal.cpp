@@ -19,7 +19,7 @@ struct ProposalInput : ListInput {
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    command.add_option("--question,question", question, "which request: its number in caduceus patient requests, or its id");
+    command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
   }
 };
 struct RecordProposal {
@@ -153,7 +153,7 @@ Result<std::vector<pat::RecordName>> chosen_records(Wallet& wallet, const pat::H
 }
 
 void add_proposal(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "proposal", "see which records fit a request, and what each contains",
+  table.push_back(operation(Effect::reads, "proposal", "Show which records match a consent request, and what each contains",
                             "patient proposal 1 --dir pat-a", proposal));
 }
 

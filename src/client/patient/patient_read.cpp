@@ -17,9 +17,9 @@ struct ReadInput {
   std::filesystem::path out;
 
   void declare(const Command& command) {
-    const auto one = command.add_option("--record", record, "h2:1.2, or 1.2 if only one hospital has such a one");
-    command.add_flag("--all", is_all, "all your records").excludes(one);
-    command.add_option("--out", out, "a new file; with --all, a folder").required().makes_file();
+    const auto one = command.add_option("--record", record, "The record number, such as h2:1.2, or 1.2 if that is unambiguous");
+    command.add_flag("--all", is_all, "Save all your records").excludes(one);
+    command.add_option("--out", out, "The file to create; with --all, a directory").required().makes_file();
   }
 };
 
@@ -116,7 +116,7 @@ Result<Reported<PatientReadOutput>> read_records(Wallet& wallet, const ReadInput
 
 void add_reading(std::vector<Operation<Wallet>>& table) {
   table.push_back(
-      operation(Effect::reads, "read", "your records, as files", "patient read --dir pat-a --all --out my-records", read_records));
+      operation(Effect::reads, "read", "Save your records as files", "patient read --dir pat-a --all --out my-records", read_records));
 }
 
 }  // namespace caduceus

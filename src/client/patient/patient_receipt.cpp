@@ -16,8 +16,8 @@ struct ReceiptInput {
   std::filesystem::path out;
 
   void declare(const Command& command) {
-    command.add_option("--record", record, "h2:1.2, or 1.2 if only one hospital has such a one").required();
-    command.add_option("--out", out, "a new file, for whoever is to check the record").required().makes_file();
+    command.add_option("--record", record, "The record number, such as h2:1.2, or 1.2 if that is unambiguous").required();
+    command.add_option("--out", out, "The receipt file to create").required().makes_file();
   }
 };
 
@@ -80,7 +80,7 @@ Result<Reported<PatientReceiptOutput>> save_receipt(Wallet& wallet, const Receip
 }  // namespace
 
 void add_receipts(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "receipt", "a file by which anybody can check that a record is unchanged",
+  table.push_back(operation(Effect::reads, "receipt", "Save a receipt with which anyone can verify that a record is unchanged",
                             "patient receipt --dir pat-a --record 1.2 --out record.receipt", save_receipt));
 }
 

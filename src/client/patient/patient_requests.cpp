@@ -57,8 +57,8 @@ struct DenyInput {
   std::string words;
 
   void declare(const Command& command) {
-    command.add_option("--question,question", question, "which request: its number in caduceus patient requests, or its id");
-    command.add_option("--words", words, "what the doctor is to read");
+    command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
+    command.add_option("--words", words, "A message for the doctor");
   }
 };
 
@@ -249,11 +249,11 @@ std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::ve
 }
 
 void add_requests(std::vector<Operation<Wallet>>& table) {
-  table.push_back(
-      operation(Effect::reads, "requests", "what doctors ask for, and wait for your word", "patient requests --dir pat-a", requests));
+  table.push_back(operation(Effect::reads, "requests", "List the consent requests that are waiting for your answer",
+                            "patient requests --dir pat-a", requests));
   add_proposal(table);
   table.push_back(
-      operation(Effect::writes, "deny", "say no to a request", "patient deny 1 --dir pat-a --words 'please call me first'", deny));
+      operation(Effect::writes, "deny", "Decline a consent request", "patient deny 1 --dir pat-a --words 'please call me first'", deny));
 }
 
 }  // namespace caduceus

@@ -179,7 +179,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
 }  // namespace
 
 void add_status(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "status", "what the wallet has, what waits for you, and how old its backup is",
+  table.push_back(operation(Effect::reads, "status", "Show the wallet's contents, pending work and the age of its backup",
                             "patient status --dir pat-a --json", status));
   table.push_back(directory_operation("patient directory --dir pat-a", members_directory<Wallet>));
 }

@@ -21,8 +21,8 @@ struct SummaryInput : ListInput {
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    command.add_option("--ips", ips, "also write it to a new file for other hospitals, in any country: IPS, as FHIR R4").makes_file();
-    command.add_flag("--emergency", is_for_emergency, "leave out what you have excluded from emergency access");
+    command.add_option("--ips", ips, "Also export an International Patient Summary (IPS, FHIR R4) to this new file").makes_file();
+    command.add_flag("--emergency", is_for_emergency, "Leave out what you have excluded from emergency access");
   }
 };
 struct ShowInput : ListInput {
@@ -30,7 +30,7 @@ struct ShowInput : ListInput {
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    command.add_option("--record", record, "which record: h2:1.2").required();
+    command.add_option("--record", record, "The record number, such as h2:1.2").required();
   }
 };
 
@@ -140,10 +140,10 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
 }
 
 void add_summary(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::reads, "summary", "sum up your records: alerts, allergies, medicines, problems, results",
+  table.push_back(operation(Effect::reads, "summary", "Summarise your records: alerts, allergies, medicines, problems and results",
                             "patient summary --dir pat-a", summary));
-  table.push_back(
-      operation(Effect::reads, "show", "show one FHIR record in words, with its status", "patient show --dir pat-a --record h1:1.2", show));
+  table.push_back(operation(Effect::reads, "show", "Show one FHIR record as readable text, with its status",
+                            "patient show --dir pat-a --record h1:1.2", show));
 }
 
 }  // namespace caduceus

@@ -281,7 +281,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const NoInput& /*in
 Result<Report> sync_round(Wallet& wallet) { return untyped(run_sync(wallet, {})); }
 
 void add_sync(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "sync", "read your mail, and send what waits", "patient sync --dir pat-a --json", run_sync));
+  table.push_back(operation(Effect::writes, "sync", "Receive and send pending messages", "patient sync --dir pat-a --json", run_sync));
 }
 
 }  // namespace caduceus

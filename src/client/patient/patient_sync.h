@@ -77,7 +77,9 @@ struct ListInput {
   bool is_offline = false;
 
   // Returns the option, for others that contradict it.
-  Option declare(const Command& command) { return command.add_flag("--offline", is_offline, "ask nobody: show what this computer has"); }
+  Option declare(const Command& command) {
+    return command.add_flag("--offline", is_offline, "Use only local data, without contacting the network");
+  }
 };
 // Ends a list: as of when it is, and what troubled the sync. Returns the output's `as_of`.
 std::optional<Time> say_freshness(const Wallet& wallet, const Freshness& freshness, Report& report);

@@ -18,7 +18,7 @@ namespace pat = roles::patient;
 struct VisitInput {
   std::string hospital;
 
-  void declare(const Command& command) { command.add_option("--hospital", hospital, "its name").required(); }
+  void declare(const Command& command) { command.add_option("--hospital", hospital, "The hospital's account name, such as h2").required(); }
 };
 
 // Forgets the agreement with a hospital that was restored from a backup of before her first visit, and does not know
@@ -147,10 +147,9 @@ Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& inp
 }  // namespace
 
 void add_visits(std::vector<Operation<Wallet>>& table) {
-  table.push_back(
-      operation(Effect::writes, "visit",
-                "you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again",
-                "patient visit --dir pat-a --hospital h2", visit));
+  table.push_back(operation(Effect::writes, "visit",
+                            "Link to a hospital; if already linked, update your mailbox address there and have your records resent",
+                            "patient visit --dir pat-a --hospital h2", visit));
 }
 
 Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,

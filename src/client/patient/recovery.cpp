@@ -222,9 +222,8 @@ struct RecoveryInput {
   bool is_new = false;
 
   void declare(const Command& command) {
-    const auto offline = command.add_flag("--offline", is_offline, "ask nobody: show what this computer has");
-    command.add_flag("--new", is_new, "another code, if somebody may have seen yours: the old one opens nothing any more")
-        .excludes(offline);
+    const auto offline = command.add_flag("--offline", is_offline, "Use only local data, without contacting the network");
+    command.add_flag("--new", is_new, "Create a new code and cancel the old one, for example if someone has seen it").excludes(offline);
   }
 };
 
@@ -319,8 +318,7 @@ Result<void> catch_up_on_choices(Wallet& wallet) {
 }
 
 void add_recovery(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "recovery",
-                            "the code that brings your wallet back on another phone or computer, and where it is kept for that",
+  table.push_back(operation(Effect::writes, "recovery", "Show your recovery code, and which hospitals store your recovery backup",
                             "patient recovery --dir pat-a", recovery));
 }
 

@@ -27,7 +27,7 @@ namespace caduceus {
 
 class Wallet final : public Session {
  public:
-  static constexpr std::string_view folder_is = "the patient's folder";
+  static constexpr std::string_view folder_is = "The patient's data directory";
   static constexpr Phrase asks_passphrase = Phrase::your_passphrase;
 
   // Errors: no wallet there, another passphrase, another process that does not leave.

@@ -131,7 +131,9 @@ struct BackupInput {
   std::filesystem::path out;
 
   void declare(const Command& command) {
-    command.add_option("--out", out, "a new file, outside the wallet's folder: best on another disk").required().makes_file();
+    command.add_option("--out", out, "The file to create, outside the data directory and preferably on another disk")
+        .required()
+        .makes_file();
   }
 };
 
@@ -153,7 +155,7 @@ Result<Reported<WalletBackupOutput>> backup(Wallet& wallet, const BackupInput& i
 }  // namespace
 
 void add_backup(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "backup", "the whole wallet in one file, under its passphrase",
+  table.push_back(operation(Effect::writes, "backup", "Back up the wallet to one file, encrypted with its passphrase",
                             "patient backup --dir pat-a --out pat-a.backup", backup));
 }
 

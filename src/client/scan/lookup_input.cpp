@@ -5,9 +5,9 @@
 namespace caduceus {
 
 void LookupInput::declare(const Command& command) {
-  command.add_option("--id-number", number, "the number of an identity card, passport or insurance card");
-  command.add_option("--name", name, "the full name, as an identity document has it");
-  command.add_option("--born", born, "the birth date that goes with the name: 1948-01-31");
+  command.add_option("--id-number", number, "The number of an identity card, passport or insurance card");
+  command.add_option("--name", name, "The full name, as on an identity document");
+  command.add_option("--born", born, "The birth date that goes with the name: 1948-01-31");
 }
 
 Result<LookupInput::Handles> LookupInput::read(const Session& session, const NetworkId& net) const {

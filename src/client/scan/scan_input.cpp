@@ -70,9 +70,8 @@ Result<threshold::Scan> scan_of_touches(const Session& session, std::span<const 
 }  // namespace
 
 Option ScanInput::declare(const Command& command) {
-  command.add_option("--finger", finger, "which finger it is: right-index, left-thumb, …");
-  return command
-      .add_option("--scan", paths, "pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment")
+  command.add_option("--finger", finger, "Which finger, such as right-index or left-thumb");
+  return command.add_option("--scan", paths, "Images of one finger, or a directory of them; or scan files, in the order of enrolment")
       .is_secret();
 }
 

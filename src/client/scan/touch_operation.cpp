@@ -71,7 +71,7 @@ Result<SecretBytes> picture_from_reader(const Session& session) {
 }  // namespace
 
 void TouchInput::declare(const Command& command) {
-  command.add_option("--picture", picture, "a picture of the touch; without it the reader is used").is_secret();
+  command.add_option("--picture", picture, "The fingerprint image; by default the reader is used").is_secret();
 }
 
 Result<Reported<GoodTouch>> take_touch(const Session& session, const TouchInput& input) {
