@@ -3,8 +3,8 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
-  HEADERS command_line.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
-  SOURCES command_line.cpp command_reference.cpp help_words.cpp serve_pages.cpp terminal.cpp
+  HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
+  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp help_words.cpp serve_pages.cpp terminal.cpp
   USES store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.
@@ -43,8 +43,8 @@ add_custom_target(api_types ALL
   COMMAND ${CMAKE_COMMAND} -D PROGRAM=$<TARGET_FILE:caduceus> -D WEB=${CMAKE_SOURCE_DIR}/web -P ${CMAKE_SOURCE_DIR}/cmake/api_types.cmake
   DEPENDS caduceus COMMENT "Checking the web apps against the operations' types" VERBATIM)
 
-caduceus_unit(app_tests app_test app_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp terminal_test.cpp
-  consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
+caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
+  terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
   doctor/emr_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
 add_executable(app_test ${app_tests})
 target_link_libraries(app_test PRIVATE commands GTest::gtest_main)

@@ -5,6 +5,8 @@
 #include <iostream>
 #include <map>
 
+#include "app/command_help.h"
+#include "app/command_names.h"
 #include "client/words/refusals.h"
 
 namespace caduceus {
@@ -27,12 +29,14 @@ Language language_spoken_by(const CommandDescription& command) {
 }
 
 CLI::Option& add(const OptionDescription& option, CLI::App& to) {
+  std::string names = positional_name(option);
+  for (const std::string& name : option_names(option)) names += (names.empty() ? "" : ",") + name;
   return *std::visit(
       [&]<class Value>(Value* value) {
         if constexpr (std::is_same_v<Value, bool>) {
-          return to.add_flag(option.names, *value, option.description);
+          return to.add_flag(names, *value, option.description);
         } else {
-          return to.add_option(option.names, *value, option.description);
+          return to.add_option(names, *value, option.description);
         }
       },
       option.value);
@@ -50,20 +54,30 @@ void add_rules(const OptionDescription& option, CLI::Option& to) {
   if (option.shows_default) to.capture_default_str();
 }
 
-void add_commands(const Command& from, CLI::App& to, int& status) {
-  declare_options(from, to);
-  const CommandDescription& description = from.description();
-  if (!description.example.empty()) to.footer("Example: caduceus " + description.example);
+// What parsing one command line leaves behind.
+struct Invocation {
+  Language language;
+  std::string help;  // of the last command that was named
+  int status = 0;
+};
+
+void add_commands(const CommandDescription& description, const std::string& path, CLI::App& to, Invocation& invocation) {
+  declare_options(description, to);
+  // At this point the options still have their defaults, which the help shows.
+  to.preparse_callback(
+      [&invocation, &description, path](std::size_t /*words*/) { invocation.help = help_of(description, path, invocation.language); });
+  if (const std::string alias = command_alias(path); !alias.empty()) to.alias(alias);
   if (!description.commands.empty()) to.require_subcommand(1);
   for (const Command& one : description.commands) {
-    add_commands(one, *to.add_subcommand(one.description().name, one.description().description), status);
+    const std::string& name = one.description().name;
+    add_commands(one.description(), command_path(path, name), *to.add_subcommand(name), invocation);
   }
   if (!description.work) return;
-  to.callback([&status, command = &description] {
+  to.callback([&invocation, command = &description] {
     const Result<void> done = within_edge(command->work);
     if (done) return;
     std::cerr << "caduceus: " << in_words(language_spoken_by(*command), done.error()) << '\n';
-    status = 1;
+    invocation.status = 1;
   });
 }
 
@@ -74,19 +88,6 @@ Language language_in(const std::vector<std::string>& words) {
     if (words[i].starts_with("--lang=")) return language_of(words[i].substr(words[i].find('=') + 1));
   }
   return language_of("");
-}
-
-void translate_help(CLI::App& command, Language language) {
-  const auto said = [&](const std::string& english) { return help_in(language, english); };
-  for (const char* const label : {"Usage", "OPTIONS", "Positionals", "SUBCOMMAND", "REQUIRED", "Needs", "Excludes"}) {
-    command.get_formatter()->label(label, said(label));
-  }
-  command.description(said(command.get_description()))->group(said(command.get_group()));
-  if (const std::string example = command.get_footer(); !example.empty())
-    command.footer(said("Example") + example.substr(example.find(':')));
-  for (CLI::Option* const option : command.get_options())
-    option->description(said(option->get_description()))->group(said(option->get_group()));
-  for (CLI::App* const below : command.get_subcommands([](CLI::App* /*any*/) { return true; })) translate_help(*below, language);
 }
 
 // Counts the letters that were changed, added, left out or swapped with the next one.
@@ -108,9 +109,9 @@ std::size_t letters_apart(std::string_view a, std::string_view b) {
 
 }  // namespace
 
-void declare_options(const Command& from, CLI::App& to) {
+void declare_options(const CommandDescription& from, CLI::App& to) {
   std::map<const OptionDescription*, CLI::Option*> added;
-  for (const OptionDescription& option : from.description().options) {
+  for (const OptionDescription& option : from.options) {
     CLI::Option& made = add(option, to);
     added.emplace(&option, &made);
     add_rules(option, made);
@@ -125,13 +126,13 @@ void declare_options(const Command& from, CLI::App& to) {
 int run_command_line(const Command& program, const std::string& version, int argc, char** argv) {
   CLI::App app(program.description().description);
   app.set_version_flag("--version", version);
-  int status = 0;
-  add_commands(program, app, status);
+  Invocation invocation{language_in(std::vector<std::string>(argv, argv + argc)), {}};
+  add_commands(program.description(), "", app, invocation);
   try {
     app.parse(argc, argv);
-  } catch (const CLI::CallForHelp& asked) {
-    translate_help(app, language_in(std::vector<std::string>(argv, argv + argc)));
-    return app.exit(asked);
+  } catch (const CLI::CallForHelp&) {
+    std::cout << invocation.help << std::flush;
+    return 0;
   } catch (const CLI::RequiredError& error) {
     // CLI11 says that a command is missing; more of use is which word is none.
     if (const auto unknown = app.remaining(true); !unknown.empty()) {
@@ -142,7 +143,7 @@ int run_command_line(const Command& program, const std::string& version, int arg
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
   }
-  return status;
+  return invocation.status;
 }
 
 std::optional<std::string> meant_word(std::string_view typed, std::span<const std::string> known) {

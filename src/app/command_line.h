@@ -21,7 +21,7 @@ namespace caduceus {
 [[nodiscard]] int run_command_line(const Command& program, const std::string& version, int argc, char** argv);
 
 // Gives a command of CLI11 the options of ours. REQUIRES: where the values go outlives the parsing.
-void declare_options(const Command& from, CLI::App& to);
+void declare_options(const CommandDescription& from, CLI::App& to);
 
 // Returns the known word that is at most two changed, added, missing or swapped letters away, or begins with what was
 // typed. The nearest one counts, and of several the first. Nothing: none is near.
@@ -30,9 +30,5 @@ void declare_options(const Command& from, CLI::App& to);
 // Returns one sentence on the first word that the parser could not place: which command of this group was meant, or
 // where an option belongs. REQUIRES: parsing has failed, and `unknown` is not empty.
 [[nodiscard]] std::string on_unknown_word(const CLI::App& app, const std::vector<std::string>& unknown);
-
-// Returns the description of a command or an option in a language, for the commands that patients, doctors and a
-// hospital's people use. What only an operator of a node reads stays English.
-[[nodiscard]] std::string help_in(Language language, const std::string& english);
 
 }  // namespace caduceus

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <iostream>
+#include <map>
 
+#include "app/command_help.h"
 #include "app/serve_pages.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/hospital/desk.h"
@@ -28,21 +30,29 @@ std::string roff(const std::string& text) {
 }
 
 std::string paragraph_of(const OptionDescription& option) {
-  std::string text = ".TP\n\\fB" + roff(long_name(option)) + "\\fR";
-  if (!is_flag(option)) text += " \\fI" + roff(value_word(option)) + "\\fR";
-  text += "\n" + roff(option.description);
-  if (option.is_required) text += " (required)";
-  return text + "\n";
+  return ".TP\n\\fB" + roff(option_syntax(option, Language::english)) + "\\fR\n" + roff(option_help(option, Language::english)) + "\n";
 }
 
 using Leaf = std::pair<std::string, const CommandDescription*>;
+
+// Returns the commands that run, at this path or under it, in the order of the help.
+std::vector<Leaf> leaves_of(const CommandDescription& command, const std::string& path) {
+  std::vector<Leaf> leaves;
+  if (command.work) leaves.emplace_back(path, &command);
+  for (const TaskGroup& group : task_groups(command, path)) {
+    for (const Command& one : group.commands) {
+      std::ranges::move(leaves_of(one.description(), command_path(path, one.description().name)), std::back_inserter(leaves));
+    }
+  }
+  return leaves;
+}
 
 // Returns the options that all these commands have alike.
 std::vector<const OptionDescription*> common_options(const std::vector<Leaf>& leaves) {
   std::vector<const OptionDescription*> common;
   if (leaves.size() < 2) return common;
   for (const OptionDescription& one : leaves.front().second->options) {
-    const auto is_same = [&](const OptionDescription& other) { return other.names == one.names && other.description == one.description; };
+    const auto is_same = [&](const OptionDescription& other) { return paragraph_of(other) == paragraph_of(one); };
     const bool has_all = std::ranges::all_of(leaves, [&](const Leaf& leaf) { return std::ranges::any_of(leaf.second->options, is_same); });
     if (has_all) common.push_back(&one);
   }
@@ -57,21 +67,78 @@ std::string sections_of(const std::vector<Leaf>& leaves) {
   std::string text = ".SH COMMANDS\n";
   for (const auto& [path, command] : leaves) {
     text += ".SS \"caduceus " + roff(path) + "\"\n" + roff(command->description) + "\n";
+    text += ".PP\nUsage: " + roff(usage_of(*command, path, Language::english)) + "\n";
+    if (const std::string alias = command_alias(path); !alias.empty()) text += ".br\nAlias: " + roff(alias) + "\n";
     for (const OptionDescription& option : command->options) {
       if (!is_common(option)) text += paragraph_of(option);
     }
     if (!command->example.empty()) text += ".PP\nExample:\n.PP\n.nf\n    caduceus " + roff(command->example) + "\n.fi\n";
   }
-  if (!common.empty()) text += ".SH OPTIONS OF ALL COMMANDS\n";
+  if (!common.empty()) text += ".SH COMMON OPTIONS\n";
   for (const OptionDescription* const option : common) text += paragraph_of(*option);
   return text;
 }
 
+constexpr std::string_view option_table = "\n| Option | Description |\n|---|---|\n";
+
+std::string markdown_row(const OptionDescription& option) {
+  std::string row = "| `";
+  for (const char one : option_syntax(option, Language::english)) row += one == '|' ? "\\|" : std::string(1, one);
+  return row + "` | " + option_help(option, Language::english) + " |\n";
+}
+
+// Returns the table rows of the options that most commands have alike.
+std::string common_rows(const std::vector<Leaf>& leaves) {
+  std::map<std::string, std::size_t> counts;
+  std::string rows;
+  for (const Leaf& leaf : leaves) {
+    for (const OptionDescription& option : leaf.second->options) {
+      if (const std::string row = markdown_row(option); ++counts[row] == leaves.size() / 2 + 1) rows += row;
+    }
+  }
+  return rows;
+}
+
+std::string markdown_options(const CommandDescription& command, const std::string& common) {
+  std::string rows, names;
+  for (const OptionDescription& option : command.options) {
+    if (const std::string row = markdown_row(option); common.find(row) == std::string::npos) {
+      rows += row;
+    } else {
+      names += (names.empty() ? "`--" : ", `--") + option.key() + "`";
+    }
+  }
+  if (!names.empty()) rows += "| [Common options](#common-options) | " + names + " |\n";
+  return rows.empty() ? "" : std::string(option_table) + rows;
+}
+
+// Returns the section of a command, followed by those of the commands under it.
+std::string markdown_section(const CommandDescription& command, const std::string& path, const std::string& common) {
+  std::string text = path.find(' ') == std::string::npos ? "\n## " : "\n### ";
+  text += (path.empty() ? "caduceus" : path) + "\n\n" + command.description + ".";
+  if (const std::string alias = command_alias(path); !alias.empty()) text += " Alias: `" + alias + "`.";
+  text += "\n\n    " + usage_of(command, path, Language::english) + "\n    caduceus " + example_of(command, path) + "\n";
+  std::string below;
+  for (const TaskGroup& group : task_groups(command, path)) {
+    text += "\n| " + group.heading + " | |\n|---|---|\n";
+    for (const Command& one : group.commands) {
+      std::string anchor = command_path(path, one.description().name);
+      below += markdown_section(one.description(), anchor, common);
+      std::ranges::replace(anchor, ' ', '-');
+      text += "| [`" + one.description().name + "`](#" + anchor + ") | " + one.description().description + " |\n";
+    }
+  }
+  return text + markdown_options(command, common) + below;
+}
+
 struct ManualOptions {
   std::string party;
+  bool markdown = false;
 
   void declare(const Command& command) {
-    command.add_option("--party,party", party, "A top-level command, such as patient, doctor or hospital; by default all");
+    const Option chosen =
+        command.add_option("--party,party", party, "A top-level command, such as patient, doctor or hospital; by default all");
+    command.add_flag("--markdown", markdown, "Print the command reference as Markdown instead").excludes(chosen);
   }
 };
 
@@ -92,9 +159,16 @@ std::string branch(const std::vector<std::string>& patterns, const std::string& 
 // The tables of bash and zsh. "$at" is the command so far, "patient grant".
 struct Tables {
   std::vector<std::string> commands;  // all paths
+  std::string aliases;  // branches: the path that an alias means
   std::string words;   // branches: what may follow a command
   std::string values;  // branches: what may follow an option, if it takes a value
 };
+
+std::string choices_of(const OptionDescription& option) {
+  std::string choices;
+  for (const std::string& one : option.choices) choices += (choices.empty() ? "" : " ") + one;
+  return choices;
+}
 
 Tables tables_of(const Command& program) {
   Tables tables;
@@ -102,17 +176,25 @@ Tables tables_of(const Command& program) {
   for_each_command(program, "", [&](const std::string& path, const CommandDescription& command) {
     if (!path.empty()) tables.commands.push_back(path);
     std::string words;
-    for (const Command& one : command.commands) words += one.description().name + " ";
+    for (const Command& one : command.commands) {
+      words += one.description().name + " ";
+      const std::string below = command_path(path, one.description().name), alias = command_alias(below);
+      if (alias.empty()) continue;
+      words += alias + " ";
+      tables.aliases += branch({command_path(path, alias)}, "at=" + one_word(below));
+    }
     for (const OptionDescription& option : command.options) {
-      const std::string name = long_name(option);
-      if (!name.starts_with("-")) continue;
-      words += name + " ";
+      std::vector<std::string> places;
+      for (const std::string& name : option_names(option)) {
+        words += name + " ";
+        places.push_back(command_path(path, name));
+      }
       if (is_flag(option)) continue;
-      std::string choices;
-      for (const std::string& one : option.choices) choices += one + " ";
-      const std::string place = (path + " ").append(name);
-      if (choices.empty()) any.push_back(place);
-      if (!choices.empty()) tables.values += branch({place}, "known=" + one_word(choices));
+      if (option.choices.empty()) {
+        any.insert(any.end(), places.begin(), places.end());
+      } else {
+        tables.values += branch(places, "known=" + one_word(choices_of(option)));
+      }
     }
     tables.words += branch({path}, "known=" + one_word(words + "--help"));
   });
@@ -124,7 +206,7 @@ std::string for_bash(const Tables& tables) {
   return "# Made by `caduceus completion bash`. Without a known word, bash offers files.\n_caduceus() {\n"
          "  local word at='' known='' previous=${COMP_WORDS[COMP_CWORD - 1]}\n"
          "  for word in \"${COMP_WORDS[@]:1:COMP_CWORD-1}\"; do\n    case \"${at:+$at }$word\" in\n" +
-         branch(tables.commands, "at=${at:+$at }$word") + "    esac\n  done\n  case \"$at $previous\" in\n" + tables.values +
+         tables.aliases + branch(tables.commands, "at=${at:+$at }$word") + "    esac\n  done\n  case \"$at $previous\" in\n" + tables.values +
          "    *)\n      case \"$at\" in\n" + tables.words +
          "      esac ;;\n  esac\n  mapfile -t COMPREPLY < <(compgen -W \"$known\" -- \"${COMP_WORDS[COMP_CWORD]}\")\n}\n"
          "complete -o default -F _caduceus caduceus\n";
@@ -134,33 +216,41 @@ std::string for_zsh(const Tables& tables) {
   return "#compdef caduceus\n# Made by `caduceus completion zsh`. Without a known word, zsh offers files.\n_caduceus() {\n"
          "  local word at='' known='' previous=${words[CURRENT-1]}\n"
          "  for word in \"${(@)words[2,CURRENT-1]}\"; do\n    case \"${at:+$at }$word\" in\n" +
-         branch(tables.commands, "at=\"${at:+$at }$word\"") + "    esac\n  done\n  case \"$at $previous\" in\n" + tables.values +
+         tables.aliases + branch(tables.commands, "at=\"${at:+$at }$word\"") + "    esac\n  done\n  case \"$at $previous\" in\n" + tables.values +
          "    *)\n      case \"$at\" in\n" + tables.words +
          "      esac ;;\n  esac\n  if [[ -n $known ]]; then compadd -- ${=known}; else _files; fi\n}\n"
          "if [[ ${funcstack[1]} == _caduceus ]]; then _caduceus \"$@\"; else compdef _caduceus caduceus; fi\n";
 }
 
+std::string fish_option(const std::string& here, const OptionDescription& option) {
+  const std::string value = option.choices.empty() ? " -r -F" : " -x -a " + one_word(choices_of(option));
+  std::string text;
+  for (const std::string& name : option_names(option)) {
+    text += here + " -l " + one_word(name.substr(2)) + " -d " + one_word(option.description) + (is_flag(option) ? "" : value) + "\n";
+  }
+  return text;
+}
+
 std::string for_fish(const Command& program) {
   std::string text =
       "# Made by `caduceus completion fish`.\nfunction __caduceus_at\n  set -l at ''\n  for word in (commandline -opc)[2..]\n" "    switch (string trim -- \"$at $word\")\n      case";
-  std::string offers;
+  std::string offers, aliases;
   for_each_command(program, "", [&](const std::string& path, const CommandDescription& command) {
     if (!path.empty()) text += " " + one_word(path);
     const std::string here = "complete -c caduceus -n " + one_word("__caduceus_at " + one_word(path));
     for (const Command& one : command.commands) {
-      offers += here + " -a " + one_word(one.description().name) + " -d " + one_word(one.description().description) + "\n";
+      std::string names = one.description().name;
+      const std::string below = command_path(path, names), alias = command_alias(below);
+      if (!alias.empty()) {
+        names += " " + alias;
+        aliases += "      case " + one_word(command_path(path, alias)) + "\n        set at " + one_word(below) + "\n";
+      }
+      offers += here + " -a " + one_word(names) + " -d " + one_word(one.description().description) + "\n";
     }
-    for (const OptionDescription& option : command.options) {
-      if (!long_name(option).starts_with("--")) continue;
-      offers += here + " -l " + one_word(option.key()) + " -d " + one_word(option.description);
-      std::string choices;
-      for (const std::string& one : option.choices) choices += (choices.empty() ? "" : " ") + one;
-      offers += is_flag(option) ? "\n" : choices.empty() ? " -r -F\n" : " -x -a " + one_word(choices) + "\n";
-    }
+    for (const OptionDescription& option : command.options) offers += fish_option(here, option);
   });
-  return text +
-         "\n        set at (string trim -- \"$at $word\")\n    end\n  end\n  test \"$at\" = \"$argv[1]\"\nend\n" "complete -c caduceus -f\n" +
-         offers;
+  return text + "\n        set at (string trim -- \"$at $word\")\n" + aliases +
+         "    end\n  end\n  test \"$at\" = \"$argv[1]\"\nend\n" "complete -c caduceus -f\n" + offers;
 }
 
 struct CompletionOptions {
@@ -185,8 +275,9 @@ Result<std::string> manual_of(const Command& program, const std::string& party) 
   std::vector<Leaf> leaves;
   std::string what = program.description().description;
   for_each_command(program, "", [&](const std::string& path, const CommandDescription& command) {
-    if (path == party && !party.empty()) what = command.description;
-    if (command.work && (party.empty() || path == party || path.starts_with(party + " "))) leaves.emplace_back(path, &command);
+    if (path != party) return;
+    what = command.description;
+    leaves = leaves_of(command, path);
   });
   if (leaves.empty()) return failure("there are no commands of " + party + ": caduceus --help lists the parties");
   const std::string name = party.empty() ? "caduceus" : "caduceus-" + party;
@@ -197,13 +288,22 @@ Result<std::string> manual_of(const Command& program, const std::string& party) 
          sections_of(leaves) + ".SH SEE ALSO\n.BR caduceus (1)\n";
 }
 
+std::string reference_of(const Command& program) {
+  const std::string common = common_rows(leaves_of(program.description(), ""));
+  return "# Command reference\n\n"
+         "<!-- Generated: caduceus manual --markdown >docs/command-reference.md -->\n\n"
+         "This page lists every command with its usage, an example and its options, as `--help` does. An option marked `...`\n"
+         "takes several values. [commands.md](commands.md) explains how the commands work together, and their JSON output.\n" +
+         markdown_section(program.description(), "", common) + "\n## Common options\n" + std::string(option_table) + common;
+}
+
 void add_manual(const Command& program, Command (*all)()) {
   const Command command =
       program.add_command("manual", "Print a manual page with commands, options and examples", "manual patient | man -l -");
   auto options = std::make_shared<ManualOptions>();
   options->declare(command);
   command.runs([options, all]() -> Result<void> {
-    TRY(const std::string page, manual_of(all(), options->party));
+    TRY(const std::string page, options->markdown ? reference_of(all()) : manual_of(all(), options->party));
     std::cout << page << std::flush;
     return {};
   });

@@ -2,44 +2,28 @@
 // and options, and the types of the pages' API.
 #pragma once
 
+#include "app/command_names.h"
 #include "client/operation/command.h"
 
 namespace caduceus {
 
-// Returns the name with dashes, or that of an option which is given without a name: "--records", "files".
-[[nodiscard]] inline std::string long_name(const OptionDescription& option) { return option.names.substr(0, option.names.find(',')); }
-
 [[nodiscard]] inline bool is_flag(const OptionDescription& option) { return std::holds_alternative<bool*>(option.value); }
-
-[[nodiscard]] inline bool is_path(const OptionDescription& option) {
-  return std::holds_alternative<std::filesystem::path*>(option.value) ||
-         std::holds_alternative<std::vector<std::filesystem::path>*>(option.value);
-}
-
-// Returns what stands for the value: "en|zh", "FILE", "TEXT", "NUMBER".
-[[nodiscard]] inline std::string value_word(const OptionDescription& option) {
-  if (!option.choices.empty()) {
-    std::string all;
-    for (const std::string& one : option.choices) all += (all.empty() ? "" : "|") + one;
-    return all;
-  }
-  const bool is_text =
-      std::holds_alternative<std::string*>(option.value) || std::holds_alternative<std::vector<std::string>*>(option.value);
-  return is_path(option) ? "FILE" : is_text ? "TEXT" : "NUMBER";
-}
 
 // Calls `visit(path, command)` for a command and all under it. A path is what one types after "caduceus": "patient
 // grant".
 void for_each_command(const Command& command, const std::string& path, const auto& visit) {
   visit(path, command.description());
   for (const Command& one : command.description().commands) {
-    for_each_command(one, path.empty() ? one.description().name : path + " " + one.description().name, visit);
+    for_each_command(one, command_path(path, one.description().name), visit);
   }
 }
 
 // Returns a manual page, for man(1), of one of the program's parties; of all of them for an empty name. Errors: there
 // is no such party.
 [[nodiscard]] Result<std::string> manual_of(const Command& program, const std::string& party);
+
+// Returns docs/command-reference.md: all commands by task, with their options and examples.
+[[nodiscard]] std::string reference_of(const Command& program);
 
 // Adds `caduceus manual`. `all` makes the program with all its commands.
 void add_manual(const Command& program, Command (*all)());

@@ -58,7 +58,7 @@ TEST_F(Manual, has_a_page_a_party) {
   EXPECT_EQ(page.find("ask a patient"), std::string::npos);
   // What all commands take stands there once.
   EXPECT_EQ(page.find("\\-\\-dir"), page.rfind("\\-\\-dir"));
-  EXPECT_GT(page.find("\\-\\-dir"), page.find("OPTIONS OF ALL COMMANDS"));
+  EXPECT_GT(page.find("\\-\\-dir"), page.find("COMMON OPTIONS"));
   EXPECT_NE(manual_of(program_, "doctor")->find("\n\\&.ask a patient\n"), std::string::npos);
   EXPECT_NE(manual_of(program_, "")->find("caduceus doctor ask"), std::string::npos);
   EXPECT_FALSE(manual_of(program_, "nurse"));
@@ -70,6 +70,8 @@ TEST_F(Manual, lets_bash_complete) {
   EXPECT_EQ(completed("patient biometrics enrol --"), "--dir --lang --json --out --help\n");
   EXPECT_EQ(completed("patient grant --dir x --lang \"\""), "en zh\n");
   EXPECT_EQ(completed("patient grant --dir \"\""), "\n");  // files
+  EXPECT_EQ(completed("doctor r"), "request\n");
+  EXPECT_EQ(completed("doctor request --m"), "--message\n");
 }
 
 TEST_F(Manual, gives_other_shells_one_word_a_text) {

@@ -5,8 +5,7 @@
 namespace caduceus {
 
 Command all_commands() {
-  const Command program("caduceus", "Patient-controlled medical records: patients decide which doctor may read each record",
-                        "pkg init --dir authority --passphrase-file passphrase");
+  const Command program("caduceus", "Patient-controlled medical records: patients decide which doctor may read each record");
   add_try(program);
   add_pkg(program);
   add_enrol(program);

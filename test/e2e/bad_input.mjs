@@ -15,23 +15,17 @@ const seconds = (n) => n * 1000;
 // Every command that does something, as its help tells: { words, options: [{ name, takes, required }] }.
 async function commands(ask, words = []) {
   const help = await ask([...words, '--help']);
-  const section = (title) => help.split(`\n${title}:\n`)[1]?.split('\n\n')[0].split('\n') ?? [];
-  const below = section('Subcommands')
-    .map((line) => line.match(/^ {2}(\S+)/)?.[1])
-    .filter(Boolean);
+  const below = /^Usage: .* COMMAND /m.test(help) ? [...help.matchAll(/^ {2}(\w[\w-]*)/gm)].map(([, name]) => name) : [];
   if (below.length) return (await Promise.all(below.map((name) => commands(ask, [...words, name])))).flat();
-  const options = section('Options')
-    .map((line) => line.match(/^ {2}(?:-\w,)?(--[\w-]+) ?((?:TEXT|UINT|INT|FLOAT)\S*)?(.*)/))
-    .filter(Boolean)
-    .map(([, name, takes, more]) => ({ name, takes, required: /REQUIRED/.test(more) }))
-    .filter(({ name }) => name !== '--help');
+  const rows = help.matchAll(/^ {2}(--[\w-]+)(?:,--[\w-]+)*(?: (?!REQUIRED)(\S+))?( REQUIRED)?/gm);
+  const options = [...rows].map(([, name, takes, required]) => ({ name, takes, required: Boolean(required) }));
   return [{ words, options }];
 }
 
 // What is wrong in each place where a value stands. `files` are files that hold nothing of use.
 function wrongValues({ takes }, files) {
   if (!takes) return [];
-  if (!takes.startsWith('TEXT')) return ['-1', 'seven', '99999999999999999999'];
+  if (takes.startsWith('NUMBER')) return ['-1', 'seven', '99999999999999999999'];
   return ['', '\u202e../../\u0007', 'f'.repeat(20_000), files.random, files.folder];
 }
 

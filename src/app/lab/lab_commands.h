@@ -8,7 +8,7 @@ template <class Options>
 void add_options(Options& options, CLI::App& to) {
   const caduceus::Command command;
   options.declare(command);
-  caduceus::declare_options(command, to);
+  caduceus::declare_options(command.description(), to);
 }
 
 // Adds `attack`: what a cheat with a doctor's keys tries on a hospital of a devnet, as a real request over the wire.

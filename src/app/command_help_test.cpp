@@ -1,0 +1,119 @@
+// The rules of the help, as properties of all commands.
+#include "app/command_help.h"
+
+#include <gtest/gtest.h>
+
+#include <CLI/CLI.hpp>
+#include <fstream>
+#include <regex>
+
+#include "app/command_line.h"
+#include "app/command_names.h"
+#include "app/command_reference.h"
+#include "app/commands.h"
+#include "test/process.h"
+
+namespace caduceus {
+namespace {
+
+void for_all_commands(const std::function<void(const std::string&, const CommandDescription&)>& check) {
+  for_each_command(all_commands(), "", [&](const std::string& path, const CommandDescription& command) {
+    SCOPED_TRACE("caduceus " + path);
+    check(path, command);
+  });
+}
+
+std::vector<std::string> help_texts(const std::string& path, const CommandDescription& command) {
+  std::vector<std::string> texts{command.description};
+  for (const TaskGroup& group : task_groups(command, path)) texts.push_back(group.heading);
+  for (const OptionDescription& option : command.options) texts.push_back(option.description);
+  return texts;
+}
+
+std::string printed_help(const std::string& words) { return run("LC_ALL=C " CADUCEUS_BINARY " " + words + " --help").output; }
+
+TEST(help, is_printed_for_every_command_and_alias) {
+  for_all_commands([](const std::string& path, const CommandDescription& command) {
+    const std::string help = help_of(command, path, Language::english), alias = command_alias(path);
+    EXPECT_EQ(printed_help(path), help);
+    if (alias.empty()) return;
+    EXPECT_EQ(printed_help(path.substr(0, path.size() - command.name.size()) + alias), help);
+  });
+}
+
+TEST(help, lists_every_command_once_in_a_short_group) {
+  for_all_commands([](const std::string& path, const CommandDescription& command) {
+    const std::vector<TaskGroup> groups = task_groups(command, path);
+    std::size_t listed = 0;
+    for (const TaskGroup& group : groups) {
+      listed += group.commands.size();
+      EXPECT_LE(group.commands.size(), 12U) << group.heading;
+      EXPECT_TRUE(groups.size() == 1 || group.heading != "Commands")
+          << group.commands.front().description().name << " needs a task in src/app/command_names.cpp";
+    }
+    EXPECT_EQ(listed, command.commands.size());
+  });
+}
+
+TEST(help, has_an_example_of_the_command_itself_that_parses) {
+  for_all_commands([](const std::string& path, const CommandDescription& command) {
+    const std::string example = example_of(command, path);
+    ASSERT_TRUE(!example.empty() && example.starts_with(path)) << example;
+    if (!command.work) return;
+    CLI::App parser;
+    declare_options(command, parser);
+    const std::string arguments = example.substr(0, example.find_first_of("|>")).substr(path.size());
+    EXPECT_NO_THROW(parser.parse(arguments)) << example;
+    EXPECT_THROW(parser.parse(arguments + " --no-such-option"), CLI::ParseError);
+  });
+}
+
+TEST(help, shows_every_name_of_an_option_and_all_mean_the_same) {
+  for_all_commands([](const std::string& path, const CommandDescription& command) {
+    CLI::App parser;
+    declare_options(command, parser);
+    const std::string help = help_of(command, path, Language::english);
+    for (const OptionDescription& option : command.options) {
+      for (const std::string& name : option_names(option)) {
+        EXPECT_EQ(parser.get_option(name), parser.get_option("--" + option.key()));
+        EXPECT_NE(help.find(name), std::string::npos) << name;
+      }
+    }
+  });
+}
+
+TEST(help, has_no_parser_jargon_and_assumes_no_gender) {
+  const std::regex unwanted(
+      R"(\bU?INT\b|TEXT:|NEGATIVE|POSITIVE|Excludes:|Needs:|\d{10}|\{\d\}|default: [;)]|\b([Ss]?[Hh]e|him|his|hers?)\b|她|他)");
+  const std::regex other("其他");
+  for_all_commands([&](const std::string& path, const CommandDescription& command) {
+    for (const Language language : {Language::english, Language::chinese}) {
+      const std::string help = std::regex_replace(help_of(command, path, language), other, "");
+      EXPECT_FALSE(std::regex_search(help, unwanted)) << help;
+    }
+  });
+}
+
+TEST(help, uses_the_standard_terms_and_has_them_in_chinese) {
+  const std::regex unwanted(R"(^[^A-Z]|\.$|\b(door|house|pages|backing|backed|letters?|relay|question|seat|sealed|lies?|folders?)\b)");
+  for_all_commands([&](const std::string& path, const CommandDescription& command) {
+    for (const std::string& text : help_texts(path, command)) {
+      EXPECT_FALSE(std::regex_search(text, unwanted)) << "Use a capital, no full stop, and the glossary's terms: " << text;
+      EXPECT_NE(help_in(Language::chinese, text), text) << "src/app/help_words.cpp lacks it";
+    }
+  });
+}
+
+TEST(help, gives_ranges_and_defaults_in_words_whatever_else_was_typed) {
+  EXPECT_NE(printed_help("patient serve --every 77").find("(1 to 86400; default: 5)"), std::string::npos);
+  EXPECT_NE(printed_help("patient serve --lang zh").find("（1 至 86400；默认：5）"), std::string::npos);
+}
+
+TEST(help, is_the_source_of_the_command_reference) {
+  std::ifstream page(CADUCEUS_DOCS "/command-reference.md");
+  const std::string committed((std::istreambuf_iterator<char>(page)), {});
+  EXPECT_TRUE(committed == reference_of(all_commands())) << "Stale. Run: caduceus manual --markdown >docs/command-reference.md";
+}
+
+}  // namespace
+}  // namespace caduceus

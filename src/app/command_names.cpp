@@ -1,0 +1,128 @@
+#include "app/command_names.h"
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+namespace caduceus {
+namespace {
+
+struct TaskRow {
+  std::string_view parent, heading, commands;
+};
+
+constexpr auto task_rows = std::to_array<TaskRow>({
+    {"", "Getting started", "try"},
+    {"", "Patients and doctors", "patient doctor emr verify"},
+    {"", "Hospitals and the consortium", "hospital consortium pkg enrol register"},
+    {"", "Chains and nodes", "sup med miner light chain"},
+    {"", "Reference and tools", "manual completion api"},
+    {"patient", "Getting started", "start serve visit status sync directory init"},
+    {"patient", "Reading records", "records summary show read receipt"},
+    {"patient", "Consent", "requests proposal grant deny grants revoke"},
+    {"patient", "Access history", "accesses dispute"},
+    {"patient", "Emergency access", "emergency biometrics publish exclude include exclusions"},
+    {"patient", "Backup and recovery", "recovery recover backup restore change-passphrase replace-keys"},
+    {"doctor", "Getting started", "start serve status sync directory init"},
+    {"doctor", "Patients and consent", "patients meet ask grants fetch"},
+    {"doctor", "Reading records", "chart results timeline show"},
+    {"doctor", "Writing records", "note allergy prescribe stop resolve draft check write written correct withdraw"},
+    {"doctor", "Emergency access", "emergency finger pin"},
+    {"doctor", "Connecting other systems", "token"},
+    {"doctor", "Backup and recovery", "backup restore change-passphrase"},
+    {"hospital", "Running the node", "init serve status profile identifiers accept-clock"},
+    {"hospital", "Front desk", "invite invitations patients namesakes name-patient finger readmit directory"},
+    {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
+    {"hospital", "Records and audit", "records erase log logged-doctors audit emergencies review disputes answer"},
+    {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
+    {"hospital", "Consortium membership", "members apply admit expel rotate shares take-over close"},
+    {"sup", "Running the node", "init serve"},
+    {"sup", "Queries and transactions", "status block proof submit"},
+    {"med", "Running the node", "init serve mine"},
+    {"med", "Queries and transactions", "status block proof tx"},
+});
+
+struct AliasRow {
+  std::string_view released, standard;
+};
+
+// A command is named by its path. An option has its alias in every command that takes it.
+constexpr auto alias_rows = std::to_array<AliasRow>({
+    {"pkg", "authority"},
+    {"patient visit", "link"},
+    {"doctor ask", "request"},
+    {"doctor meet", "add-patient"},
+    {"doctor emergency open", "unlock"},
+    {"doctor emergency cases", "accesses"},
+    {"doctor token make", "create"},
+    {"hospital log", "audit-log"},
+    {"--case", "--access"},
+    {"--door", "--gateway"},
+    {"--door-certificate", "--gateway-certificate"},
+    {"--door-key", "--gateway-key"},
+    {"--door-url", "--gateway-url"},
+    {"--for-good", "--permanently"},
+    {"--pages", "--web"},
+    {"--pages-certificate", "--web-certificate"},
+    {"--pages-key", "--web-key"},
+    {"--patience", "--wait-seconds"},
+    {"--pkg", "--authority"},
+    {"--question", "--request"},
+    {"--relay", "--mailbox"},
+    {"--words", "--message"},
+});
+
+std::string standard_name(std::string_view released) {
+  const auto* const found = std::ranges::find(alias_rows, released, &AliasRow::released);
+  return found == alias_rows.end() ? "" : std::string(found->standard);
+}
+
+std::vector<std::string> split_names(std::string_view text, char separator) {
+  std::vector<std::string> names;
+  std::istringstream stream{std::string(text)};
+  for (std::string name; std::getline(stream, name, separator);) names.push_back(name);
+  return names;
+}
+
+}  // namespace
+
+std::vector<TaskGroup> task_groups(const CommandDescription& parent, const std::string& path) {
+  std::vector<TaskGroup> groups;
+  std::vector<Command> rest = parent.commands;
+  for (const TaskRow& row : task_rows) {
+    if (row.parent != path) continue;
+    groups.push_back({std::string(row.heading), {}});
+    for (const std::string& name : split_names(row.commands, ' ')) {
+      const auto found = std::ranges::find(rest, name, [](const Command& one) { return one.description().name; });
+      if (found == rest.end()) continue;
+      groups.back().commands.push_back(*found);
+      rest.erase(found);
+    }
+  }
+  groups.push_back({"Commands", std::move(rest)});
+  std::erase_if(groups, [](const TaskGroup& group) { return group.commands.empty(); });
+  return groups;
+}
+
+std::string command_path(const std::string& parent, const std::string& name) { return parent.empty() ? name : parent + " " + name; }
+
+std::string command_alias(const std::string& path) { return standard_name(path); }
+
+std::vector<std::string> option_names(const OptionDescription& option) {
+  std::vector<std::string> names;
+  for (const std::string& name : split_names(option.names, ',')) {
+    if (!name.starts_with('-')) continue;
+    names.push_back(name);
+    if (const std::string alias = standard_name(name); !alias.empty()) names.push_back(alias);
+  }
+  return names;
+}
+
+std::string positional_name(const OptionDescription& option) {
+  for (const std::string& name : split_names(option.names, ',')) {
+    if (!name.starts_with('-')) return name;
+  }
+  return "";
+}
+
+}  // namespace caduceus
