@@ -20,6 +20,7 @@ struct Outcome {
 inline Outcome run(const std::string& command_line) {
   FILE* const pipe = ::popen((command_line + " 2>&1").c_str(), "r");
   Outcome outcome{-1, {}};
+  if (pipe == nullptr) return outcome;
   std::array<char, 4096> buffer{};
   while (const std::size_t n = std::fread(buffer.data(), 1, buffer.size(), pipe)) outcome.output.append(buffer.data(), n);
   outcome.status = WEXITSTATUS(::pclose(pipe));
