@@ -14,11 +14,11 @@ add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
 install(DIRECTORY ${CMAKE_BINARY_DIR}/installed_docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 find_program(GZIP gzip REQUIRED)
 set(texts caduceus.1.gz changelog.gz installed_docs/copyright)
-foreach(text man/caduceus.1 debian/changelog)
-  get_filename_component(name ${text} NAME)
-  add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/${name}.gz
-    COMMAND ${GZIP} -9nc ${packaging}/${text} > ${CMAKE_BINARY_DIR}/${name}.gz DEPENDS ${packaging}/${text} VERBATIM)
-endforeach()
+add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/caduceus.1.gz
+  COMMAND ${GZIP} -9nc ${packaging}/man/caduceus.1 > ${CMAKE_BINARY_DIR}/caduceus.1.gz DEPENDS ${packaging}/man/caduceus.1 VERBATIM)
+add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/changelog.gz
+  COMMAND ${GZIP} -9nc ${CMAKE_BINARY_DIR}/installed_docs/CHANGELOG.md > ${CMAKE_BINARY_DIR}/changelog.gz
+  DEPENDS ${CMAKE_BINARY_DIR}/installed_docs/copyright VERBATIM)
 install(FILES ${CMAKE_BINARY_DIR}/caduceus.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES ${CMAKE_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR})
 # The program writes a manual page for each party, and what a shell completes.
@@ -35,20 +35,20 @@ install(FILES ${completion} DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion
 list(TRANSFORM texts PREPEND ${CMAKE_BINARY_DIR}/)
 add_custom_target(manual ALL DEPENDS ${texts} ${completion})
 # Each release has its entry, the newest first.
-file(STRINGS ${packaging}/debian/changelog newest LIMIT_COUNT 1)
-if(NOT newest MATCHES "^caduceus \\(${PROJECT_VERSION}\\) ")
-  message(FATAL_ERROR "packaging/debian/changelog does not begin with version ${PROJECT_VERSION}")
+file(STRINGS ${CMAKE_SOURCE_DIR}/CHANGELOG.md newest REGEX "^## " LIMIT_COUNT 1)
+if(NOT newest MATCHES "^## ${PROJECT_VERSION} ")
+  message(FATAL_ERROR "CHANGELOG.md does not begin with version ${PROJECT_VERSION}")
 endif()
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_BINARY_DIR}/package_version.cmake)  # cmake/version.cmake writes it at every build
 set(CPACK_PACKAGE_NAME caduceus)
 set(CPACK_PACKAGE_CONTACT "Caduceus maintainers <maintainers@caduceus.invalid>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "medical records that patients share, with two blockchains")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "patient-controlled exchange of medical records")
 set(CPACK_PACKAGE_DESCRIPTION
-"Patients decide, record by record, which doctor of which hospital may read
-their medical records. This is the program of all parties: enrolment
-authority, hospitals, miners, doctors and patients, with systemd units.")
+"Patients decide, record by record, which doctors may read their medical
+records. One program serves hospitals, doctors, patients, miners and the
+enrolment authority. The package includes the web apps and systemd units.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
