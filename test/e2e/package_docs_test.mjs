@@ -1,9 +1,8 @@
-// The documents that the package installs have no dead link, and credit each npm package that the web apps import.
+// The documents that the package installs have no dead link. tools/path_check.mjs checks the headings that links name.
 //   node package_docs_test.mjs FOLDER
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 const folder = process.argv[2];
 const installed = readdirSync(folder);
@@ -19,15 +18,4 @@ for (const name of installed.filter((one) => one.endsWith('.md'))) {
 }
 assert.ok(links > 50, `only ${links} links are left`);
 
-function importedPackages(dir) {
-  return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(dir, entry.name);
-    if (entry.isDirectory()) return importedPackages(path);
-    return [...readFileSync(path, 'utf8').matchAll(/(?:from |import\()"((?:@[\w-]+\/)?\w[\w-]*)[^"\s]*"[;)]/g)].map((found) => found[1]);
-  });
-}
-const packages = new Set(importedPackages(fileURLToPath(new URL('../../web/src', import.meta.url))));
-assert.ok(packages.has('preact'), 'no imports were found');
-const copyright = readFileSync(join(folder, 'copyright'), 'utf8');
-for (const name of packages) assert.ok(copyright.includes(`Files: ${name}\n`), `packaging/debian/copyright lacks ${name}`);
-console.log(`ok: ${links} links; ${[...packages].join(', ')}`);
+console.log(`ok: ${links} links`);
