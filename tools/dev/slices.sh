@@ -22,7 +22,7 @@ define_slice commands processes "src/(app|client|core/roles|host/fhir|host/recor
 define_slice custody processes "src/(app/consortium|client/consortium|core/roles|core/sup|core/threshold|host/records|host/sup)/|$devnet_paths"
 define_slice faults processes "src/(app/hospital|core/roles|core/sup|host)/|$devnet_paths"
 define_slice chains processes 'src/(app/node|core/(chain|med|sup|trie)|host/(hospital|med|net|runtime|sup))/|test/(e2e/).*\.(cpp|h)$'
-define_slice package processes 'src/app/|packaging/|cmake/|(src/.*/)?CMakeLists.txt|(tools|web)/package-lock.json|tools/dev/setup.sh|docs/operations.md|test/e2e/(machines/|operations|package)'
+define_slice package processes 'src/app/|packaging/|cmake/|(src.*)?CMakeLists.txt|(tools|web)/package-lock.json|tools/dev/setup.sh|docs/operations.md|test/e2e/(machines/|operations|package)'
 define_slice benchmarks processes 'bench/|src/app/lab/'
 define_slice ceph processes 'src/host/store/|test/(ceph|store)/|tools/ceph/'
 define_slice vectors computing '(test|tools)/vectors/|tools/package-lock.json'
