@@ -1,13 +1,13 @@
-// A plot of messages a decision, out of what `caduceus-lab sim messages --json` prints:
+// A plot of messages per decision, out of what `caduceus-lab sim messages --json` prints:
 //   build/release/caduceus-lab sim messages --json | node tools/plot_messages.mjs > docs/messages.svg
 import { readFileSync } from 'node:fs';
 
 const rows = readFileSync(0, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
 const of = (depth, isDown) => rows.filter((row) => row.depth === depth && (row.down > 0) === isDown);
 const curves = [
-  { name: 'PBFT, good case', colour: '#999999', points: of(3, false).map((row) => [row.replicas, row.pbft]) },
+  { name: 'PBFT, no faults', colour: '#999999', points: of(3, false).map((row) => [row.replicas, row.pbft]) },
   { name: 'SUP, f down', colour: '#c0504d', points: of(3, true).map((row) => [row.replicas, row.messages_a_decision]) },
-  { name: 'SUP, good case', colour: '#1f77b4', points: of(3, false).map((row) => [row.replicas, row.messages_a_decision]) },
+  { name: 'SUP, no faults', colour: '#1f77b4', points: of(3, false).map((row) => [row.replicas, row.messages_a_decision]) },
 ];
 
 const width = 640, height = 400, left = 70, right = 150, top = 20, bottom = 50;
@@ -27,7 +27,7 @@ for (const count of [10, 100, 1000, 10_000]) {
   parts.push(text([left - 8, Number(y(count)) + 4], count.toLocaleString('en'), 'text-anchor="end"'));
 }
 parts.push(text([(left + width - right) / 2, height - 12], 'hospitals', 'text-anchor="middle"'));
-parts.push(text([16, height / 2], 'messages a decision', `text-anchor="middle" transform="rotate(-90 16 ${height / 2})"`));
+parts.push(text([16, height / 2], 'messages per decision', `text-anchor="middle" transform="rotate(-90 16 ${height / 2})"`));
 for (const { name, colour, points } of curves) {
   parts.push(`<polyline fill="none" stroke="${colour}" stroke-width="2" points="${points.map(([n, count]) => `${x(n)},${y(count)}`).join(' ')}"/>`);
   for (const [n, count] of points) parts.push(`<circle cx="${x(n)}" cy="${y(count)}" r="3" fill="${colour}"/>`);

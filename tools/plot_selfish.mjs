@@ -14,9 +14,9 @@ const curve = (name, colour, wanted) => ({
 const at30 = { sblocks_an_mblock: '30', gamma: '0.5' };
 const panels = [
   {
-    title: 'rules (γ = 0.5, 30 Sblocks an Mblock, an attacker with work only)',
+    title: 'rules (γ = 0.5, 30 Sblocks per Mblock, hash power only)',
     curves: [
-      curve('no supervision', '#999999', { rules: 'none', gamma: '0.5' }),
+      curve('no SUP', '#999999', { rules: 'none', gamma: '0.5' }),
       curve('published', '#8064a2', { ...at30, rules: 'published', means: 'work' }),
       curve('raw, k = 6', '#f79646', { ...at30, rules: 'raw k=6', means: 'work' }),
       curve('raw, k = 1', '#c0504d', { ...at30, rules: 'raw k=1', means: 'work' }),
@@ -25,9 +25,9 @@ const panels = [
     ],
   },
   {
-    title: 'fresh, k = 0, 30 Sblocks an Mblock: attackers with more than work',
+    title: 'fresh, k = 0, 30 Sblocks per Mblock: stronger attackers',
     curves: [
-      curve('lying leader', '#c0504d', { ...at30, rules: 'fresh k=0', means: 'lying leader' }),
+      curve('colluding leader', '#c0504d', { ...at30, rules: 'fresh k=0', means: 'lying leader' }),
       curve('eclipse', '#8064a2', { ...at30, rules: 'fresh k=0', means: 'eclipse' }),
       curve('outage', '#f79646', { ...at30, rules: 'fresh k=0', means: 'outage' }),
       curve('work', '#2ca02c', { ...at30, rules: 'fresh k=0', means: 'work' }),
@@ -55,8 +55,8 @@ panels.forEach(({ title, curves }, place) => {
     parts.push(`<line x1="${left}" x2="${width - right}" y1="${y(points, at)}" y2="${y(points, at)}" stroke="${points === 2 ? '#bbbbbb' : '#eeeeee'}"/>`);
     parts.push(text(left - 8, Number(y(points, at)) + 4, points, 'text-anchor="end"'));
   }
-  parts.push(text((left + width - right) / 2, at + panel - 10, 'share of the work, α', 'text-anchor="middle"'));
-  parts.push(text(16, at + panel / 2, 'points above it', `text-anchor="middle" transform="rotate(-90 16 ${at + panel / 2})"`));
+  parts.push(text((left + width - right) / 2, at + panel - 10, 'share of hash power, α', 'text-anchor="middle"'));
+  parts.push(text(16, at + panel / 2, 'excess revenue, percentage points', `text-anchor="middle" transform="rotate(-90 16 ${at + panel / 2})"`));
   // Names stand at the ends of their curves, and not on each other.
   let above = Infinity;
   const named = curves.filter(({ points }) => points.length > 0).sort((a, b) => a.points.at(-1)[1] - b.points.at(-1)[1]);
