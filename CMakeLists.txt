@@ -36,6 +36,7 @@ target_compile_definitions(blst PRIVATE __BLST_PORTABLE__)
 target_compile_options(blst PRIVATE $<$<COMPILE_LANGUAGE:C>:-O2 -fno-builtin>)
 target_include_directories(blst SYSTEM INTERFACE ${BLST_DIR}/bindings)
 
+include(catalogue)
 enable_testing()
 add_subdirectory(src/core/base)
 add_subdirectory(src/core/clinical)

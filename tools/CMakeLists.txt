@@ -11,3 +11,5 @@ set_tests_properties(house.rules house.check_can_fail house.citations house.cita
 # What the pages say of records, and that they say it in both languages.
 add_test(NAME web.parts COMMAND ${NODE} --test ${CMAKE_SOURCE_DIR}/web/test/)
 set_tests_properties(web.parts PROPERTIES LABELS web TIMEOUT 300)
+add_test(NAME house.catalogue COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.test.mjs)
+set_tests_properties(house.catalogue PROPERTIES LABELS house TIMEOUT 60)

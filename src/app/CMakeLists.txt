@@ -4,7 +4,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
   HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
-  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp help_words.cpp serve_pages.cpp terminal.cpp
+  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp serve_pages.cpp terminal.cpp
   USES store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "app/command_names.h"
+#include "client/words/catalogue.h"
 
 namespace caduceus {
 namespace {
@@ -182,5 +183,7 @@ std::string help_of(const CommandDescription& command, const std::string& path, 
   text += command_sections(command, path, language) + option_sections(command, path, language);
   return text + "\n" + help_in(language, "Example") + ": caduceus " + example_of(command, path) + "\n";
 }
+
+std::string help_in(Language language, const std::string& english) { return std::string(translated(language, "help", english)); }
 
 }  // namespace caduceus

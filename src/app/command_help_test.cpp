@@ -99,7 +99,7 @@ TEST(help, uses_the_standard_terms_and_has_them_in_chinese) {
   for_all_commands([&](const std::string& path, const CommandDescription& command) {
     for (const std::string& text : help_texts(path, command)) {
       EXPECT_FALSE(std::regex_search(text, unwanted)) << "Use a capital, no full stop, and the glossary's terms: " << text;
-      EXPECT_NE(help_in(Language::chinese, text), text) << "src/app/help_words.cpp lacks it";
+      EXPECT_NE(help_in(Language::chinese, text), text) << "po/zh_CN.po lacks it";
     }
   });
 }

@@ -173,7 +173,7 @@ std::string on_unknown_word(const CLI::App& app, const std::vector<std::string>&
   for (const CLI::App* const one : group->get_subcommands([](const CLI::App* /*any*/) { return true; })) known.push_back(one->get_name());
   const auto meant = meant_word(word, known);
   const std::string none = "there is no command " + path + " " + word + ": ";
-  return none + (meant ? "did you mean " + path + " " + *meant + "?" : path + " --help lists those that there are");
+  return none + (meant ? "did you mean " + path + " " + *meant + "?" : path + " --help lists the commands");
 }
 
 }  // namespace caduceus

@@ -28,7 +28,7 @@ TEST(meant_command, is_said_with_the_group_it_is_in) {
   };
   EXPECT_EQ(on("patient record"), "there is no command caduceus patient record: did you mean caduceus patient records?");
   EXPECT_EQ(on("patient --dir"), "--dir comes after the command: caduceus patient COMMAND --dir …");
-  EXPECT_EQ(on("quite-another"), "there is no command caduceus quite-another: caduceus --help lists those that there are");
+  EXPECT_EQ(on("quite-another"), "there is no command caduceus quite-another: caduceus --help lists the commands");
 }
 
 }  // namespace

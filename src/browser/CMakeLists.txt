@@ -29,6 +29,7 @@ add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:-fvisibility=hidden;${few_inlined
 add_compile_definitions(NDEBUG __FILE__=__FILE_NAME__ JSON_NO_IO _LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST)
 add_link_options(${lto} LINKER:--stack-first,-z,stack-size=1048576,--max-memory=1073741824)
 add_subdirectory(port)
+include(${root}/cmake/catalogue.cmake)
 
 # wallet_unit(TARGET UNIT FOLDER/ NAME… FOLDER/ NAME…) compiles these sources of folders of src as one.
 function(wallet_unit target unit)

@@ -17,7 +17,7 @@ std::string text_of(const char* file) {
 
 // Returns the file: first the refusals in the order of Reject, which gives the module their names.
 std::string words_of(Language language, const std::string& module, std::span<char*> sources) {
-#define X(phrase, english, chinese) {#phrase, Phrase::phrase},
+#define X(phrase, english) {#phrase, Phrase::phrase},
   const std::map<std::string_view, Phrase> phrases{CADUCEUS_PHRASES(X)};
 #undef X
 #define X(entry, meaning) Reject::entry,

@@ -3,12 +3,12 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
-  HEADERS words/chart_phrases.h words/columns.h words/consent_phrases.h
+  HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
           words/directory_phrases.h
-  SOURCES words/columns.cpp words/failure_words.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
+  SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation

@@ -145,7 +145,7 @@ FhirJson event_of(const AgentView& view, Time when, const roles::DoctorAccess& a
   if (access.kind != AccessKind::granted) {
     event["purposeOfEvent"] = list_of(concept_of(coding_of(act_reasons, "BTG", "break the glass")));
     const roles::EmergencyReason* const reason = roles::reason_of(access.reason);
-    if (reason != nullptr) event["outcomeDesc"] = view.language == Language::chinese ? reason->chinese : reason->english;
+    if (reason != nullptr) event["outcomeDesc"] = reason->name.in(view.language);
   }
   event["agent"] = std::move(agents);
   event["source"] = {{"observer", party_reference(view.doctor)}};

@@ -78,7 +78,8 @@ std::optional<Error> print(const std::string& bytes) {
 std::string list_of(const std::vector<Device>& devices, Language language) {
   std::string lines;
   for (const Device& device : devices) {
-    lines += device.name + " (" + device.driver + "): " + (device.gives_pictures ? with_pictures : without_pictures).in(language) + "\n";
+    lines += device.name + " (" + device.driver +
+             "): " + std::string((device.gives_pictures ? with_pictures : without_pictures).in(language)) + "\n";
   }
   return lines;
 }
@@ -109,11 +110,11 @@ std::optional<Error> save_touches(const Device& device, const Options& options) 
     std::ofstream file(path, std::ios::binary);
     if (!(file << pictures[i] << std::flush)) return Error{cannot_write, path};
   }
-  return print(saved.in(options.language) + options.folder.string() + "\n");
+  return print(std::string(saved.in(options.language)) + options.folder.string() + "\n");
 }
 
 std::optional<Error> run(const Options& options) {
-  if (options.help) return print(help.in(options.language));
+  if (options.help) return print(std::string(help.in(options.language)));
   if (options.version) return print(std::string("caduceus-reader ") + release_version() + " (commit " + source_commit() + ")\n");
   if (options.first_error) return options.first_error;
   const bool to_folder = !options.folder.empty();

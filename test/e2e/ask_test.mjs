@@ -154,7 +154,10 @@ async function answersForAThousand() {
   }
   await allArrived();
   const answer = async () => patient('grant', (await until('the request', async () => (await patient('requests')).requests[0])).question);
-  const [fetched, given] = await Promise.all([doctor(...asking, '--uses', '1', '--wait', '--minutes', '5', '--out', net.path('all')), answer()]);
+  const [fetched, given] = await Promise.all([
+    doctor(...asking, '--uses', '1', '--wait', '--minutes', '5', '--out', net.path('all')),
+    answer(),
+  ]);
   assert.deepEqual(
     given.grants.map((one) => one.records.length),
     [256, 256, 90, 256, 142],

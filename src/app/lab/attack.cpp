@@ -91,7 +91,7 @@ Result<void> replay(const AttackOptions& options) {
   return send(cheat, caught->sealed);
 }
 
-// Another doctor has the grant itself, and asks in his own name with all that is his: keys, licence, b.
+// Another doctor has the grant itself, and asks in their own name with all that is his: keys, licence, b.
 Result<void> use_stolen_grant(const AttackOptions& options) {
   TRY(const Cheat cheat, prepare(options));
   const roles::DoctorSelf& self = cheat.self->self();
@@ -254,7 +254,7 @@ void add_attacks(CLI::App& app, int& status) {
   attack->require_subcommand(1);
   add_attack(*attack, status, "forged-grant", "a doctor makes more of a grant than it is", false, forge_grant);
   add_attack(*attack, status, "replay", "a doctor sends another's request again", true, replay);
-  add_attack(*attack, status, "stolen-grant", "a doctor uses another's grant in his own name", true, use_stolen_grant);
+  add_attack(*attack, status, "stolen-grant", "a doctor uses another's grant in their own name", true, use_stolen_grant);
   add_tampering(*attack, status);
 }
 

@@ -20,7 +20,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::array import_phrases{
-#define CADUCEUS_PHRASE(phrase, english, chinese) Phrase::phrase,
+#define CADUCEUS_PHRASE(phrase, english) Phrase::phrase,
     CADUCEUS_IMPORT_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE
 };

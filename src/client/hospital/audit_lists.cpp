@@ -63,7 +63,7 @@ std::string audited_reason(const Session& session, std::optional<std::uint16_t> 
   if (!code) return {};
   const roles::EmergencyReason* const reason = roles::reason_of(*code);
   if (reason == nullptr) return session.say(Phrase::audit_reason_number, {std::to_string(*code)});
-  return std::string(session.language() == Language::chinese ? reason->chinese : reason->english);
+  return std::string(reason->name.in(session.language()));
 }
 
 }  // namespace caduceus

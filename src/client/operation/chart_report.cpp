@@ -59,13 +59,13 @@ ChartLine chart_line(const ChartPresenter& presenter, const clinical::Line& line
   // Beside "stopped", the bare date of an order would read as that of its end.
   const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
   if (is_ended_order && entry.lineage.asserted && entry.lineage.asserted == clinical::seconds_of(entry.time))
-    made.when = presenter.format().say({"ordered {0}", "{0} 开具"}, {clinical::shown_time(entry.time)});
-  if (entry.time.empty() && !made.when.empty()) made.when = presenter.format().say({"in a record of {0}", "见于 {0} 的病历"}, {made.when});
+    made.when = presenter.format().say("ordered {0}"_t, {clinical::shown_time(entry.time)});
+  if (entry.time.empty() && !made.when.empty()) made.when = presenter.format().say("in a record of {0}"_t, {made.when});
   // The last laboratory may have named a test in another language.
   const auto renamed =
       std::ranges::find_if(line.merged, [&](std::size_t i) { return chart.entries[i].is_named && chart.entries[i].name != made.name; });
   if (!entry.value.empty() && renamed != line.merged.end())
-    made.facts.push_back({presenter.format().say({"Also named", "又名"}), chart.entries[*renamed].name});
+    made.facts.push_back({presenter.format().say("Also named"_t), chart.entries[*renamed].name});
   if (extent == ChartExtent::brief) return made;
   for (const std::size_t i : line.merged) {
     const Entry& other = chart.entries[i];

@@ -50,7 +50,7 @@ Bytes bytes_of(const Id& id) {
 std::string reason_in_words(Language language, std::uint16_t code) {
   const roles::EmergencyReason* const reason = roles::reason_of(code);
   if (reason == nullptr) return say(language, Phrase::for_reason, {std::to_string(code)});
-  return std::string(language == Language::chinese ? reason->chinese : reason->english);
+  return std::string(reason->name.in(language));
 }
 
 // "h2:1.2 (2016-03-11 Emergency admission), h2:1.3"

@@ -3,18 +3,19 @@
 #include <array>
 #include <cstdlib>
 
+#include "client/words/catalogue.h"
 #include "core/base/result.h"
 
 namespace caduceus {
 namespace {
 
-struct Wording {
+struct PhraseText {
+  std::string_view context;
   std::string_view english;
-  std::string_view chinese;
 };
 // Clang deduces the length of no std::array that has more than 256 elements.
-constexpr auto wordings = std::to_array<Wording>({
-#define CADUCEUS_PHRASE(phrase, english, chinese) {english, chinese},
+constexpr auto wordings = std::to_array<PhraseText>({
+#define CADUCEUS_PHRASE(phrase, english) {"phrase " #phrase, english},
     CADUCEUS_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE
 });
@@ -31,8 +32,8 @@ Language language_of(const std::string& option) {
 }
 
 std::string say(Language language, Phrase phrase, std::initializer_list<std::string> with) {
-  const Wording& wording = wordings.at(static_cast<std::size_t>(phrase));
-  return fill_places(language == Language::chinese ? wording.chinese : wording.english, with);
+  const PhraseText& wording = wordings.at(static_cast<std::size_t>(phrase));
+  return fill_places(translated(language, wording.context, wording.english), with);
 }
 
 }  // namespace caduceus

@@ -1,4 +1,4 @@
-// Holds what is said to people, in English and Chinese. JSON is the same in both.
+// Holds what is said to people. po/zh_CN.po has the Chinese; JSON is the same in both languages.
 #pragma once
 
 #include <initializer_list>
@@ -23,36 +23,36 @@ namespace caduceus {
 // Takes "en" or "zh"; of nothing, what the environment says (LC_ALL, LC_MESSAGES, LANG).
 [[nodiscard]] Language language_of(const std::string& option);
 
-// X(phrase, English, Chinese). {0}, {1}, … stand for what is said with it. The phrases of one party stand in a file of
+// X(phrase, English). {0}, {1}, … stand for what is said with it. The phrases of one party stand in a file of
 // its own.
-#define CADUCEUS_COMMON_PHRASES(X)                                                                              \
-  /* Labels. */                                                                                                 \
-  X(hospital, "hospital", "医院")                                                                               \
-  X(letters, "messages read", "已读消息")                                                                       \
-  X(records_held, "records", "病历")                                                                            \
-  X(unreachable, "could not be reached", "无法连接")                                                            \
-  X(question, "request", "请求")                                                                                \
-  X(height, "in block of the hospitals' chain", "医院共用链的区块")                                             \
-  /* Questions on the terminal. */                                                                              \
-  X(your_passphrase, "the passphrase of your keys: ", "您密钥的口令：")                                         \
-  X(the_same_again, "enter it again: ", "请再输入一次：")                                                       \
-  /* Where a record stands. */                                                                                  \
-  X(anchored, "verified: anchored", "已验证：已锚定")                                                           \
-  X(in_a_block, "not verified yet: in a block", "尚未验证：已在区块中")                                         \
-  X(not_on_chain, "not verified: not on chain", "未验证：尚未上链")                                             \
-  /* What was done with records. */                                                                             \
-  X(nothing_here, "nothing", "无")                                                                              \
-  /* What doctors see beside that. */                                                                           \
-  X(grants_in_force, "grants in force", "有效授权")                                                             \
-  X(letters_waiting, "messages waiting to be sent", "待发消息")                                                 \
-  /* What went wrong. */                                                                                        \
-  X(record_of, "record {0} of {1}", "{1} 的病历 {0}")                                                           \
-  X(no_such_hospital, "the consortium has no hospital {0}", "联盟中没有医院 {0}")                               \
-  X(no_time, "give a time with --hours or --seconds", "请用 --hours 或 --seconds 指定时间")                     \
-  X(bad_place, "\"{0}\" is not a record number: write 1.2, or h2:1.2", "“{0}”不是病历编号：请写 1.2 或 h2:1.2") \
-  X(bad_hex, "\"{0}\" is not {1} hexadecimal digits", "“{0}”不是 {1} 位十六进制数")                             \
-  X(no_account_on_sup, "SUP has no account for {0}", "SUP 上没有 {0} 的账户")                                   \
-  X(was_refused, "{0}: {1} ({2})", "{0}：{1}（{2}）")
+#define CADUCEUS_COMMON_PHRASES(X)                                     \
+  /* Labels. */                                                        \
+  X(hospital, "hospital")                                              \
+  X(letters, "messages read")                                          \
+  X(records_held, "records")                                           \
+  X(unreachable, "could not be reached")                               \
+  X(question, "request")                                               \
+  X(height, "in block of the hospitals' chain")                        \
+  /* Questions on the terminal. */                                     \
+  X(your_passphrase, "the passphrase of your keys: ")                  \
+  X(the_same_again, "enter it again: ")                                \
+  /* Where a record stands. */                                         \
+  X(anchored, "verified: anchored")                                    \
+  X(in_a_block, "not verified yet: in a block")                        \
+  X(not_on_chain, "not verified: not on chain")                        \
+  /* What was done with records. */                                    \
+  X(nothing_here, "nothing")                                           \
+  /* What doctors see beside that. */                                  \
+  X(grants_in_force, "grants in force")                                \
+  X(letters_waiting, "messages waiting to be sent")                    \
+  /* What went wrong. */                                               \
+  X(record_of, "record {0} of {1}")                                    \
+  X(no_such_hospital, "the consortium has no hospital {0}")            \
+  X(no_time, "give a time with --hours or --seconds")                  \
+  X(bad_place, "\"{0}\" is not a record number: write 1.2, or h2:1.2") \
+  X(bad_hex, "\"{0}\" is not {1} hexadecimal digits")                  \
+  X(no_account_on_sup, "SUP has no account for {0}")                   \
+  X(was_refused, "{0}: {1} ({2})")
 
 #define CADUCEUS_PHRASES(X)      \
   CADUCEUS_COMMON_PHRASES(X)     \
@@ -79,7 +79,7 @@ namespace caduceus {
   CADUCEUS_WRITING_PHRASES(X)
 
 enum class Phrase : std::uint16_t {
-#define CADUCEUS_PHRASE(phrase, english, chinese) phrase,
+#define CADUCEUS_PHRASE(phrase, english) phrase,
   CADUCEUS_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE
 };

@@ -4,6 +4,7 @@
 
 #include <span>
 
+#include "client/words/catalogue.h"
 #include "client/words/phrases.h"
 #include "core/base/refusal.h"
 
@@ -15,14 +16,14 @@ namespace caduceus {
 [[nodiscard]] std::string in_words(Language language, const Refusal& refusal);
 [[nodiscard]] std::string in_words(Language language, Reject reason);
 
-// The same of a failure, with all that is in it. What failure_words.cpp does not have stays English.
+// The same of a failure, with all that is in it. What po/zh_CN.po does not have stays English.
 [[nodiscard]] std::string in_words(Language language, const Failure& failure);
 
 // The sentences of a reason, without its name.
 struct RefusalWords {
   std::string_view reason;  // the name of a Reject, or of another reason that a node gives
   std::string_view english;
-  std::string_view chinese;
+  std::string_view chinese = translated(Language::chinese, "refusal", english);
 };
 // All reasons that have sentences.
 [[nodiscard]] std::span<const RefusalWords> all_refusal_words();

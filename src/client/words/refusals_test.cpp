@@ -84,7 +84,7 @@ TEST(refusals, have_words_only_for_reasons_that_there_are) {
 
 TEST(refusals, say_the_same_in_both_languages) {
   for (const RefusalWords& one : all_refusal_words()) {
-    EXPECT_FALSE(one.english.empty() || one.chinese.empty()) << one.reason;
+    EXPECT_FALSE(one.english == one.chinese) << one.reason;
     EXPECT_EQ(places_and_options(one.english), places_and_options(one.chinese)) << one.reason;
   }
   for (const FailureWords& one : all_failure_words()) {
@@ -108,10 +108,12 @@ TEST(refusals, without_words_are_shown_as_they_came_on_one_line) {
 TEST(phrases, have_the_same_places_in_both_languages) {
   // These stand for messages of an import whose last part is English advice: the Chinese one has its own.
   const std::set<std::string_view> shorter{"import_page", "import_part_of_page", "import_syntax"};
-#define CADUCEUS_PHRASE(phrase, english, chinese)                                   \
-  if (!shorter.contains(#phrase)) {                                                 \
-    EXPECT_EQ(places_and_options(english), places_and_options(chinese)) << #phrase; \
-  }
+  const auto check = [&](const std::string& name, std::string_view english) {
+    const std::string_view chinese = translated(Language::chinese, "phrase " + name, english);
+    EXPECT_TRUE(chinese.data() != english.data()) << "po/zh_CN.po lacks the phrase " << name;
+    EXPECT_TRUE(shorter.contains(name) || places_and_options(english) == places_and_options(chinese)) << name;
+  };
+#define CADUCEUS_PHRASE(phrase, english) check(#phrase, english);
   CADUCEUS_PHRASES(CADUCEUS_PHRASE)
 #undef CADUCEUS_PHRASE
 }
@@ -169,7 +171,7 @@ TEST(failure_words, are_there_for_all_that_people_can_meet) {
   std::size_t count = 0;
   for (const fs::path& file : files) {
     for (const std::string& pattern : patterns_in(text_of(file))) {
-      EXPECT_TRUE(is_translated(pattern)) << file << " fails with \"" << pattern << "\": add its Chinese to failure_words.cpp";
+      EXPECT_TRUE(is_translated(pattern)) << file << " fails with \"" << pattern << "\": add its Chinese to po/zh_CN.po";
       ++count;
     }
   }

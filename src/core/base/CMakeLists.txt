@@ -2,7 +2,7 @@
 # whose seeded generator must not be linked into the product.
 caduceus_library(base
   HEADERS bytes.h check.h codec.h identity.h language.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h signed_part.h
-          sort_by.h bounded_json.h json_limits.h
+          sort_by.h bounded_json.h json_limits.h wording.h
   SOURCES bytes.cpp check.cpp codec.cpp identity.cpp json_limits.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
   SEPARATE declassify.cpp rng.cpp
   USES tl::expected)

@@ -45,7 +45,7 @@ void label_strangers(Chart& chart) {
     bool& so_far = is_strange.emplace(entry.source, true).first->second;
     so_far = so_far && compare(chart.patient, *entry.person, {}) == Match::other_birth_date;
   }
-  const std::string label = Formatter(chart.language).say({"its record names another person", "所在病历写的是另一人"});
+  const std::string label = Formatter(chart.language).say("its record names another person"_t);
   for (Entry& entry : chart.entries) {
     if (is_strange[entry.source]) entry.labels.push_back(label);
   }

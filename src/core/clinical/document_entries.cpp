@@ -15,27 +15,27 @@ struct TypeName {
   Wording name;
 };
 constexpr auto type_names = std::to_array<TypeName>({
-    {"AdverseEvent", {"Adverse event", "不良事件"}},
-    {"Appointment", {"Appointment", "预约"}},
-    {"CarePlan", {"Care plan", "照护计划"}},
-    {"CareTeam", {"Care team", "照护团队"}},
-    {"Claim", {"Insurance claim", "保险账单"}},
-    {"ClinicalImpression", {"Assessment", "临床评估"}},
-    {"Communication", {"Message", "沟通记录"}},
-    {"Consent", {"Consent", "知情同意"}},
-    {"Coverage", {"Insurance", "保险"}},
-    {"DetectedIssue", {"Detected issue", "发现的问题"}},
-    {"ExplanationOfBenefit", {"Explanation of benefit", "保险赔付说明"}},
-    {"FamilyMemberHistory", {"Family history", "家族史"}},
-    {"Goal", {"Goal", "目标"}},
-    {"ImagingStudy", {"Imaging study", "影像检查"}},
-    {"Invoice", {"Invoice", "发票"}},
-    {"Medication", {"Medicinal product", "药品"}},
-    {"NutritionOrder", {"Diet", "饮食医嘱"}},
-    {"QuestionnaireResponse", {"Questionnaire", "问卷"}},
-    {"RiskAssessment", {"Risk assessment", "风险评估"}},
-    {"ServiceRequest", {"Order", "检查或治疗申请"}},
-    {"VisionPrescription", {"Glasses or lenses", "配镜处方"}},
+    {"AdverseEvent", "Adverse event"_t},
+    {"Appointment", "Appointment"_t},
+    {"CarePlan", "Care plan"_t},
+    {"CareTeam", "Care team"_t},
+    {"Claim", "Insurance claim"_t},
+    {"ClinicalImpression", "Assessment"_t},
+    {"Communication", "Message"_t},
+    {"Consent", "Consent"_t},
+    {"Coverage", "Insurance"_t},
+    {"DetectedIssue", "Detected issue"_t},
+    {"ExplanationOfBenefit", "Explanation of benefit"_t},
+    {"FamilyMemberHistory", "Family history"_t},
+    {"Goal", "Goal"_t},
+    {"ImagingStudy", "Imaging study"_t},
+    {"Invoice", "Invoice"_t},
+    {"Medication", "Medicinal product"_t},
+    {"NutritionOrder", "Diet"_t},
+    {"QuestionnaireResponse", "Questionnaire"_t},
+    {"RiskAssessment", "Risk assessment"_t},
+    {"ServiceRequest", "Order"_t},
+    {"VisionPrescription", "Glasses or lenses"_t},
 });
 
 // Returns "occurrence" for occurrenceDateTime, and "do not perform" for doNotPerform.
@@ -84,7 +84,7 @@ std::vector<const Value*> all_sections(const Value& composition) {
 
 void EntryReader::attach(const Value& attachment) {
   const Value& file = attachment["data"].is_null() ? record_.find(attachment["url"].text(), from_) : attachment;
-  entry_.attachments.push_back({first_of({attachment["title"].text(), format_.say({"File", "文件"})}),
+  entry_.attachments.push_back({first_of({attachment["title"].text(), format_.say("File"_t)}),
                                 first_of({attachment["contentType"].text(), file["contentType"].text()}),
                                 file["data"].is_null() ? nullptr : &file["data"]});
   entry_.has_unread_text = true;
@@ -95,14 +95,14 @@ void EntryReader::read_document() {
   entry_.kind = is_about_care ? Kind::directive : Kind::document;
   name_by(resource_["description"]);
   name_by(resource_["type"]);
-  if (entry_.name.empty()) entry_.name = format_.say({"Document", "文件"});
+  if (entry_.name.empty()) entry_.name = format_.say("Document"_t);
   obey(resource_["status"], {"current", "completed"},
        {{"superseded", Status::past}, {"not-done", Status::not_done}, {"in-progress", Status::current}});
   obey(resource_["docStatus"], {"final"}, {{"preliminary", Status::current}, {"amended", Status::current}});
   time_by({"date", "createdDateTime", "issued"});
   if (entry_.type == "Binary") attach(resource_);
   for (const Value& content : resource_["content"].list()) attach(entry_.type == "Media" ? content : content["attachment"]);
-  fact({"By", "作者"}, referenced_names(resource_["author"]));
+  fact("By"_t, referenced_names(resource_["author"]));
   for (const Value& relation : resource_["relatesTo"].list()) {
     const Value& target = relation["target"];
     if (relation["code"].raw() != "replaces") continue;
@@ -118,7 +118,7 @@ std::vector<Entry> EntryReader::sections_of(const Value& parent) const {
   for (const Value& section : parent["section"].list()) {
     Entry part;
     part.kind = Kind::document;
-    part.name = first_of({section["title"].text(), format_.name(section["code"]), format_.say({"Section", "章节"})});
+    part.name = first_of({section["title"].text(), format_.name(section["code"]), format_.say("Section"_t)});
     part.parts = sections_of(section);
     if (std::string text = narrative_text(section["text"]); !text.empty()) part.notes.push_back(std::move(text));
     part.has_unread_text =
@@ -134,7 +134,7 @@ void EntryReader::read_composition() {
   name_by(resource_["type"]);
   obey(resource_["status"], {"final"}, {{"preliminary", Status::current}, {"amended", Status::current}});
   time_by({"date"});
-  fact({"By", "作者"}, referenced_names(resource_["author"]));
+  fact("By"_t, referenced_names(resource_["author"]));
   entry_.parts = sections_of(resource_);
   entry_.has_unread_text = std::ranges::any_of(entry_.parts, &Entry::has_unread_text);
   for (const Value* const section : all_sections(resource_)) {
@@ -145,7 +145,7 @@ void EntryReader::read_composition() {
       lacks_entries = lacks_entries || !member;
     }
     if (!lacks_entries || !kind_of_section((*section)["code"]) || !narrative_text((*section)["text"]).empty()) continue;
-    entry_.not_understood.push_back(format_.say({"entries of \"{0}\" that are not in this record", "“{0}”中不在本病历内的条目"},
+    entry_.not_understood.push_back(format_.say("entries of \"{0}\" that are not in this record"_t,
                                                 {first_of({(*section)["title"].text(), format_.name((*section)["code"])})}));
   }
 }
@@ -163,7 +163,7 @@ void add_text_sections(const Resources& record, const Resource& composition, con
     for (const char c : text) entry.name += c == '\n' ? std::string("; ") : std::string{c};
     entry.is_named = true;
     entry.is_denial = is_denial_phrase(entry.name);
-    entry.labels.push_back(format.say({"text of a document, not coded", "文书原文，未编码"}));
+    entry.labels.push_back(format.say("text of a document, not coded"_t));
     if (seconds_of(resource["date"].text())) entry.time = resource["date"].text();
     entry.position = composition.position;
     entry.is_whole_resource = false;
@@ -181,18 +181,18 @@ void EntryReader::read_encounter() {
   Texts people, places;
   for (const Value& one : resource_["participant"].list()) people.push_back(referenced_name(one["individual"]));
   for (const Value& one : resource_["location"].list()) places.push_back(referenced_name(one["location"]));
-  fact({"Visit", "就诊类型"}, first_of({format_.names(resource_["type"]), format_.name(resource_["class"])}));
-  fact({"Status", "状态"}, format_.list(entry_.labels));
-  fact({"Date", "日期"}, resource_["period"]["end"].is_null() ? shown_time(entry_.time) : format_.period(resource_["period"]));
-  fact({"Hospital", "医院"}, first_of({referenced_name(resource_["serviceProvider"]), format_.list(places)}));
-  fact({"Doctor", "医生"}, format_.list(people));
-  fact({"Reason", "原因"}, reasons());
+  fact("Visit"_t, first_of({format_.names(resource_["type"]), format_.name(resource_["class"])}));
+  fact("Status"_t, format_.list(entry_.labels));
+  fact("Date"_t, resource_["period"]["end"].is_null() ? shown_time(entry_.time) : format_.period(resource_["period"]));
+  fact("Hospital"_t, first_of({referenced_name(resource_["serviceProvider"]), format_.list(places)}));
+  fact("Doctor"_t, format_.list(people));
+  fact("Reason"_t, reasons());
 }
 
 // Shows a value by what it looks like. Elements of an object keep their names, so that a nested status or doNotPerform is seen.
 std::string EntryReader::any_value(const Value& value) const {
   if (value.is_number()) return shown_number(value);
-  if (is_among(value.raw(), {"true", "false"})) return value.is_true() ? format_.say({"yes", "是"}) : format_.say({"no", "否"});
+  if (is_among(value.raw(), {"true", "false"})) return value.is_true() ? format_.say("yes"_t) : format_.say("no"_t);
   if (!value.is_object() && !value.is_array()) {
     const std::string text = value.text();
     return text.starts_with("urn:") || text.starts_with("http") ? std::string() : format_.code(shown_time(text));
@@ -224,9 +224,9 @@ void EntryReader::read_other_status() {
   const std::string& intent = resource_["intent"].raw();
   if (is_among(intent, {"proposal", "option"})) become(Status::planned, format_.code(intent));
   if (intent == "plan" && entry_.type != "CarePlan") become(Status::current, format_.code(intent));
-  if (resource_["actuality"].raw() == "potential") become(Status::current, format_.say({"did not happen", "未实际发生"}));
+  if (resource_["actuality"].raw() == "potential") become(Status::current, format_.say("did not happen"_t));
   if (resource_["doNotPerform"].is_true()) {
-    entry_.labels.insert(entry_.labels.begin(), format_.say({"must not be done", "禁止执行"}));
+    entry_.labels.insert(entry_.labels.begin(), format_.say("must not be done"_t));
     entry_.reason = reasons();
     if (entry_.status == Status::current) entry_.status = Status::forbidden;
   }
@@ -244,7 +244,7 @@ void EntryReader::read_prohibitions() {
   }
   if (forbidden.empty()) return;
   entry_.kind = Kind::alert;
-  entry_.value = format_.labelled(format_.say({"must not be done", "禁止执行"}), format_.clauses(forbidden));
+  entry_.value = format_.labelled(format_.say("must not be done"_t), format_.clauses(forbidden));
 }
 
 void EntryReader::read_elements() {
@@ -286,7 +286,7 @@ void EntryReader::read_other() {
   Texts conditions;
   for (const Value& one : resource_["condition"].list()) conditions.push_back(format_.name(one["code"]));
   if (type == "FamilyMemberHistory") entry_.value = format_.labelled(format_.name(resource_["relationship"]), format_.list(conditions));
-  if (is_among(type, {"", "Bundle"})) entry_.not_understood.push_back(format_.say({"this kind of entry", "此类条目"}));
+  if (is_among(type, {"", "Bundle"})) entry_.not_understood.push_back(format_.say("this kind of entry"_t));
   time_by({"date", "authoredOn", "occurrenceDateTime", "effectiveDateTime", "dateTime", "period", "created", "started", "authored"});
   const auto known = std::ranges::find(type_names, std::string_view(type), &TypeName::type);
   entry_.type_name = known == type_names.end() ? type : format_.say(known->name);

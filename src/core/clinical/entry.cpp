@@ -12,9 +12,9 @@ namespace caduceus::clinical {
 namespace {
 
 Wording unnamed(Kind kind) {
-  if (kind == Kind::allergy) return {"Allergy to a substance that the record does not name", "病历未注明过敏原的过敏"};
-  if (kind == Kind::medicine) return {"Medicine that the record does not name", "病历未注明名称的药物"};
-  return {"{0} without a name", "未命名的 {0}"};
+  if (kind == Kind::allergy) return "Allergy to a substance that the record does not name"_t;
+  if (kind == Kind::medicine) return "Medicine that the record does not name"_t;
+  return "{0} without a name"_t;
 }
 
 // Says how much a status counts when several elements of one resource speak.
@@ -181,7 +181,7 @@ void EntryReader::obey(const Value& status, std::initializer_list<std::string_vi
   const auto known = std::ranges::find(others, std::string_view(code), &std::pair<std::string_view, Status>::first);
   if (known != others.end()) return become(known->second, format_.code(code));
   if (code == "entered-in-error") return become(Status::in_error, format_.code(code));
-  if (is_among(code, {"", "unknown"})) return become(Status::current, format_.say({"status unknown", "状态未知"}));
+  if (is_among(code, {"", "unknown"})) return become(Status::current, format_.say("status unknown"_t));
   entry_.not_understood.push_back(status.key() + " \"" + code + "\"");
 }
 
@@ -199,11 +199,11 @@ void EntryReader::obey_period(const Value& period) {
   if (const auto last = end_of(end)) {
     entry_.end = seconds_of(end);
     const bool is_over = *last < now_ && entry_.status <= Status::paused;
-    if (is_over) become(Status::past, format_.say({"ended {0}", "已于 {0} 结束"}, {shown_time(end)}));
+    if (is_over) become(Status::past, format_.say("ended {0}"_t, {shown_time(end)}));
   }
   // A day begins up to 14 hours before it does in UTC.
   const bool is_ahead = seconds_of(start).value_or(now_) > now_ + one_day && entry_.status == Status::current;
-  if (is_ahead) become(Status::planned, format_.say({"starts {0}", "将于 {0} 开始"}, {shown_time(start)}));
+  if (is_ahead) become(Status::planned, format_.say("starts {0}"_t, {shown_time(start)}));
 }
 
 std::string EntryReader::referenced_name(const Value& reference) const {

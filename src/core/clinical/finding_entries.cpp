@@ -82,7 +82,7 @@ void EntryReader::read_allergen() {
   const Value& coded = resource_["code"].is_null() ? extension_of(risk, "substance")["valueCodeableConcept"] : resource_["code"];
   name_by(coded);
   if (has_code(extension_of(risk, "exposureRisk")["valueCodeableConcept"], {"no-known-reaction-risk"}))
-    become(Status::refuted, format_.say({"no known risk of a reaction", "无已知反应风险"}));
+    become(Status::refuted, format_.say("no known risk of a reaction"_t));
   entry_.is_denial = is_denial(coded);
   if (entry_.is_denial || !entry_.is_named) return;
   // A text such as "antibiotic" or "see note" must not hide the substance that the code names.
@@ -107,13 +107,13 @@ void EntryReader::read_reaction(const Value& reaction) {
   if (entry_.name.size() < longest_name) {
     add_substance(entry_.name, format_.name(reaction["substance"]));
   } else {
-    fact({"Substance", "物质"}, format_.name(reaction["substance"]));
+    fact("Substance"_t, format_.name(reaction["substance"]));
   }
   entry_.is_denial = entry_.is_denial && entry_.name == named;
   const std::string signs = first_of({format_.names(reaction["manifestation"]), reaction["description"].text()});
   const std::string severity = status_code(reaction["severity"]);
   entry_.reactions.push_back(severity.empty() || signs.empty() ? signs + format_.code(severity)
-                                                               : format_.say({"{0} ({1})", "{0}（{1}）"}, {signs, format_.code(severity)}));
+                                                               : format_.say("{0} ({1})"_t, {signs, format_.code(severity)}));
   const bool is_anaphylaxis = has_code(reaction["manifestation"], {"39579001"}) || reports_anaphylaxis(signs) ||
                               reports_anaphylaxis(reaction["description"].text());
   if (severity == "severe" || is_anaphylaxis) entry_.criticality = Criticality::high;
@@ -128,18 +128,18 @@ void EntryReader::read_allergy() {
   if (criticality == "low") entry_.criticality = Criticality::low;
   if (criticality == "high" || reports_anaphylaxis(entry_.name)) entry_.criticality = Criticality::high;
   if (!is_among(criticality, {"", "low", "high"}) && !entry_.is_denial)
-    entry_.labels.push_back(format_.labelled(format_.say({"risk", "风险"}), format_.code(criticality)));
+    entry_.labels.push_back(format_.labelled(format_.say("risk"_t), format_.code(criticality)));
   for (const Value& reaction : resource_["reaction"].list()) read_reaction(reaction);
   std::erase(entry_.reactions, "");
   std::erase(entry_.notes, "");
   if (entry_.is_denial && (!entry_.reactions.empty() || entry_.criticality == Criticality::high))
-    entry_.not_understood.push_back(format_.say({"a denial that has a reaction or a high risk", "否认过敏，却记有反应或高风险"}));
+    entry_.not_understood.push_back(format_.say("a denial that has a reaction or a high risk"_t));
   obey(resource_["clinicalStatus"], {"active"}, {{"inactive", Status::past}, {"resolved", Status::past}});
   read_certainty();
   if (resource_["type"].raw() == "intolerance") entry_.labels.push_back(format_.code("intolerance"));
   time_by({"recordedDate", "onsetDateTime", "onsetPeriod", "lastOccurrence"});
-  fact({"Since", "起始"}, format_.choice(resource_, "onset"));
-  fact({"Last reaction", "最近一次反应"}, shown_time(resource_["lastOccurrence"].text()));
+  fact("Since"_t, format_.choice(resource_, "onset"));
+  fact("Last reaction"_t, shown_time(resource_["lastOccurrence"].text()));
 }
 
 // Records seldom say that a pregnancy is over.
@@ -150,9 +150,9 @@ void EntryReader::expire_pregnancy() {
   const std::string onset = first_of({resource_["onsetDateTime"].text(), resource_["onsetPeriod"]["start"].text()});
   const bool is_due_date = entry_.time.empty() && !resource_["valueDateTime"].is_null();
   if (end_of(first_of({onset, entry_.time})).value_or(now_) + longest_pregnancy < now_) {
-    become(Status::past, format_.say({"more than ten months ago", "十个多月前"}));
+    become(Status::past, format_.say("more than ten months ago"_t));
   } else if (is_due_date && end_of(resource_["valueDateTime"].text()).value_or(now_) + 31 * one_day < now_) {
-    become(Status::past, format_.say({"the date has passed", "日期已过"}));
+    become(Status::past, format_.say("the date has passed"_t));
   }
 }
 
@@ -174,10 +174,10 @@ void EntryReader::read_condition() {
   if (has_abated && resource_["clinicalStatus"].is_null()) become(Status::past, format_.code("resolved"));
   time_by({"recordedDate", "onsetDateTime", "onsetPeriod"});
   entry_.specimen = format_.names(resource_["bodySite"]);
-  fact({"Since", "起始"}, format_.choice(resource_, "onset"));
-  fact({"Until", "结束"}, abatement);
-  fact({"Severity", "严重程度"}, format_.name(resource_["severity"]));
-  for (const Value& stage : resource_["stage"].list()) fact({"Stage", "分期"}, format_.name(stage["summary"]));
+  fact("Since"_t, format_.choice(resource_, "onset"));
+  fact("Until"_t, abatement);
+  fact("Severity"_t, format_.name(resource_["severity"]));
+  for (const Value& stage : resource_["stage"].list()) fact("Stage"_t, format_.name(stage["summary"]));
   if (states_allergy(entry_)) entry_.kind = Kind::allergy;
   if (states_implant(entry_) && entry_.status == Status::current) entry_.kind = Kind::implant;
   if (is_pregnancy(code)) expire_pregnancy();
@@ -189,21 +189,21 @@ void EntryReader::read_flag() {
   obey(resource_["status"], {"active"}, {{"inactive", Status::past}});
   obey_period(resource_["period"]);
   time_by({"period"});
-  fact({"Category", "类别"}, format_.names(resource_["category"]));
+  fact("Category"_t, format_.names(resource_["category"]));
 }
 
 // In R4 a provision is an exception to its parent, so each one is shown with what it permits or refuses.
 void EntryReader::read_provision(const Value& provision, bool is_exception) {
   const std::string about = format_.list({format_.names(provision["code"]), format_.names(provision["action"])});
   const std::string type = provision["type"].text();
-  const std::string said = type == "deny"     ? format_.say({"refuses", "拒绝"})
-                           : type == "permit" ? format_.say({"permits", "同意"})
-                                              : format_.say({"concerns", "涉及"});
+  const std::string said = type == "deny"     ? format_.say("refuses"_t)
+                           : type == "permit" ? format_.say("permits"_t)
+                                              : format_.say("concerns"_t);
   if (!about.empty()) {
-    entry_.value = format_.clauses(
-        {entry_.value, (is_exception ? format_.say({"but ", "但"}) : "") + format_.say({"{0} {1}", "{0}{1}"}, {said, about})});
+    entry_.value =
+        format_.clauses({entry_.value, (is_exception ? format_.say("but "_t) : "") + format_.say({"{0} {1}", "{0}{1}"}, {said, about})});
   } else if (!type.empty()) {
-    fact({"Provision", "条款"}, type == "deny" ? format_.say({"deny", "拒绝"}) : type == "permit" ? format_.say({"permit", "同意"}) : type);
+    fact("Provision"_t, type == "deny" ? format_.say("deny"_t) : type == "permit" ? format_.say("permit"_t) : type);
   }
   constexpr std::size_t longest_value = 4096;
   for (const Value& inner : provision["provision"].list()) {
@@ -232,8 +232,8 @@ void EntryReader::read_consent() {
   obey_period(provision["period"]);
   time_by({"dateTime"});
   read_provision(provision, false);
-  fact({"Scope", "范围"}, format_.name(resource_["scope"]));
-  fact({"Policy", "依据"}, format_.name(resource_["policyRule"]));
+  fact("Scope"_t, format_.name(resource_["scope"]));
+  fact("Policy"_t, format_.name(resource_["policyRule"]));
   if (!resource_["sourceAttachment"].is_null()) attach(resource_["sourceAttachment"]);
 }
 
@@ -245,10 +245,10 @@ void EntryReader::read_device(const Value& device) {
   entry_.is_denial = is_denial(device["type"]);
   // An inactive implant may still be in the body, which matters for an MRI.
   obey(device["status"], {"active"}, {{"inactive", Status::current}});
-  fact({"Name", "名称"}, device["deviceName"]["name"].text());
-  fact({"Manufacturer", "制造商"}, device["manufacturer"].text());
-  fact({"Model", "型号"}, device["modelNumber"].text());
-  fact({"Safety", "安全信息"}, format_.names(device["safety"]));
+  fact("Name"_t, device["deviceName"]["name"].text());
+  fact("Manufacturer"_t, device["manufacturer"].text());
+  fact("Model"_t, device["modelNumber"].text());
+  fact("Safety"_t, format_.names(device["safety"]));
 }
 
 void EntryReader::read_device_use() {
@@ -260,7 +260,7 @@ void EntryReader::read_device_use() {
        {{"completed", Status::past}, {"stopped", Status::past}, {"on-hold", Status::current}, {"intended", Status::planned}});
   time_by({"timingDateTime", "timingPeriod", "recordedOn"});
   entry_.specimen = format_.name(resource_["bodySite"]);
-  fact({"Reason", "原因"}, reasons());
+  fact("Reason"_t, reasons());
 }
 
 void EntryReader::read_procedure() {
@@ -275,11 +275,10 @@ void EntryReader::read_procedure() {
   time_by({"performedDateTime", "performedPeriod"});
   entry_.reason = format_.name(resource_["statusReason"]);
   entry_.specimen = format_.names(resource_["bodySite"]);
-  if (entry_.time.empty()) fact({"When", "时间"}, format_.choice(resource_, "performed"));
-  fact({"Reason", "原因"}, reasons());
-  fact({"Outcome", "结果"}, format_.name(resource_["outcome"]));
-  fact({"Complication", "并发症"},
-       format_.list({format_.names(resource_["complication"]), referenced_names(resource_["complicationDetail"])}));
+  if (entry_.time.empty()) fact("When"_t, format_.choice(resource_, "performed"));
+  fact("Reason"_t, reasons());
+  fact("Outcome"_t, format_.name(resource_["outcome"]));
+  fact("Complication"_t, format_.list({format_.names(resource_["complication"]), referenced_names(resource_["complicationDetail"])}));
   if (states_implant(entry_) && entry_.status == Status::current) entry_.kind = Kind::implant;
 }
 
@@ -287,14 +286,14 @@ void EntryReader::read_immunization() {
   entry_.kind = Kind::immunization;
   name_by(resource_["vaccineCode"]);
   obey(resource_["status"], {"completed"}, {{"not-done", Status::not_done}});
-  if (resource_["isSubpotent"].is_true()) entry_.labels.push_back(format_.say({"not fully effective", "效力不足"}));
+  if (resource_["isSubpotent"].is_true()) entry_.labels.push_back(format_.say("not fully effective"_t));
   time_by({"occurrenceDateTime"});
   entry_.reason = format_.list({format_.name(resource_["statusReason"]), format_.names(resource_["subpotentReason"])});
-  fact({"When", "时间"}, resource_["occurrenceString"].text());
-  for (const Value& protocol : resource_["protocolApplied"].list()) fact({"Dose number", "剂次"}, format_.choice(protocol, "doseNumber"));
-  fact({"Lot", "批号"}, resource_["lotNumber"].text());
+  fact("When"_t, resource_["occurrenceString"].text());
+  for (const Value& protocol : resource_["protocolApplied"].list()) fact("Dose number"_t, format_.choice(protocol, "doseNumber"));
+  fact("Lot"_t, resource_["lotNumber"].text());
   for (const Value& reaction : resource_["reaction"].list()) {
-    fact({"Reaction", "不良反应"}, first_of({referenced_name(reaction["detail"]), format_.say({"yes", "是"})}));
+    fact("Reaction"_t, first_of({referenced_name(reaction["detail"]), format_.say("yes"_t)}));
   }
 }
 

@@ -218,11 +218,11 @@ std::string narrative_text(const Value& text) {
 }
 
 std::string Formatter::say(Wording wording, std::initializer_list<std::string> with) const {
-  return fill_places(language_ == Language::chinese ? wording.chinese : wording.english, with);
+  return fill_places(wording.in(language_), with);
 }
 
 std::string Formatter::labelled(const std::string& label, const std::string& value) const {
-  return label.empty() || value.empty() ? label + value : say({"{0}: {1}", "{0}：{1}"}, {label, value});
+  return label.empty() || value.empty() ? label + value : say("{0}: {1}"_t, {label, value});
 }
 
 void Formatter::add(Facts& facts, Wording label, std::string value) const {
@@ -256,8 +256,8 @@ std::string Formatter::period(const Value& period) const {
   std::string start = shown_time(period["start"].text());
   const std::string end = shown_time(period["end"].text());
   if (start == end) return start;
-  if (end.empty()) return say({"from {0}", "{0} 起"}, {start});
-  return start.empty() ? say({"until {0}", "至 {0}"}, {end}) : start + " – " + end;
+  if (end.empty()) return say("from {0}"_t, {start});
+  return start.empty() ? say("until {0}"_t, {end}) : start + " – " + end;
 }
 
 std::string Formatter::choice(const Value& object, std::string_view prefix) const {
@@ -273,12 +273,12 @@ std::string Formatter::typed(std::string_view type, const Value& value) const {
   if (is_among(type, {"CodeableConcept", "Coding"})) return name(value);
   if (is_among(type, {"Integer", "Decimal", "PositiveInt", "UnsignedInt"})) return shown_number(value);
   if (is_among(type, {"DateTime", "Date", "Instant", "Time", "String"})) return shown_time(value.text());
-  if (type == "Boolean") return value.is_true() ? say({"yes", "是"}) : value.raw() == "false" ? say({"no", "否"}) : value.text();
-  if (type == "Age" && !shown_quantity(value).empty()) return say({"at the age of {0}", "{0} 时"}, {shown_quantity(value)});
+  if (type == "Boolean") return value.is_true() ? say("yes"_t) : value.raw() == "false" ? say("no"_t) : value.text();
+  if (type == "Age" && !shown_quantity(value).empty()) return say("at the age of {0}"_t, {shown_quantity(value)});
   if (type == "Range") return shown_range(value);
   if (type == "Ratio") return shown_ratio(value);
   if (type == "Period") return period(value);
-  return type == "SampledData" ? say({"a waveform, which only the downloaded record has", "波形数据，请下载病历查看"}) : std::string();
+  return type == "SampledData" ? say("a waveform, which only the downloaded record has"_t) : std::string();
 }
 
 }  // namespace caduceus::clinical

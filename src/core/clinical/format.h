@@ -9,17 +9,12 @@
 #include <vector>
 
 #include "core/base/language.h"
+#include "core/base/wording.h"
 #include "core/clinical/value.h"
 
 namespace caduceus::clinical {
 
 using Texts = std::vector<std::string>;
-
-// A text in both languages. {0}, {1}, … stand for what is said with it.
-struct Wording {
-  std::string_view english;
-  std::string_view chinese;
-};
 
 // A labelled part of an entry or a dosage.
 struct Fact {
@@ -57,11 +52,12 @@ using Facts = std::vector<Fact>;
 class Formatter {
  public:
   explicit Formatter(Language language) : language_(language) {}
+  [[nodiscard]] Language language() const { return language_; }
 
   [[nodiscard]] std::string say(Wording wording, std::initializer_list<std::string> with = {}) const;
   // Joins texts with the language's comma or semicolon.
-  [[nodiscard]] std::string list(const Texts& texts) const { return joined(texts, say({", ", "，"})); }
-  [[nodiscard]] std::string clauses(const Texts& texts) const { return joined(texts, say({"; ", "；"})); }
+  [[nodiscard]] std::string list(const Texts& texts) const { return joined(texts, say(", "_t)); }
+  [[nodiscard]] std::string clauses(const Texts& texts) const { return joined(texts, say("; "_t)); }
   // Returns "label: value", or the one of them that is there.
   [[nodiscard]] std::string labelled(const std::string& label, const std::string& value) const;
   // Adds a fact unless its value is empty.

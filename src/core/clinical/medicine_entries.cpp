@@ -60,15 +60,14 @@ void EntryReader::read_product() {
     entry_.synonyms = ingredients;
     std::erase(entry_.synonyms, "");
   }
-  fact({"Ingredients", "成分"}, format_.list(strengths));
-  fact({"Form", "剂型"}, format_.name(product["form"]));
+  fact("Ingredients"_t, format_.list(strengths));
+  fact("Form"_t, format_.name(product["form"]));
   entry_.is_denial = is_denial(resource_["medicationCodeableConcept"]) || is_denial(product["code"]);
   if (&product == &resource_) return;
   for (std::string& one : unknown_modifiers(product)) entry_.not_understood.push_back(std::move(one));
   // The status of a product says nothing about whether the patient takes it.
   const std::string status = status_code(product["status"]);
-  if (!is_among(status, {"", "active"}))
-    entry_.labels.push_back(format_.labelled(format_.say({"product", "药品条目"}), format_.code(status)));
+  if (!is_among(status, {"", "active"})) entry_.labels.push_back(format_.labelled(format_.say("product"_t), format_.code(status)));
 }
 
 std::optional<Seconds> EntryReader::end_of_dosages() const {
@@ -100,16 +99,15 @@ void EntryReader::read_prescription() {
   obey(resource_["intent"], {"order", "original-order", "reflex-order", "filler-order", "instance-order", is_reported ? "plan" : "order"},
        {{"proposal", Status::planned}, {"plan", Status::planned}, {"option", Status::planned}});
   const Value& dispensing = resource_["dispenseRequest"];
-  fact({"Replaces", "取代"}, referenced_name(resource_["priorPrescription"]));
-  fact({"Quantity", "数量"}, shown_quantity(dispensing["quantity"]));
-  fact({"Prescription valid", "处方有效期"}, format_.period(dispensing["validityPeriod"]));
+  fact("Replaces"_t, referenced_name(resource_["priorPrescription"]));
+  fact("Quantity"_t, shown_quantity(dispensing["quantity"]));
+  fact("Prescription valid"_t, format_.period(dispensing["validityPeriod"]));
   // The last supply can be collected on the last day, and is taken afterwards.
   const auto valid = end_of(dispensing["validityPeriod"]["end"].text());
   const Seconds supply = duration_of(dispensing["expectedSupplyDuration"]).value_or(usual_supply) + supply_margin;
   if (!valid || *valid >= now_ || entry_.status > Status::paused) return;
   entry_.end = valid;
-  const std::string expired =
-      format_.say({"prescription expired {0}", "处方已于 {0} 过期"}, {shown_time(dispensing["validityPeriod"]["end"].text())});
+  const std::string expired = format_.say("prescription expired {0}"_t, {shown_time(dispensing["validityPeriod"]["end"].text())});
   become(*valid + supply < now_ ? Status::past : Status::current, expired);
 }
 
@@ -122,17 +120,17 @@ void EntryReader::read_dispense() {
         {"stopped", Status::cancelled},
         {"cancelled", Status::cancelled},
         {"declined", Status::cancelled}});
-  fact({"Quantity", "数量"}, shown_quantity(resource_["quantity"]));
+  fact("Quantity"_t, shown_quantity(resource_["quantity"]));
   if (entry_.status != Status::current) return;
   // The element is in days unless it says otherwise.
   const Value& supply = resource_["daysSupply"];
   const auto days = number_of(supply["value"]);
   const bool is_in_days = unit_of(supply).empty() && days && *days > 0 && *days < 1e4;
   const Seconds length = duration_of(supply).value_or(is_in_days ? static_cast<Seconds>(*days) * one_day : usual_supply);
-  const std::string lasts = is_in_days ? format_.say({"{0} days", "{0} 天"}, {shown_number(supply["value"])}) : shown_quantity(supply);
+  const std::string lasts = is_in_days ? format_.say("{0} days"_t, {shown_number(supply["value"])}) : shown_quantity(supply);
   if (const auto handed = end_of(entry_.time)) entry_.end = *handed + length;
   become(entry_.end.value_or(now_) + supply_margin < now_ ? Status::past : Status::current,
-         lasts.empty() ? format_.say({"dispensed", "已发药"}) : format_.say({"dispensed for {0}", "已发药，可用 {0}"}, {lasts}));
+         lasts.empty() ? format_.say("dispensed"_t) : format_.say("dispensed for {0}"_t, {lasts}));
 }
 
 // Reads a statement or an administration.
@@ -140,7 +138,7 @@ void EntryReader::read_use() {
   time_by({"effectiveDateTime", "effectivePeriod", "dateAsserted"});
   const bool is_administration = entry_.type == "MedicationAdministration";
   const bool was_given = is_administration && status_code(resource_["status"]) == "completed";
-  if (was_given) become(Status::past, format_.say({"given once", "已给药一次"}));
+  if (was_given) become(Status::past, format_.say("given once"_t));
   obey(resource_["status"], {"active", was_given ? "completed" : "active"},
        {{"in-progress", Status::current},
         {"completed", Status::past},
@@ -152,7 +150,7 @@ void EntryReader::read_use() {
   obey_period(resource_["effectivePeriod"]);
   // Wards often do not record the end of an infusion.
   if (is_administration && entry_.status <= Status::paused && !entry_.end && end_of(entry_.time).value_or(now_) + usual_supply < now_)
-    become(Status::past, format_.say({"no end was recorded", "未记录结束时间"}));
+    become(Status::past, format_.say("no end was recorded"_t));
 }
 
 void EntryReader::read_dosages() {
@@ -164,8 +162,7 @@ void EntryReader::read_dosages() {
     for (const Value& dosage : dosages) {
       Facts parts = dosage_of(format_, dosage);
       if (parts.empty()) continue;
-      if (has_steps && !dosage["sequence"].raw().empty())
-        parts.insert(parts.begin(), {format_.say({"Step", "阶段"}), dosage["sequence"].text()});
+      if (has_steps && !dosage["sequence"].raw().empty()) parts.insert(parts.begin(), {format_.say("Step"_t), dosage["sequence"].text()});
       entry_.doses.push_back(std::move(parts));
     }
   }
@@ -175,8 +172,8 @@ void EntryReader::read_dosages() {
 void EntryReader::forbid() {
   const bool is_in_force = entry_.status <= Status::planned;
   if (entry_.status != Status::in_error) entry_.status = is_in_force ? Status::forbidden : Status::cancelled;
-  entry_.labels.insert(entry_.labels.begin(), is_in_force ? format_.say({"must not be given", "禁止使用"})
-                                                          : format_.say({"an earlier order not to give it", "曾有禁用医嘱"}));
+  entry_.labels.insert(entry_.labels.begin(),
+                       is_in_force ? format_.say("must not be given"_t) : format_.say("an earlier order not to give it"_t));
   entry_.reason = format_.list({entry_.reason, reasons()});
 }
 
@@ -195,12 +192,12 @@ void EntryReader::read_medicine() {
   }
   if (const auto end = end_of_dosages(); end && *end < now_ && entry_.status <= Status::paused) {
     entry_.end = end;
-    become(Status::past, format_.say({"the course has ended", "疗程已结束"}));
+    become(Status::past, format_.say("the course has ended"_t));
   }
   if (const std::string start = start_of_dosages(resource_); seconds_of(start).value_or(now_) > now_ && entry_.status == Status::current)
-    entry_.labels.push_back(format_.say({"not started: from {0}", "尚未开始：自 {0} 起"}, {shown_time(start)}));
+    entry_.labels.push_back(format_.say("not started: from {0}"_t, {shown_time(start)}));
   if (resource_["doNotPerform"].is_true()) return forbid();
-  fact({"For", "用于"}, reasons());
+  fact("For"_t, reasons());
 }
 
 }  // namespace caduceus::clinical

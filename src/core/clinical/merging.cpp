@@ -117,7 +117,7 @@ class Merger {
       } else if (ending != endings.end() && at(ending->second).kind == at(i).kind) {
         ended_by_[ending->second].push_back(i);
         chart_.entries[i].is_ended_by_tag = true;
-        chart_.entries[i].labels.push_back(Formatter(chart_.language).say({"since ended", "此后已结束"}));
+        chart_.entries[i].labels.push_back(Formatter(chart_.language).say("since ended"_t));
       } else if (is_coded(at(i))) {
         add_to_group(i);
       } else {

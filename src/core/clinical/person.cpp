@@ -166,15 +166,12 @@ Person person_of(const Value& patient) {
 Texts warnings_about(const Formatter& format, const Value& patient) {
   Texts all;
   const std::string died = patient["deceasedDateTime"].text();
-  if (!died.empty())
-    all.push_back(format.say({"A record says that the patient died on {0}.", "有病历记载患者已于 {0} 死亡。"}, {shown_time(died)}));
-  if (patient["deceasedBoolean"].is_true())
-    all.push_back(format.say({"A record says that the patient has died.", "有病历记载患者已死亡。"}));
+  if (!died.empty()) all.push_back(format.say("A record says that the patient died on {0}."_t, {shown_time(died)}));
+  if (patient["deceasedBoolean"].is_true()) all.push_back(format.say("A record says that the patient has died."_t));
   const bool is_replaced =
       std::ranges::any_of(patient["link"].list(), [](const Value& link) { return link["type"].raw() == "replaced-by"; });
   if (is_replaced || patient["active"].raw() == "false") {
-    all.push_back(format.say({"A hospital has closed or merged its file of this patient, so records may be filed elsewhere.",
-                              "有医院已停用或合并该患者的档案，部分病历可能另行归档。"}));
+    all.push_back(format.say("A hospital has closed or merged its file of this patient, so records may be filed elsewhere."_t));
   }
   return all;
 }
@@ -275,10 +272,10 @@ std::string age_of(const Formatter& format, const std::string& birth_date, Secon
   };
   const long months = months_in(today) - months_in(birthday) - (today.substr(8) < birthday.substr(8) ? 1 : 0);
   const Seconds days = std::max<Seconds>(0, (now - *born) / one_day);
-  const std::string age = months >= 24  ? format.say({"{0} years", "{0} 岁"}, {std::to_string(months / 12)})
-                          : months >= 2 ? format.say({"{0} months", "{0} 个月"}, {std::to_string(months)})
-                                        : format.say({days == 1 ? "{0} day" : "{0} days", "{0} 天"}, {std::to_string(days)});
-  return birth_date.size() == 10 ? age : format.say({"about {0}", "约 {0}"}, {age});
+  const std::string age = months >= 24  ? format.say("{0} years"_t, {std::to_string(months / 12)})
+                          : months >= 2 ? format.say("{0} months"_t, {std::to_string(months)})
+                                        : format.say(days == 1 ? "{0} day"_t : "{0} days"_t, {std::to_string(days)});
+  return birth_date.size() == 10 ? age : format.say("about {0}"_t, {age});
 }
 
 std::u32string folded_text(std::string_view text) {
@@ -295,7 +292,7 @@ std::u32string folded_text(std::string_view text) {
 }
 
 std::string described(const Formatter& format, const Person& person) {
-  const std::string born = person.birth_date.empty() ? "" : format.say({"born {0}", "{0} 出生"}, {person.birth_date});
+  const std::string born = person.birth_date.empty() ? "" : format.say("born {0}"_t, {person.birth_date});
   return format.list({person.name(), born, format.code(person.sex)});
 }
 

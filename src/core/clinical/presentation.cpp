@@ -10,26 +10,26 @@ namespace caduceus::clinical {
 namespace {
 
 constexpr auto headings = std::to_array<SectionHeading>({
-    {"alerts", {"Alerts", "警示"}},
-    {"directives", {"Advance directives", "预立医疗指示"}},
-    {"implants", {"Implants and devices", "植入物与器械"}},
-    {"pregnancy", {"Pregnancy", "妊娠"}},
-    {"allergies", {"Allergies", "过敏"}},
-    {"medicines", {"Medicines", "用药"}},
-    {"paused_medicines", {"Paused medicines", "暂停的用药"}},
-    {"stopped_medicines", {"Stopped or recently finished medicines", "已停用或近期结束的用药"}},
-    {"problems", {"Problems", "疾病"}},
-    {"results", {"Results", "检验检查结果"}},
-    {"not_understood", {"Not fully understood: open the record", "未能完全解析，请查看原病历"}},
-    {"vital_signs", {"Vital signs and other observations", "生命体征及其他观察"}},
-    {"planned_medicines", {"Proposed or planned medicines", "建议或计划的用药"}},
-    {"past_medicines", {"Past medicines", "既往用药"}},
-    {"past_allergies", {"Allergies that were ruled out or have ended", "已排除或已消退的过敏"}},
-    {"past_problems", {"Past or ruled-out problems", "既往或已排除的疾病"}},
-    {"immunizations", {"Vaccinations", "疫苗接种"}},
-    {"procedures", {"Procedures", "手术与操作"}},
-    {"documents", {"Letters and reports", "文书与报告"}},
-    {"other_entries", {"Other entries", "其他条目"}},
+    {"alerts", "Alerts"_t},
+    {"directives", "Advance directives"_t},
+    {"implants", "Implants and devices"_t},
+    {"pregnancy", "Pregnancy"_t},
+    {"allergies", "Allergies"_t},
+    {"medicines", "Medicines"_t},
+    {"paused_medicines", "Paused medicines"_t},
+    {"stopped_medicines", "Stopped or recently finished medicines"_t},
+    {"problems", "Problems"_t},
+    {"results", "Results"_t},
+    {"not_understood", "Not fully understood: open the record"_t},
+    {"vital_signs", "Vital signs and other observations"_t},
+    {"planned_medicines", "Proposed or planned medicines"_t},
+    {"past_medicines", "Past medicines"_t},
+    {"past_allergies", "Allergies that were ruled out or have ended"_t},
+    {"past_problems", "Past or ruled-out problems"_t},
+    {"immunizations", "Vaccinations"_t},
+    {"procedures", "Procedures"_t},
+    {"documents", "Letters and reports"_t},
+    {"other_entries", "Other entries"_t},
 });
 static_assert(headings.size() == section_count);
 
@@ -62,7 +62,7 @@ Facts earlier_notes(const Formatter& format, const Chart& chart, const Line& lin
   Facts all;
   for (const std::size_t i : line.merged) {
     for (const std::string& note : chart.entries[i].notes) {
-      if (seen.insert(note).second) format.add(all, {"Note of another entry", "其他条目的备注"}, note);
+      if (seen.insert(note).second) format.add(all, "Note of another entry"_t, note);
     }
   }
   return all;
@@ -88,28 +88,27 @@ std::string change_text(const Formatter& format, const Chart& chart, std::size_t
   if (now == shown_entry(format, chart.entries[earlier]).text) return {};
   const Source& source = chart.sources[chart.entries[later].source];
   const std::string where = source.hospital_name.empty() ? source.name : format.list({source.hospital_name, source.date});
-  return format.say({"Changed since ({0}): {1}.", "此后已有变更（{0}）：{1}。"}, {where, now});
+  return format.say("Changed since ({0}): {1}."_t, {where, now});
 }
 
 // Completes an entry whose name, criticality and warnings are set.
 ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reactions) {
   const Entry& entry = *shown.entry;
   if (shown.criticality == Criticality::high && entry.status == Status::current) {
-    shown.labels.push_back(format.say({"dangerous, high risk", "危险，可危及生命"}));
+    shown.labels.push_back(format.say("dangerous, high risk"_t));
   }
   shown.labels.insert(shown.labels.end(), entry.labels.begin(), entry.labels.end());
   if (!entry.not_understood.empty()) {
-    shown.warnings.push_back(format.say(
-        {"Not understood, and it may change the meaning: {0}. Open the record.", "以下内容无法解析，可能改变其含义：{0}。请查看原病历。"},
-        {format.list(entry.not_understood)}));
+    shown.warnings.push_back(
+        format.say("Not understood, and it may change the meaning: {0}. Open the record."_t, {format.list(entry.not_understood)}));
   }
   shown.facts.insert(shown.facts.begin(), entry.facts.begin(), entry.facts.end());
   const std::string detail = first_of({entry.value, format.list(reactions)});
-  const std::string site = entry.specimen.empty() ? "" : format.say({", {0}", "，{0}"}, {entry.specimen});
-  const std::string reason = entry.reason.empty() ? "" : format.labelled(format.say({"reason", "原因"}), entry.reason);
+  const std::string site = entry.specimen.empty() ? "" : format.say(", {0}"_t, {entry.specimen});
+  const std::string reason = entry.reason.empty() ? "" : format.labelled(format.say("reason"_t), entry.reason);
   if (!reason.empty()) shown.labels.push_back(reason);
   shown.headline = format.labelled(format.labelled(entry.type_name, without_tag(shown.name)) + site, detail);
-  const std::string labels = shown.labels.empty() ? "" : format.say({" ({0})", "（{0}）"}, {format.clauses(shown.labels)});
+  const std::string labels = shown.labels.empty() ? "" : format.say(" ({0})"_t, {format.clauses(shown.labels)});
   const std::string sentence = format.labelled(format.labelled(entry.type_name, shown.name) + site, detail) + labels;
   // The note of a denial may be its exception, and that of a nameless entry is all there is.
   const std::string notes = entry.is_denial || entry.is_nameless ? one_line(format.clauses(entry.notes)) : "";
@@ -169,19 +168,16 @@ void ChartPresenter::note(std::size_t count, Wording wording, bool is_gap) {
 void ChartPresenter::account_for_sources() {
   const auto count = [&](const auto& is_one) { return static_cast<std::size_t>(std::ranges::count_if(chart_.sources, is_one)); };
   const auto with = [&](Content content) { return count([&](const Source& one) { return one.feeds_chart() && one.content == content; }); };
-  completeness_.push_back(format_.say({"Records summarised: {0}.", "已汇总病历：{0} 份。"}, {std::to_string(with(Content::fhir))}));
-  note(with(Content::not_fetched), {"Records not fetched, and not in this summary: {0}.", "尚未取得、未纳入摘要的病历：{0} 份。"}, true);
-  note(with(Content::document),
-       {"Letters or pictures not in this summary: {0}. Open them to read them.", "未纳入摘要的文书或图片：{0} 份，请打开阅读。"}, true);
-  note(with(Content::unreadable), {"Records that could not be read: {0}.", "无法读取的病历：{0} 份。"}, true);
+  completeness_.push_back(format_.say("Records summarised: {0}."_t, {std::to_string(with(Content::fhir))}));
+  note(with(Content::not_fetched), "Records not fetched, and not in this summary: {0}."_t, true);
+  note(with(Content::document), "Letters or pictures not in this summary: {0}. Open them to read them."_t, true);
+  note(with(Content::unreadable), "Records that could not be read: {0}."_t, true);
   note(count([](const Source& one) { return one.lacks_correction; }),
-       {"Records left out because they were corrected, with the correction missing here: {0}.",
-        "已被更正、但此处缺少更正件的病历：{0} 份，未纳入摘要。"},
-       true);
+       "Records left out because they were corrected, with the correction missing here: {0}."_t, true);
   note(count([](const Source& one) { return one.status == RecordStatus::withdrawn; }),
-       {"Records left out because their authors withdrew them: {0}.", "已被书写医生撤回、未纳入摘要的病历：{0} 份。"}, false);
+       "Records left out because their authors withdrew them: {0}."_t, false);
   note(count([](const Source& one) { return one.status == RecordStatus::unknown && one.content == Content::fhir; }),
-       {"Records that their hospital has not confirmed as current: {0}.", "医院尚未确认仍然有效的病历：{0} 份。"}, true);
+       "Records that their hospital has not confirmed as current: {0}."_t, true);
 }
 
 // Takes each record's first keyword before any second one, so that one long record does not crowd out the others. No allergy is cut off.
@@ -204,7 +200,7 @@ void ChartPresenter::account_for_keywords() {
   }
   if (seen.empty()) return;
   const std::string all = format_.clauses({format_.clauses(unread_allergies_), format_.clauses(unread_keywords_)});
-  gaps_.push_back(format_.say({"Unread records mention: {0}.", "未读取的病历中提到：{0}。"}, {all}));
+  gaps_.push_back(format_.say("Unread records mention: {0}."_t, {all}));
   completeness_.push_back(gaps_.back());
 }
 
@@ -220,27 +216,24 @@ void ChartPresenter::account_for_entries() {
     if (may_mention && mentions_allergy(words_in(entry)))
       is_allergy_mentioned_ = !is_denial_phrase(entry.name) && !is_denial_phrase(entry.value);
   }
-  note(unread, {"Letters and reports inside records whose text is not in this summary: {0}.", "病历内正文未纳入摘要的文书或报告：{0} 份。"},
-       true);
-  note(chart_.lines(Section::not_understood).size(), {"Entries not fully understood: {0}.", "未能完全解析的条目：{0} 条。"}, true);
-  note(in_error, {"Entries left out because they were entered in error: {0}.", "因录入有误而未纳入的条目：{0} 条。"}, false);
+  note(unread, "Letters and reports inside records whose text is not in this summary: {0}."_t, true);
+  note(chart_.lines(Section::not_understood).size(), "Entries not fully understood: {0}."_t, true);
+  note(in_error, "Entries left out because they were entered in error: {0}."_t, false);
 }
 
 std::string ChartPresenter::patient_line() const {
   const Person& patient = chart_.patient;
-  const std::string born = patient.birth_date.empty() ? format_.say({"birth date not recorded", "出生日期未记录"})
-                                                      : format_.say({"born {0}", "{0} 出生"}, {patient.birth_date});
-  return format_.list({first_of({patient.name(), format_.say({"Name not recorded", "姓名未记录"})}), born,
+  const std::string born =
+      patient.birth_date.empty() ? format_.say("birth date not recorded"_t) : format_.say("born {0}"_t, {patient.birth_date});
+  return format_.list({first_of({patient.name(), format_.say("Name not recorded"_t)}), born,
                        age_of(format_, patient.birth_date, chart_.now),
-                       first_of({format_.code(patient.sex), format_.say({"sex not recorded", "性别未记录"})})});
+                       first_of({format_.code(patient.sex), format_.say("sex not recorded"_t)})});
 }
 
 Texts ChartPresenter::patient_warnings() const {
   Texts all = chart_.patient_warnings;
   for (const Person& other : chart_.others) {
-    all.push_back(
-        format_.say({"Some records name another person: {0}. Check whose they are.", "部分病历写的是另一人：{0}。请核对病历归属。"},
-                    {described(format_, other)}));
+    all.push_back(format_.say("Some records name another person: {0}. Check whose they are."_t, {described(format_, other)}));
   }
   return all;
 }
@@ -254,9 +247,7 @@ std::string ChartPresenter::conflict_text(const Entry& head, const Entry& other)
   const Source& source = chart_.sources[other.source];
   const bool is_further = source.hospital == chart_.sources[head.source].hospital && other.status == head.status;
   const std::string where = format_.list({first_of({source.hospital_name, source.name}), shown_time(date_of(other))});
-  return format_.say(is_further ? Wording{"Also recorded ({0}): {1}.", "另有记录（{0}）：{1}。"}
-                                : Wording{"Conflict ({0}): {1}.", "记录冲突（{0}）：{1}。"},
-                     {where, shown_entry(format_, other).text});
+  return format_.say(is_further ? "Also recorded ({0}): {1}."_t : "Conflict ({0}): {1}."_t, {where, shown_entry(format_, other).text});
 }
 
 ShownEntry ChartPresenter::shown(const Line& line) const {
@@ -290,13 +281,12 @@ ShownEntry ChartPresenter::shown(const Line& line) const {
   for (const std::size_t i : line.merged) {
     const Entry& other = chart_.entries[i];
     if (is_given && other.status == Status::stopped && reasons.insert(other.reason).second)
-      shown.warnings.push_back(format_.say({"Stopped before: {0}.", "曾因以下原因停药：{0}。"}, {other.reason}));
+      shown.warnings.push_back(format_.say("Stopped before: {0}."_t, {other.reason}));
   }
   if (entry.is_denial && entry.status == Status::current && !(entry.kind == Kind::allergy ? is_denial_safe() : is_complete())) {
-    shown.warnings.push_back(
-        entry.kind == Kind::allergy && is_allergy_mentioned_
-            ? format_.say({"Do not rely on this: other entries mention an allergy.", "请勿据此判断：其他条目提到了过敏。"})
-            : format_.say({"Do not rely on this: some records are unread or missing.", "请勿据此判断：部分病历未读取或缺失。"}));
+    shown.warnings.push_back(entry.kind == Kind::allergy && is_allergy_mentioned_
+                                 ? format_.say("Do not rely on this: other entries mention an allergy."_t)
+                                 : format_.say("Do not rely on this: some records are unread or missing."_t));
   }
   return finished(format_, std::move(shown), reactions);
 }
@@ -315,9 +305,7 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
   for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
     if (!is_here(i) || chart_.entries[i].kind > Kind::other) continue;
     if (chart_.fates[i] == Fate::superseded) add_later(i, chart_.newest[i]);
-    if (chart_.fates[i] == Fate::outweighed)
-      add(i, format_.say(
-                 {"Do not rely on this: other entries say otherwise. See the summary.", "请勿据此判断：其他条目与此不符，请查看摘要。"}));
+    if (chart_.fates[i] == Fate::outweighed) add(i, format_.say("Do not rely on this: other entries say otherwise. See the summary."_t));
   }
   for (const std::vector<Line>& section : chart_.sections) {
     for (const Line& line : section) {
@@ -334,12 +322,11 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
 std::string ChartPresenter::empty_text(Section section) const {
   if (section != Section::allergies && section != Section::medicines && section != Section::problems) return {};
   if (section == Section::allergies && !(unread_allergies_.empty() && unread_keywords_.empty()))
-    return format_.say({"Not known: some records are unread.", "尚不明确：部分病历未读取。"});
+    return format_.say("Not known: some records are unread."_t);
   if (section == Section::allergies && is_allergy_mentioned_) {
-    return format_.say({"None is recorded as such, but other entries mention an allergy.", "没有专门的过敏记录，但其他条目提到了过敏。"});
+    return format_.say("None is recorded as such, but other entries mention an allergy."_t);
   }
-  return format_.say(
-      {"Nothing was found in these records. That does not mean that there is none.", "这些病历中未找到相关记录，但这并不表示没有。"});
+  return format_.say("Nothing was found in these records. That does not mean that there is none."_t);
 }
 
 Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
@@ -350,29 +337,24 @@ Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
     for (const Section section : {Section::alerts, Section::directives, Section::implants, Section::pregnancy, Section::allergies,
                                   Section::medicines, Section::problems}) {
       const Texts names = names_only_in(one, other, section);
-      if (!names.empty())
-        groups.push_back(format.say({"{0} ({1})", "{0}（{1}）"}, {format.say(heading_of(section).title), format.list(names)}));
+      if (!names.empty()) groups.push_back(format.say("{0} ({1})"_t, {format.say(heading_of(section).title), format.list(names)}));
     }
     return groups;
   };
   Texts all;
   if (const Texts revived = only_in(part, whole); !revived.empty()) {
-    all.push_back(format.say({"Doctors would take this to be true now, although it is not: {0}.", "医生会误以为以下内容仍然有效：{0}。"},
-                             {format.clauses(revived)}));
+    all.push_back(format.say("Doctors would take this to be true now, although it is not: {0}."_t, {format.clauses(revived)}));
   }
   if (const Texts lost = only_in(whole, part); !lost.empty())
-    all.push_back(format.say({"Doctors would not learn of: {0}.", "医生将无法得知：{0}。"}, {format.clauses(lost)}));
+    all.push_back(format.say("Doctors would not learn of: {0}."_t, {format.clauses(lost)}));
   return all;
 }
 
 std::string status_text(const Formatter& format, RecordStatus status) {
   switch (status) {
-    case RecordStatus::corrected:
-      return format.say(
-          {"Corrected: a later record replaces this one. Do not rely on it.", "已更正：本病历已被新病历取代，请勿据此诊疗。"});
-    case RecordStatus::withdrawn: return format.say({"Withdrawn by its author. Do not rely on it.", "已被书写医生撤回，请勿据此诊疗。"});
-    case RecordStatus::unknown:
-      return format.say({"The hospital has not confirmed that this record is still current.", "医院尚未确认本病历是否仍然有效。"});
+    case RecordStatus::corrected: return format.say("Corrected: a later record replaces this one. Do not rely on it."_t);
+    case RecordStatus::withdrawn: return format.say("Withdrawn by its author. Do not rely on it."_t);
+    case RecordStatus::unknown: return format.say("The hospital has not confirmed that this record is still current."_t);
     case RecordStatus::current: break;
   }
   return {};

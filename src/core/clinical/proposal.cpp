@@ -101,8 +101,8 @@ class Proposer {
         names.push_back(at(i).labels.empty() ? at(i).name : at(i).name + " (" + format.list(at(i).labels) + ")");
       }
       if (seen.size() > names.size())
-        names.push_back(format.say({"and ", "另有 "}) + std::to_string(seen.size() - names.size()) + format.say({" more", " 项"}));
-      if (!names.empty()) clauses.push_back(topic_name(format, topic) + format.say({": ", "："}) + format.list(names));
+        names.push_back(format.say("and "_t) + std::to_string(seen.size() - names.size()) + format.say(" more"_t));
+      if (!names.empty()) clauses.push_back(topic_name(format, topic) + format.say(": "_t) + format.list(names));
     }
     return format.clauses(clauses);
   }

@@ -12,14 +12,14 @@ namespace {
 std::string finding_of(const Formatter& format, const Entry& entry) {
   constexpr std::size_t longest = 120;
   if (entry.kind == Kind::encounter) {
-    const auto reason = std::ranges::find(entry.facts, format.say({"Reason", "原因"}), &Fact::label);
+    const auto reason = std::ranges::find(entry.facts, format.say("Reason"_t), &Fact::label);
     return reason == entry.facts.end() ? std::string() : without_tag(shown_text(reason->value, longest));
   }
   std::string name = without_tag(shown_text(entry.name, longest));
-  if (entry.kind == Kind::allergy && !entry.is_denial && !mentions_allergy(name)) name = format.say({"{0} allergy", "{0}过敏"}, {name});
+  if (entry.kind == Kind::allergy && !entry.is_denial && !mentions_allergy(name)) name = format.say("{0} allergy"_t, {name});
   const bool is_doubted = entry.certainty >= Certainty::unconfirmed && entry.certainty <= Certainty::differential;
   const bool needs_labels = (is_doubted || (entry.status != Status::current && entry.status != Status::past)) && !entry.labels.empty();
-  return needs_labels ? format.say({"{0} ({1})", "{0}（{1}）"}, {name, format.labelled(format.list(entry.labels), entry.reason)}) : name;
+  return needs_labels ? format.say("{0} ({1})"_t, {name, format.labelled(format.list(entry.labels), entry.reason)}) : name;
 }
 
 // Returns the stored title without its date. One that an import made up for lack of a visit is empty.

@@ -12,17 +12,17 @@ struct ViewHeading {
   Kind first, last;
 };
 constexpr auto view_headings = std::to_array<ViewHeading>({
-    {"alerts", {"Alerts", "警示"}, Kind::alert, Kind::pregnancy},
-    {"allergies", {"Allergies", "过敏"}, Kind::allergy, Kind::allergy},
-    {"problems", {"Diagnoses", "诊断"}, Kind::problem, Kind::problem},
-    {"medicines", {"Medicines", "用药"}, Kind::medicine, Kind::medicine},
-    {"results", {"Results", "检验检查结果"}, Kind::result, Kind::result},
-    {"vital_signs", {"Vital signs and other observations", "生命体征及其他观察"}, Kind::vital_sign, Kind::vital_sign},
-    {"procedures", {"Procedures", "手术与操作"}, Kind::procedure, Kind::procedure},
-    {"immunizations", {"Vaccinations", "疫苗接种"}, Kind::immunization, Kind::immunization},
-    {"documents", {"Letters and reports", "文书与报告"}, Kind::document, Kind::document},
-    {"other", {"Other entries", "其他条目"}, Kind::other, Kind::other},
-    {"billing", {"Billing", "费用"}, Kind::billing, Kind::billing},
+    {"alerts", "Alerts"_t, Kind::alert, Kind::pregnancy},
+    {"allergies", "Allergies"_t, Kind::allergy, Kind::allergy},
+    {"problems", "Diagnoses"_t, Kind::problem, Kind::problem},
+    {"medicines", "Medicines"_t, Kind::medicine, Kind::medicine},
+    {"results", "Results"_t, Kind::result, Kind::result},
+    {"vital_signs", "Vital signs and other observations"_t, Kind::vital_sign, Kind::vital_sign},
+    {"procedures", "Procedures"_t, Kind::procedure, Kind::procedure},
+    {"immunizations", "Vaccinations"_t, Kind::immunization, Kind::immunization},
+    {"documents", "Letters and reports"_t, Kind::document, Kind::document},
+    {"other", "Other entries"_t, Kind::other, Kind::other},
+    {"billing", "Billing"_t, Kind::billing, Kind::billing},
 });
 
 // Moves a report's results under it, and a panel's under the same report. `is_moved` marks them.
@@ -52,11 +52,11 @@ Facts heading_facts(const Resources& record, const std::vector<Entry>& entries, 
   if (patient != entries.end()) {
     const Value& resource = *record.all()[static_cast<std::size_t>(patient - entries.begin())].value;
     const Person person = person_of(resource);
-    format.add(facts, {"Patient", "患者"}, person.name());
-    format.add(facts, {"Born", "出生日期"}, person.birth_date);
-    format.add(facts, {"Age today", "当前年龄"}, age_of(format, person.birth_date, now));
-    format.add(facts, {"Sex", "性别"}, format.code(person.sex));
-    format.add(facts, {"Note", "注意"}, joined(warnings_about(format, resource), " "));
+    format.add(facts, "Patient"_t, person.name());
+    format.add(facts, "Born"_t, person.birth_date);
+    format.add(facts, "Age today"_t, age_of(format, person.birth_date, now));
+    format.add(facts, "Sex"_t, format.code(person.sex));
+    format.add(facts, "Note"_t, joined(warnings_about(format, resource), " "));
   }
   // A document mentions visits; any other record is one.
   if (std::ranges::any_of(entries, [](const Entry& entry) { return entry.type == "Composition"; })) return facts;

@@ -46,12 +46,12 @@ Flag computed_flag(const Value& quantity, const Value& range) {
 
 Wording wording_of(Flag flag) {
   switch (flag) {
-    case Flag::low: return {"low", "偏低"};
-    case Flag::high: return {"high", "偏高"};
-    case Flag::abnormal: return {"abnormal", "异常"};
-    case Flag::critical_low: return {"critically low", "危急值，过低"};
-    case Flag::critical_high: return {"critically high", "危急值，过高"};
-    case Flag::critical: return {"critical", "危急值"};
+    case Flag::low: return "low"_t;
+    case Flag::high: return "high"_t;
+    case Flag::abnormal: return "abnormal"_t;
+    case Flag::critical_low: return "critically low"_t;
+    case Flag::critical_high: return "critically high"_t;
+    case Flag::critical: return "critical"_t;
     case Flag::none: break;
   }
   return {};
@@ -106,7 +106,7 @@ void EntryReader::read_measurement(const Value& measurement, Entry& entry) const
     if (is_among(member.key(), {"value", "valueAttachment", "valueReference"})) entry.not_understood.push_back(member.key());
   }
   if (entry.value.empty() && !measurement["dataAbsentReason"].is_null()) {
-    entry.labels.push_back(format_.labelled(format_.say({"no value", "无结果"}), format_.name(measurement["dataAbsentReason"])));
+    entry.labels.push_back(format_.labelled(format_.say("no value"_t), format_.name(measurement["dataAbsentReason"])));
   }
   std::erase(entry.labels, "");
 }
@@ -120,7 +120,7 @@ void EntryReader::read_components() {
     read_measurement(component, part);
     for (const Measure& one : part.measures) entry_.measures.emplace_back(one).part = part.name;
     const std::string labels = format_.list(part.labels);
-    values.push_back(joined({part.name, part.value}, " ") + (labels.empty() ? "" : format_.say({" ({0})", "（{0}）"}, {labels})));
+    values.push_back(joined({part.name, part.value}, " ") + (labels.empty() ? "" : format_.say(" ({0})"_t, {labels})));
     entry_.flag = std::max(entry_.flag, part.flag);
     entry_.not_understood.insert(entry_.not_understood.end(), part.not_understood.begin(), part.not_understood.end());
   }
@@ -139,10 +139,10 @@ void EntryReader::read_members(const Value& references) {
     if (const auto member = record_.index_of(reference, from_)) {
       entry_.members.push_back(*member);
     } else {
-      elsewhere.push_back(first_of({reference["display"].text(), format_.say({"a result", "一项结果"})}));
+      elsewhere.push_back(first_of({reference["display"].text(), format_.say("a result"_t)}));
     }
   }
-  fact({"Not in this record", "不在本病历中"}, format_.list(elsewhere));
+  fact("Not in this record"_t, format_.list(elsewhere));
   const bool says_more = !entry_.value.empty() || !entry_.attachments.empty() || !entry_.notes.empty() || entry_.flag != Flag::none;
   if (!entry_.members.empty() && elsewhere.empty() && !says_more) entry_.kind = Kind::panel;
 }
@@ -155,15 +155,13 @@ void EntryReader::read_observation() {
   read_result_status();
   read_measurement(resource_, entry_);
   read_components();
-  const std::string focus = resource_["focus"].is_null()
-                                ? ""
-                                : first_of({referenced_names(resource_["focus"]), format_.say({"somebody or something else", "其他对象"})});
-  entry_.specimen = format_.list({referenced_name(resource_["specimen"]), format_.name(resource_["bodySite"]),
-                                  focus.empty() ? "" : format_.say({"of {0}", "对象：{0}"}, {focus})});
-  fact({"Method", "方法"}, format_.name(resource_["method"]));
+  const std::string focus =
+      resource_["focus"].is_null() ? "" : first_of({referenced_names(resource_["focus"]), format_.say("somebody or something else"_t)});
+  entry_.specimen = format_.list(
+      {referenced_name(resource_["specimen"]), format_.name(resource_["bodySite"]), focus.empty() ? "" : format_.say("of {0}"_t, {focus})});
+  fact("Method"_t, format_.name(resource_["method"]));
   if (is_directive(resource_["valueCodeableConcept"])) entry_.kind = Kind::directive;
-  const bool is_positive =
-      has_code(resource_["valueCodeableConcept"], {"10828004"}) || is_among(lower_case(entry_.value), {"positive", "阳性"});
+  const bool is_positive = has_code(resource_["valueCodeableConcept"], {"10828004"}) || is_among(lower_case(entry_.value), {"positive", "阳性"});
   const bool is_positive_test = is_positive && has_code(code, {"2106-3", "2110-5", "2118-8", "80384-1"});
   if (focus.empty() && (is_pregnancy(code) || is_positive_test || has_code(resource_["valueCodeableConcept"], {"77386006"})))
     expire_pregnancy();

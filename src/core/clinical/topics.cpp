@@ -22,27 +22,28 @@ std::vector<Topic> topics_in(Topics topics) {
 
 std::string topic_name(const Formatter& format, Topic topic) {
   switch (topic) {
-    case Topic::allergies: return format.say({"allergies", "过敏"});
-    case Topic::alerts: return format.say({"alerts", "警示"});
-    case Topic::medicines: return format.say({"medicines", "用药"});
-    case Topic::problems: return format.say({"health problems", "健康问题"});
-    case Topic::results: return format.say({"test results", "检查结果"});
-    case Topic::vitals: return format.say({"vital signs", "生命体征"});
-    case Topic::procedures: return format.say({"procedures", "手术与操作"});
-    case Topic::immunizations: return format.say({"vaccinations", "疫苗接种"});
-    case Topic::documents: return format.say({"documents", "文书与文件"});
+    case Topic::allergies: return format.say("allergies"_t);
+    case Topic::alerts: return format.say("alerts"_t);
+    case Topic::medicines: return format.say("medicines"_t);
+    case Topic::problems: return format.say("health problems"_t);
+    case Topic::results: return format.say("test results"_t);
+    case Topic::vitals: return format.say("vital signs"_t);
+    case Topic::procedures: return format.say("procedures"_t);
+    case Topic::immunizations: return format.say("vaccinations"_t);
+    case Topic::documents: return format.say("documents"_t);
     case Topic::other: break;
   }
-  return format.say({"other information", "其他信息"});
+  return format.say("other information"_t);
 }
 
 std::string scope_in_words(const Formatter& format, const Scope& scope) {
   Texts names, limits;
   for (const Topic topic : topics_in(scope.topics)) names.push_back(topic_name(format, topic));
-  std::string words = scope.topics == all_topics ? format.say({"all records", "全部病历"}) : joined(names, format.say({", ", "、"}));
-  if (!scope.from.empty()) limits.push_back(format.say({"from ", "自 "}) + scope.from);
-  if (!scope.to.empty()) limits.push_back(format.say({"up to ", "至 "}) + scope.to);
-  if (!limits.empty()) words += format.say({" (", "（"}) + joined(limits, " ") + format.say({")", "）"});
+  std::string words =
+      scope.topics == all_topics ? format.say("all records"_t) : joined(names, format.language() == Language::chinese ? "、" : ", ");
+  if (!scope.from.empty()) limits.push_back(format.say("from "_t) + scope.from);
+  if (!scope.to.empty()) limits.push_back(format.say("up to "_t) + scope.to);
+  if (!limits.empty()) words += format.say(" ("_t) + joined(limits, " ") + format.say(")"_t);
   return words;
 }
 

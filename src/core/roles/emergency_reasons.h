@@ -9,26 +9,27 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/wording.h"
+
 namespace caduceus::roles {
 
 struct EmergencyReason {
   std::uint16_t code;
   std::string_view word;  // what a command takes
-  std::string_view english;
-  std::string_view chinese;
+  Wording name;
 };
 
 // Numbers keep their meaning for ever, since they stand on SUP. A number that is not here is valid, and has no name.
 inline constexpr auto emergency_reasons = std::to_array<EmergencyReason>({
-    {1, "unconscious", "unconscious", "昏迷"},
-    {2, "injury", "severe injury", "严重外伤"},
-    {3, "heart", "heart attack or cardiac arrest", "心脏病发作或心搏骤停"},
-    {4, "stroke", "stroke or seizure", "中风或癫痫发作"},
-    {5, "breathing", "cannot breathe", "呼吸困难"},
-    {6, "allergy", "severe allergic reaction", "严重过敏反应"},
-    {7, "poisoning", "poisoning or overdose", "中毒或用药过量"},
-    {8, "confused", "confused, cannot decide", "意识不清，无法作出决定"},
-    {9, "other", "another emergency", "其他急诊"},
+    {1, "unconscious", "unconscious"_t},
+    {2, "injury", "severe injury"_t},
+    {3, "heart", "heart attack or cardiac arrest"_t},
+    {4, "stroke", "stroke or seizure"_t},
+    {5, "breathing", "cannot breathe"_t},
+    {6, "allergy", "severe allergic reaction"_t},
+    {7, "poisoning", "poisoning or overdose"_t},
+    {8, "confused", "confused, cannot decide"_t},
+    {9, "other", "another emergency"_t},
 });
 
 // Returns the number that is meant by "1", or by a word of the table in either case. Nothing: it is neither.

@@ -157,9 +157,8 @@ class Document {
       if (one.is_left_out()) others.push_back(clinical::joined({one.date, one.title, "(" + one.name + ")"}, " "));
     }
     if (!others.empty()) {
-      Json section{
-          {"title", presenter_.format().say({"Not in this summary, and to be read by themselves", "未纳入本摘要、需另行查看的病历"})},
-          {"code", coded("http://loinc.org", "77599-9", "Additional documentation")}};
+      Json section{{"title", presenter_.format().say("Not in this summary, and to be read by themselves"_t)},
+                   {"code", coded("http://loinc.org", "77599-9", "Additional documentation")}};
       section["text"] = narrative_of(others, "");
       sections_.push_back(std::move(section));
     }
@@ -247,7 +246,7 @@ class Document {
                                                  {"subject", {{"reference", copies.front().full_url}}},
                                                  {"date", input_.made},
                                                  {"author", Json::array({{{"reference", device}, {"display", "Caduceus"}}})},
-                                                 {"title", presenter_.format().say({"Patient summary", "患者摘要"})},
+                                                 {"title", presenter_.format().say("Patient summary"_t)},
                                                  {"section", std::move(sections_)}})
                               .dump();
     std::map<std::size_t, std::vector<std::string>> by_source;

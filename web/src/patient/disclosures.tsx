@@ -21,7 +21,11 @@ export function Disclosures({
   const [blocked, setBlocked] = useState("");
   const picked = records.filter((one) => chosen.has(one.record));
   const told = new Set(picked.flatMap((one) => one.problems));
-  const problems = [...new Set(records.filter((one) => one.proposed || chosen.has(one.record) || removed.includes(one.record)).flatMap((one) => one.problems))].sort();
+  const problems = [
+    ...new Set(
+      records.filter((one) => one.proposed || chosen.has(one.record) || removed.includes(one.record)).flatMap((one) => one.problems),
+    ),
+  ].sort();
   const known = new Set(picked.flatMap((one) => one.dangers));
   const unknown = [...new Set(records.filter((one) => one.fits).flatMap((one) => one.dangers))].filter((one) => !known.has(one));
   // Ticking a condition again brings back only what unticking removed, and nothing that names another unticked one.
@@ -30,7 +34,9 @@ export function Disclosures({
     const others = hidden.filter((one) => one !== problem && !told.has(one));
     const wereRemoved = naming.filter((one) => removed.includes(one.record));
     const moving = isShared
-      ? (wereRemoved.length > 0 ? wereRemoved : naming.filter((one) => one.proposed)).filter((one) => !one.problems.some((name) => others.includes(name)))
+      ? (wereRemoved.length > 0 ? wereRemoved : naming.filter((one) => one.proposed)).filter(
+          (one) => !one.problems.some((name) => others.includes(name)),
+        )
       : naming.filter((one) => chosen.has(one.record));
     const names = moving.map((one) => one.record);
     const without = (all: Iterable<string>) => [...all].filter((name) => !names.includes(name));

@@ -21,7 +21,10 @@ export const { say, tell, table } = wordsOf({
     "Untick one to leave out the records that name it. A letter, other words for it, or a medicine may still reveal it.",
     "取消勾选即不共享写有该问题的病历，但医生仍可能从文书、其他叫法或用药中得知。",
   ],
-  shares_a_record: ["The records that name {name} also name a condition that you unticked, so they stay out.", "写有{name}的病历还写有您已取消勾选的问题，因此仍不共享。"],
+  shares_a_record: [
+    "The records that name {name} also name a condition that you unticked, so they stay out.",
+    "写有{name}的病历还写有您已取消勾选的问题，因此仍不共享。",
+  ],
   dangers_left_out: [
     "You are leaving out an allergy or a warning: {names}. Without it, you may be given a treatment that harms you.",
     "您未共享以下过敏或警示：{names}。医生不知情时，可能采用对您有害的治疗。",
@@ -46,6 +49,9 @@ export const { say, tell, table } = wordsOf({
   as_asked: ["{duration}, as asked", "{duration}（按医生请求）"],
   shared: ["You shared {n} {n|record|records} with {doctor}", "您已向 {doctor} 共享 {n} 份病历"],
   from_hospitals: ["From {hospitals}", "来自 {hospitals}"],
-  keeps_copies: ["{doctor} can still read the copies, until your consent ends or you take it back.", "在授权到期或被您收回之前，{doctor} 仍可查看已调取的副本。"],
+  keeps_copies: [
+    "{doctor} can still read the copies, until your consent ends or you take it back.",
+    "在授权到期或被您收回之前，{doctor} 仍可查看已调取的副本。",
+  ],
   has_left: ["{doctor} has left their hospital, and can no longer fetch these records.", "{doctor} 已离职，无法再调取这些病历。"],
 });

@@ -5,8 +5,8 @@ import { Guard, List } from "../../parts/index.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
 import { UnreadAllergies } from "../../records/glance.tsx";
 import { say } from "../../words/chart.ts";
-import { openForm } from "./drafts.ts";
 import { RecordTitle } from "../names.tsx";
+import { openForm } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
 
 type Key = ChartSection["key"];
@@ -25,7 +25,10 @@ export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope 
   return (
     <div class="chart columns">
       {cards(chart.sections.filter((one) => one.rank !== "more" && !second.includes(one.key)))}
-      {cards(second.flatMap((key) => chart.sections.filter((one) => one.key === key)), chart.left_out.length > 0 && <Files of={chart} scope={scope} />)}
+      {cards(
+        second.flatMap((key) => chart.sections.filter((one) => one.key === key)),
+        chart.left_out.length > 0 && <Files of={chart} scope={scope} />,
+      )}
     </div>
   );
 }
