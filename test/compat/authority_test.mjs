@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { fetch as fetchRecords, share, verified } from '../../tools/demo/consent.mjs';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
@@ -15,6 +16,7 @@ import { footprint, Load } from '../e2e/load.mjs';
 import { until } from '../e2e/newcomers.mjs';
 import { openPhone, Tab, TownWithWallets } from '../e2e/wallet/town.mjs';
 
+const here = fileURLToPath(new URL('.', import.meta.url));
 const net = new TownWithWallets({ ...forTest('authority'), isLegacy: true, leastWork: 16 });
 const load = new Load(net);
 const shown = JSON.stringify;
@@ -159,7 +161,7 @@ async function pinsAreTurnedOn() {
 
 // `devnet up` has no option for this configuration: it has to recognise the directory.
 async function devnetUpChangesNothing() {
-  const script = join(import.meta.dirname, '../../tools/devnet/devnet.mjs');
+  const script = join(here, '../../tools/devnet/devnet.mjs');
   const where = ['--dir', net.dir, '--build', net.build, '--port', String(net.port)];
   const { status, err, json } = await run(process.execPath, [script, 'up', ...where, '--json']);
   expect(status === 0 && json.handed_over === false && json.pin_file === null, `${err} ${shown(json)}`);

@@ -5,8 +5,11 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { until } from '../e2e/newcomers.mjs';
+
+const here = fileURLToPath(new URL('.', import.meta.url));
 
 /** The version that each archived release reports, by its commit. */
 export const releases = { '799fa5b': '0.1.0', '4e68490': '0.1.0' };
@@ -39,11 +42,11 @@ function movePorts(dir, port) {
  */
 export function unpackRelease(release) {
   assert(Object.hasOwn(releases, release), `RELEASE must be one of: ${Object.keys(releases).join(', ')}`);
-  const deb = resolve(import.meta.dirname, '../../../shared/compat', release, `caduceus_${releases[release]}_amd64.deb`);
+  const deb = resolve(here, '../../../shared/compat', release, `caduceus_${releases[release]}_amd64.deb`);
   if (!existsSync(deb)) skip(`this test needs the program of release ${release}, and ${deb} is missing`);
   if (process.arch !== 'x64') skip(`the program of release ${release} is for amd64`);
   const dir = mkdtempSync(join(tmpdir(), `release-${release}-`));
-  const archive = join(import.meta.dirname, release, 'net.tar.zst');
+  const archive = join(here, release, 'net.tar.zst');
   execFileSync('tar', ['-C', dir, '--strip-components=1', '--use-compress-program=unzstd', '-xf', archive]);
   execFileSync('dpkg', ['-x', deb, join(dir, 'package')]);
   const port = portsOfMyOwn();

@@ -6,10 +6,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { releases } from './releases.mjs';
 
-const script = join(import.meta.dirname, '../../cmake/version.cmake');
+const here = fileURLToPath(new URL('.', import.meta.url));
+const script = join(here, '../../cmake/version.cmake');
 const root = mkdtempSync(join(tmpdir(), 'version-'));
 after(() => rmSync(root, { recursive: true, force: true }));
 const newFolder = () => mkdtempSync(join(root, 'folder-'));

@@ -2,14 +2,16 @@
 //   node ask_test.mjs BUILD [FOLDER]    screenshots go to the folder
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { until } from './newcomers.mjs';
 import { Person } from './pages/person.mjs';
 import { Town } from './pages/town.mjs';
 
+const here = fileURLToPath(new URL('.', import.meta.url));
 const net = new Town(forTest('ask'));
-const fixtures = join(import.meta.dirname, '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4');
+const fixtures = join(here, '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4');
 const synthea = join(fixtures, 'Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json');
 const card = ['--patient', net.card];
 const asking = ['ask', ...card, '--purpose', 'treatment', '--hours', '168'];

@@ -3,14 +3,16 @@
 //   node chart_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { share } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 
+const here = fileURLToPath(new URL('.', import.meta.url));
 const net = new Devnet(forTest('chart'));
-const input = (name) => join(import.meta.dirname, '../clinical', name);
+const input = (name) => join(here, '../clinical', name);
 const card = ['--patient', net.path('pat-a', 'card')],
   scan = net.path('scan');
 const patient = (...args) => net.of('pat-a', 'patient', ...args);

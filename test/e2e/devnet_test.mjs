@@ -4,8 +4,11 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, portsOfMyOwn } from '../../tools/devnet/world.mjs';
+
+const here = fileURLToPath(new URL('.', import.meta.url));
 
 function expect(condition, what) {
   if (!condition) throw new Error(what);
@@ -31,7 +34,7 @@ try {
     };
     expect(!(await lives()), `process ${pid} is left`);
   }
-  const command = [join(import.meta.dirname, '../../tools/devnet/devnet.mjs'), 'up', '--dir', net.dir, '--build', net.build, '--port', String(net.port)];
+  const command = [join(here, '../../tools/devnet/devnet.mjs'), 'up', '--dir', net.dir, '--build', net.build, '--port', String(net.port)];
   const { status, out, err } = await run(process.execPath, command);
   expect(status === 0 && out.includes(net.path('pin')), `devnet up does not say where the PIN is: ${out} ${err}`);
   const second = await net.status();

@@ -4,9 +4,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
 
+const here = fileURLToPath(new URL('.', import.meta.url));
 const net = new Devnet(forTest('identity'));
 
 /** Shows the doctor a patient's card, and returns how the hospital's software posts and reads for that patient. */
@@ -19,7 +21,7 @@ async function meet(agent, token, folder, name) {
   const identifier = patient.identifier.find(({ system }) => system === 'urn:ietf:rfc:3986').value;
   const read = async (path) => (await agent.must(200, path.replace('PATIENT', patient.id), { token })).text;
   const post = (input) => {
-    const text = readFileSync(join(import.meta.dirname, '../clinical', `${input}.json`), 'utf8');
+    const text = readFileSync(join(here, '../clinical', `${input}.json`), 'utf8');
     const body = JSON.parse(text.replaceAll('PATIENT', patient.id).replaceAll('IDENTIFIER', identifier));
     return agent.ask(body.resourceType === 'Bundle' ? '' : body.resourceType, { method: 'POST', token, body });
   };

@@ -7,7 +7,10 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Daemon } from './process.mjs';
+
+const here = fileURLToPath(new URL('.', import.meta.url));
 
 // An older network is made again. An hour is far from anything that expires or counts by the day (licences, certificates, daily limits,
 // reminders). A pause does not raise MED's difficulty: it only lowers it, down to the easiest target.
@@ -20,8 +23,8 @@ function keyOf(programs) {
     const { size, mtimeMs, ctimeMs } = statSync(program);
     hash.update(`${size} ${mtimeMs} ${ctimeMs}\n`);
   }
-  const scripts = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.mjs'));
-  for (const name of scripts.sort()) hash.update(readFileSync(join(import.meta.dirname, name)));
+  const scripts = readdirSync(here).filter((name) => name.endsWith('.mjs'));
+  for (const name of scripts.sort()) hash.update(readFileSync(join(here, name)));
   return hash.digest('hex').slice(0, 16);
 }
 

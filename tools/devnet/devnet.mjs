@@ -1,9 +1,11 @@
 // ./dev devnet up|down|status|reset
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Devnet } from './world.mjs';
 
-const root = join(import.meta.dirname, '../..');
+const here = fileURLToPath(new URL('.', import.meta.url));
+const root = join(here, '../..');
 const progress = {
   authority: 'the enrolment authority starts', enrol: 'hospitals, miners, doctors and patients enrol', hospitals: 'hospitals start',
   miners: 'miners start', accounts: 'accounts are opened on SUP', people: 'doctors are hired, patients get their wallets',
