@@ -1,229 +1,229 @@
 // Made by `caduceus api types`: what the operations take and return (POST /api/v1/PARTY/OPERATION).
 
 export type PatientInputs = {
-  /** what the wallet has, what waits for you, and how old its backup is */
+  /** Show the wallet's contents, pending work and the age of its backup */
   "status": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** list the hospitals and their doctors by name */
+  /** List the hospitals and their doctors by name */
   "directory": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** the version of an earlier answer: list nothing if it is still current */
+    /** The version of an earlier answer: list nothing if it is still current */
     "known"?: string;
   };
-  /** you and the hospital agree on keys; later: it learns where your mail is kept, and writes to you of your records again */
+  /** Link to a hospital; if already linked, update your mailbox address there and have your records resent */
   "visit": {
-    /** its name */
+    /** The hospital's account name, such as h2 */
     "hospital": string;
   };
-  /** read your mail, and send what waits */
+  /** Receive and send pending messages */
   "sync": {};
-  /** your records: date, hospital, title, and whether they are on the chain */
+  /** List your records, with date, hospital, title and status on the chain */
   "records": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** fail if MED cannot be asked where each of them stands */
+    /** Fail if the records' status cannot be checked on MED */
     "verify"?: boolean;
-    /** at most so many, the newest first */
+    /** Show at most this many, newest first */
     "newest"?: number;
   };
-  /** your records, as files */
+  /** Save your records as files */
   "read": {
-    /** h2:1.2, or 1.2 if only one hospital has such a one */
+    /** The record number, such as h2:1.2, or 1.2 if that is unambiguous */
     "record"?: string;
-    /** all your records */
+    /** Save all your records */
     "all"?: boolean;
-    /** a new file; with --all, a folder */
+    /** The file to create; with --all, a directory */
     "out": string;
   };
-  /** a file by which anybody can check that a record is unchanged */
+  /** Save a receipt with which anyone can verify that a record is unchanged */
   "receipt": {
-    /** h2:1.2, or 1.2 if only one hospital has such a one */
+    /** The record number, such as h2:1.2, or 1.2 if that is unambiguous */
     "record": string;
-    /** a new file, for whoever is to check the record */
+    /** The receipt file to create */
     "out": string;
   };
-  /** sum up your records: alerts, allergies, medicines, problems, results */
+  /** Summarise your records: alerts, allergies, medicines, problems and results */
   "summary": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** also write it to a new file for other hospitals, in any country: IPS, as FHIR R4 */
+    /** Also export an International Patient Summary (IPS, FHIR R4) to this new file */
     "ips"?: string;
-    /** leave out what you have excluded from emergency access */
+    /** Leave out what you have excluded from emergency access */
     "emergency"?: boolean;
   };
-  /** show one FHIR record in words, with its status */
+  /** Show one FHIR record as readable text, with its status */
   "show": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** which record: h2:1.2 */
+    /** The record number, such as h2:1.2 */
     "record": string;
   };
-  /** what doctors ask for, and wait for your word */
+  /** List the consent requests that are waiting for your answer */
   "requests": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** see which records fit a request, and what each contains */
+  /** Show which records match a consent request, and what each contains */
   "proposal": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** which request: its number in caduceus patient requests, or its id */
+    /** The request's id, or its number in caduceus patient requests */
     "question"?: string;
   };
-  /** say no to a request */
+  /** Decline a consent request */
   "deny": {
-    /** which request: its number in caduceus patient requests, or its id */
+    /** The request's id, or its number in caduceus patient requests */
     "question"?: string;
-    /** what the doctor is to read */
+    /** A message for the doctor */
     "words"?: string;
   };
-  /** let a doctor read some records, for a while */
+  /** Let a doctor read selected records for a limited time */
   "grant": {
-    /** the request that you answer: its number in caduceus patient requests, or its id */
+    /** The request's id, or its number in caduceus patient requests */
     "question"?: string;
-    /** without a request: the doctor's name, or their public file */
+    /** Without a request: the doctor's account name or public file */
     "doctor"?: string;
-    /** the same: what the doctor gave you, their public file or licence */
+    /** Without a request: the public file or licence that the doctor gave you */
     "card"?: string;
-    /** without a request: where the records lie */
+    /** Without a request: the hospital that stores the records */
     "hospital"?: string;
-    /** without a request: what for */
+    /** Without a request: the purpose of the access */
     "purpose"?: string;
-    /** which of your records, h1:1.1,h2:1.2; without it, those of caduceus patient proposal */
+    /** The records to share, such as h1:1.1,h2:1.2; by default those from caduceus patient proposal */
     "records"?: string;
-    /** share these records as well */
+    /** Share these records as well */
     "add"?: string;
-    /** do not share these records */
+    /** Do not share these records */
     "without"?: string;
-    /** share records even without the later ones that stop or correct them */
+    /** Share records even without the later ones that stop or correct them */
     "without-updates"?: boolean;
-    /** for how long; without it, as long as the doctor asked for */
+    /** How many hours the access lasts; by default as long as the doctor requested */
     "hours"?: number;
-    /** the same */
+    /** How many seconds the access lasts */
     "seconds"?: number;
-    /** how often; without it, as often as the doctor asked for, or once */
+    /** How many times the records may be fetched; by default as requested, or once */
     "uses"?: number;
-    /** also to a doctor whose hospital has dismissed them */
+    /** Share even if the doctor's hospital has dismissed them */
     "yes"?: boolean;
   };
-  /** what you granted, how often it was used, and what has ended */
+  /** List the access that you have granted, with its use and status */
   "grants": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** take a grant back; the hospital has it on disk when this ends */
+  /** Revoke a grant, and wait for the hospital to confirm it */
   "revoke": {
-    /** which one: its number in caduceus patient grants, or its id */
+    /** The grant's id, or its number in caduceus patient grants */
     "grant"?: string;
   };
-  /** who read what, when and why: hospitals' logs, held against SUP */
+  /** See who opened your records, when and why; the hospitals' audit logs are checked against SUP */
   "accesses": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** at most so many, the newest first */
+    /** Show at most this many, newest first */
     "newest"?: number;
   };
-  /** say on SUP that an emergency request was wrong */
+  /** Dispute an emergency access to your records */
   "dispute": {
-    /** the emergency request: what caduceus patient accesses shows behind it */
+    /** The id of the emergency access, from caduceus patient accesses */
     "htxu"?: string;
-    /** what you have against it; the hospital that backed it gets them */
+    /** Your objection, which is sent to the hospital that endorsed the access */
     "words": string;
   };
-  /** lock your index by a scan, and give the keyslot to hospitals */
+  /** Enrol a finger or scan that unlocks your records in an emergency */
   "biometrics-enrol": {
-    /** which finger it is: right-index, left-thumb, … */
+    /** Which finger, such as right-index or left-thumb */
     "finger"?: string;
-    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    /** Images of one finger, or a directory of them; or scan files, in the order of enrolment */
     "scan": string[];
-    /** a hospital that is to hold the keyslot; several */
+    /** A hospital that will store your protected emergency key (keyslot) */
     "holder"?: string[];
-    /** drop all cards, fingers and scans that you set up before */
+    /** Remove all cards, fingers and scans that you set up before */
     "replace"?: boolean;
   };
-  /** put your records into your index on MED */
+  /** Add your records to your encrypted emergency index on MED */
   "publish": {
-    /** how many seconds to wait for MED */
+    /** How many seconds to wait for the public chain (MED) */
     "patience"?: number;
   };
-  /** make or show the card whose code opens your records in an emergency */
+  /** Create or show the card that unlocks your records in an emergency */
   "emergency-card": {
-    /** make a new card, which cancels the old one */
+    /** Create a new card, which cancels the old one */
     "new"?: boolean;
-    /** only show the card, if there is one */
+    /** Only show the card, if there is one */
     "offline"?: boolean;
-    /** write the code to this file instead of showing it */
+    /** Write the code to this file instead of showing it */
     "out"?: string;
-    /** drop all cards, fingers and scans that you set up before */
+    /** Remove all cards, fingers and scans that you set up before */
     "replace"?: boolean;
-    /** how many seconds to wait for MED */
+    /** How many seconds to wait for the public chain (MED) */
     "patience"?: number;
   };
-  /** enrol a finger that the front desk has scanned */
+  /** Enrol a finger that the front desk has scanned */
   "emergency-finger": {
-    /** a file with the front desk's code */
+    /** A file with the front desk's code */
     "code": string;
-    /** drop all cards, fingers and scans that you set up before */
+    /** Remove all cards, fingers and scans that you set up before */
     "replace"?: boolean;
-    /** how many seconds to wait for MED */
+    /** How many seconds to wait for the public chain (MED) */
     "patience"?: number;
   };
-  /** stop your card or a finger from opening your records */
+  /** Stop a card or finger from unlocking your records */
   "emergency-remove": {
-    /** card, scan, or a finger such as right-index */
+    /** What to remove: card, scan, or a finger such as right-index */
     "lock": string;
-    /** how many seconds to wait for MED */
+    /** How many seconds to wait for the public chain (MED) */
     "patience"?: number;
   };
-  /** let doctors find you without your card; your finger then confirms it */
+  /** Let doctors find you without your card; your fingerprint then confirms who you are */
   "emergency-lookup": {
-    /** the number of an identity card, passport or insurance card */
+    /** The number of an identity card, passport or insurance card */
     "id-number"?: string;
-    /** the full name, as an identity document has it */
+    /** The full name, as on an identity document */
     "name"?: string;
-    /** the birth date that goes with the name: 1948-01-31 */
+    /** The birth date that goes with the name: 1948-01-31 */
     "born"?: string;
-    /** let nobody find you any more */
+    /** Turn the lookup off */
     "off"?: boolean;
   };
-  /** keep a record or a hospital out of emergency access */
+  /** Exclude a record or a hospital from emergency access */
   "exclude": {
-    /** a record, with all its versions: h2:1.2 */
+    /** A record, with all its versions: h2:1.2 */
     "record"?: string;
-    /** a hospital, with all that it has and will have */
+    /** A hospital, with all your current and future records there */
     "hospital"?: string;
-    /** you have read the warning */
+    /** Confirm that you have read the warning */
     "yes"?: boolean;
   };
-  /** let emergency access have an excluded record or hospital again */
+  /** Allow emergency access to an excluded record or hospital again */
   "include": {
-    /** a record, with all its versions: h2:1.2 */
+    /** A record, with all its versions: h2:1.2 */
     "record"?: string;
-    /** a hospital, with all that it has and will have */
+    /** A hospital, with all your current and future records there */
     "hospital"?: string;
   };
-  /** list what you have excluded from emergency access */
+  /** List what you have excluded from emergency access */
   "exclusions": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** also say what excluding this record would do: h2:1.2 */
+    /** Also show the effect of excluding this record: h2:1.2 */
     "record"?: string;
-    /** the same for this hospital */
+    /** Also show the effect of excluding this hospital */
     "hospital"?: string;
   };
-  /** the whole wallet in one file, under its passphrase */
+  /** Back up the wallet to one file, encrypted with its passphrase */
   "backup": {
-    /** a new file, outside the wallet's folder: best on another disk */
+    /** The file to create, outside the data directory and preferably on another disk */
     "out": string;
   };
-  /** the code that brings your wallet back on another phone or computer, and where it is kept for that */
+  /** Show your recovery code, and which hospitals store your recovery backup */
   "recovery": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** another code, if somebody may have seen yours: the old one opens nothing any more */
+    /** Create a new code and cancel the old one, for example if someone has seen it */
     "new"?: boolean;
   };
 };
@@ -260,421 +260,421 @@ export type PatientOperations = {
 };
 
 export type DoctorInputs = {
-  /** read the mail, and send what waits: letters, and records that were signed */
+  /** Receive messages, and send pending messages and signed records */
   "sync": {};
-  /** the licence, what waits, and what to do now */
+  /** Show your licence, pending work and any warnings */
   "status": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** say what write would make of files, and whose they seem to be; nothing is written */
+  /** Preview the records that files would produce, and check the patient match; nothing is written */
   "check": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** whose card it is; without it, the name that came with the first records written for it */
+    /** The patient's name; by default taken from the first records written for this card */
     "patient-name"?: string;
-    /** write them although the names in the records speak against this card */
+    /** Write the records even if they appear to belong to another patient */
     "yes"?: boolean;
-    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    /** The files to import and write: text, images, documents or FHIR */
     "files"?: string[];
-    /** what it is, for a text, an image or another file that is no FHIR */
+    /** The title of a file that is not FHIR, such as a text or an image */
     "title"?: string;
-    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    /** The date to put before the title: 2023, 2023-05 or 2023-05-17 */
     "date"?: string;
-    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    /** A keyword by which emergency doctors can find the record, such as an allergy */
     "keyword"?: string[];
-    /** instead of files, a folder that caduceus emr import made */
+    /** Instead of files: a directory created by caduceus emr import */
     "emr"?: string;
-    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    /** Only these records, by position in index.json, counting from 0: 0,3,4 */
     "only"?: number[];
   };
-  /** write records for a patient who has been at your hospital */
+  /** Write records for a patient who is linked to your hospital */
   "write": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** whose card it is; without it, the name that came with the first records written for it */
+    /** The patient's name; by default taken from the first records written for this card */
     "patient-name"?: string;
-    /** write them although the names in the records speak against this card */
+    /** Write the records even if they appear to belong to another patient */
     "yes"?: boolean;
-    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    /** The files to import and write: text, images, documents or FHIR */
     "files"?: string[];
-    /** what it is, for a text, an image or another file that is no FHIR */
+    /** The title of a file that is not FHIR, such as a text or an image */
     "title"?: string;
-    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    /** The date to put before the title: 2023, 2023-05 or 2023-05-17 */
     "date"?: string;
-    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    /** A keyword by which emergency doctors can find the record, such as an allergy */
     "keyword"?: string[];
-    /** instead of files, a folder that caduceus emr import made */
+    /** Instead of files: a directory created by caduceus emr import */
     "emr"?: string;
-    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    /** Only these records, by position in index.json, counting from 0: 0,3,4 */
     "only"?: number[];
-    /** write also what you have written for this patient before */
+    /** Also write files that you have already written for this patient */
     "again"?: boolean;
   };
-  /** what you have written for a patient */
+  /** List the records that you have written for a patient */
   "written": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** write a record that takes the place of one of yours */
+  /** Replace one of your records with a corrected version */
   "correct": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** whose card it is; without it, the name that came with the first records written for it */
+    /** The patient's name; by default taken from the first records written for this card */
     "patient-name"?: string;
-    /** write them although the names in the records speak against this card */
+    /** Write the records even if they appear to belong to another patient */
     "yes"?: boolean;
-    /** the record that is wrong: 1.2, as doctor written lists it */
+    /** The number of the incorrect record, such as 1.2, from caduceus doctor written */
     "record": string;
-    /** what is to be written: texts, images, documents, FHIR; they are imported first */
+    /** The files to import and write: text, images, documents or FHIR */
     "files"?: string[];
-    /** what it is, for a text, an image or another file that is no FHIR */
+    /** The title of a file that is not FHIR, such as a text or an image */
     "title"?: string;
-    /** when it was, before the title: 2023, 2023-05 or 2023-05-17 */
+    /** The date to put before the title: 2023, 2023-05 or 2023-05-17 */
     "date"?: string;
-    /** what an emergency finds it by, such as an allergy; give it once for each keyword */
+    /** A keyword by which emergency doctors can find the record, such as an allergy */
     "keyword"?: string[];
-    /** instead of files, a folder that caduceus emr import made */
+    /** Instead of files: a directory created by caduceus emr import */
     "emr"?: string;
-    /** of its records these, by their places in index.json, from 0: 0,3,4 */
+    /** Only these records, by position in index.json, counting from 0: 0,3,4 */
     "only"?: number[];
   };
-  /** say that one of your records does not hold, when nothing takes its place */
+  /** Withdraw one of your records without replacing it */
   "withdraw": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** whose card it is; without it, the name that came with the first records written for it */
+    /** The patient's name; by default taken from the first records written for this card */
     "patient-name"?: string;
-    /** write them although the names in the records speak against this card */
+    /** Write the records even if they appear to belong to another patient */
     "yes"?: boolean;
-    /** the record that is wrong: 1.2, as doctor written lists it */
+    /** The number of the incorrect record, such as 1.2, from caduceus doctor written */
     "record": string;
-    /** why it does not hold, for the patient and their doctors */
+    /** The reason for the withdrawal, shown to the patient and their doctors */
     "reason": string;
   };
-  /** ask a patient to let you read records */
+  /** Request a patient's consent to read records */
   "ask": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** ask for one hospital's records only: h2; without it, for all of the patient's hospitals */
+    /** Request only this hospital's records, such as h2; by default those of all the patient's hospitals */
     "hospital"?: string;
-    /** what you need; the default is what the summary needs, or all records of a period */
+    /** The topics that you need; by default the summary, or all records if you give a period */
     "topics"?: ("summary" | "all" | "allergies" | "alerts" | "medicines" | "problems" | "results" | "vitals" | "procedures" | "immunizations" | "documents" | "other")[];
-    /** the period's first year, month or day: 2020-03 */
+    /** The period's first year, month or day: 2020-03 */
     "from"?: string;
-    /** the period's last year, month or day */
+    /** The period's last year, month or day */
     "to"?: string;
-    /** pass the request on to this doctor, who gets the answer: dr-chen.h2 */
+    /** Pass the request on to this doctor, who gets the answer: dr-chen.h2 */
     "colleague"?: string;
-    /** what for, in a word or two */
+    /** The purpose, in a word or two */
     "purpose": string;
-    /** what you would like to read, and why: for the patient */
+    /** A message for the patient: what you would like to read, and why */
     "words"?: string;
-    /** for how long */
+    /** How many hours of access to request */
     "hours"?: number;
-    /** how often */
+    /** How many times you need to fetch the records */
     "uses"?: number;
-    /** with --wait: the folder that the records go to */
+    /** The directory in which to save the records */
     "out"?: string;
-    /** wait for the answer, and fetch the records when the patient says yes */
+    /** Wait for the answer, and fetch the records if the patient consents */
     "wait"?: boolean;
-    /** with --wait: give up after so many; without it when the request ends */
+    /** Stop waiting after this many minutes; by default when the request expires */
     "minutes"?: number;
   };
-  /** what patients granted you, denied, or have not answered yet */
+  /** List your granted, declined and unanswered consent requests */
   "grants": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** read records by a grant, and hold them against the chain */
+  /** Fetch the records of a grant, and verify them against the chain */
   "fetch": {
-    /** the grant's id; its beginning is enough */
+    /** The grant's id or its prefix */
     "grant": string;
-    /** of the grant's records these: 1.1,1.3 */
+    /** Only these records of the grant: 1.1,1.3 */
     "records"?: string[];
-    /** the folder that the records go to */
+    /** The directory in which to save the records */
     "out": string;
-    /** send the newest request by this grant once more, byte for byte */
+    /** Resend this grant's latest request unchanged */
     "again"?: boolean;
-    /** ask the hospital although the records lie in the folder already: it counts as a use */
+    /** Fetch the records even if they are already in the directory; this counts as a use */
     "new"?: boolean;
   };
-  /** open a patient's index by their emergency card, or by a finger */
+  /** Unlock a patient's emergency index with their emergency card or fingerprint */
   "emergency-open": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** which finger it is: right-index, left-thumb, … */
+    /** Which finger, such as right-index or left-thumb */
     "finger"?: string;
-    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    /** Images of one finger, or a directory of them; or scan files, in the order of enrolment */
     "scan"?: string[];
-    /** a file with the code of the emergency card, which also names the patient */
+    /** A file with the emergency card's code, which also identifies the patient */
     "card"?: string;
-    /** why, by number or word; the patient sees it: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
+    /** The reason that the patient sees, as a number or name: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
     "reason": string;
     /** your PIN for emergencies */
     "pin"?: string;
   };
-  /** the indexes that are open, and which records they name */
+  /** List your open emergency accesses and their records */
   "emergency-cases": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** ask the patient's hospitals again for records that the index lacks */
+  /** Ask the patient's hospitals again for records that the index lacks */
   "emergency-refresh": {
-    /** what emergency open gave; its beginning is enough */
+    /** The id from caduceus doctor emergency open, or its prefix */
     "case": string;
   };
-  /** read records that the index names: a summary first, then the files */
+  /** Fetch records from an unlocked index, and show a summary and the files */
   "emergency-read": {
-    /** what emergency open gave; its beginning is enough */
+    /** The id from caduceus doctor emergency open, or its prefix */
     "case": string;
-    /** which records: h2:1.1,h3:2.4 */
+    /** The records to fetch, such as h2:1.1,h3:2.4 */
     "records"?: string[];
-    /** all records with a keyword that has one of these in it */
+    /** Fetch all records with a keyword that contains this text */
     "keyword"?: string[];
-    /** all records of the index */
+    /** Fetch all records in the index */
     "all"?: boolean;
-    /** the folder that the records go to */
+    /** The directory in which to save the records */
     "out": string;
     /** your PIN for emergencies */
     "pin"?: string;
   };
-  /** check one touch of a finger, from a picture or from this computer's reader */
+  /** Check the quality of one fingerprint image, from a file or this computer's reader */
   "finger-touch": {
-    /** a picture of the touch; without it the reader is used */
+    /** The fingerprint image; by default the reader is used */
     "picture"?: string;
   };
-  /** find a patient without a card; the search is recorded, and the patient sees it */
+  /** Find a patient without a card; the search is recorded, and the patient sees it */
   "emergency-find": {
-    /** the number of an identity card, passport or insurance card */
+    /** The number of an identity card, passport or insurance card */
     "id-number"?: string;
-    /** the full name, as an identity document has it */
+    /** The full name, as on an identity document */
     "name"?: string;
-    /** the birth date that goes with the name: 1948-01-31 */
+    /** The birth date that goes with the name: 1948-01-31 */
     "born"?: string;
-    /** why, by number or word; the patient sees it: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
+    /** The reason that the patient sees, as a number or name: 1 unconscious, 2 injury, 3 heart, 4 stroke, 5 breathing, 6 allergy, 7 poisoning, 8 confused, 9 other */
     "reason": string;
     /** your PIN for emergencies */
     "pin"?: string;
   };
-  /** show which fingers a patient has enrolled, and whether they have an emergency card */
+  /** Show which fingers a patient has enrolled, and whether they have an emergency card */
   "emergency-locks": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
   };
-  /** sum up the records that you have fetched of a patient: alerts, allergies, medicines, problems, results */
+  /** Summarise a patient's fetched records: alerts, allergies, medicines, problems and results */
   "chart": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** instead of a patient: an emergency, as emergency open gave it */
+    /** Instead of a patient: the id from caduceus doctor emergency open */
     "case"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** only what holds now, without the history and the list of records */
+    /** Show only current entries, without the history or the list of records */
     "brief"?: boolean;
   };
-  /** show one FHIR record in words, with its status */
+  /** Show one FHIR record as readable text, with its status */
   "show": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** which record: h2:1.2 */
+    /** The record number, such as h2:1.2 */
     "record": string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** the patients whose cards you were shown, by name */
+  /** List the patients whose cards you have seen */
   "patients": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** add a patient to your list by their card */
+  /** Add a patient to your list from their card */
   "meet": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** what your list calls the patient until records give a name */
+    /** The name to show until the patient's records provide one */
     "name"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** sign a note */
+  /** Write and sign a clinical note */
   "note": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    /** The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC */
     "time"?: string;
-    /** the note */
+    /** The note's text */
     "text": string;
-    /** the note's title, which the hospital's front desk sees, too */
+    /** The note's title, which the hospital's front desk can also see */
     "title"?: string;
   };
-  /** record an allergy */
+  /** Record an allergy */
   "allergy": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    /** The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC */
     "time"?: string;
-    /** what the patient is allergic to */
+    /** What the patient is allergic to */
     "substance": string;
-    /** what happens */
+    /** The allergic reaction */
     "reaction"?: string;
-    /** high if it can threaten life; leave it out if that is not known */
+    /** Use high if the allergy can be life-threatening; omit this if unknown */
     "criticality"?: "high" | "low";
-    /** the allergy is not confirmed */
+    /** Mark the allergy as unconfirmed */
     "suspected"?: boolean;
   };
-  /** record that a medicine is started; nothing goes to a pharmacy */
+  /** Record the start of a medicine; nothing is sent to a pharmacy */
   "prescribe": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    /** The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC */
     "time"?: string;
-    /** its name and strength */
+    /** The medicine's name and strength */
     "medicine": string;
-    /** how much, how often, and by which route */
+    /** The dose, frequency and route */
     "dosage": string;
-    /** for so many days; without it until it is stopped */
+    /** The duration in days; by default until it is stopped */
     "days"?: number;
-    /** why, for the patient and their other doctors */
+    /** The reason, shown to the patient and their other doctors */
     "reason"?: string;
   };
-  /** stop a medicine of the chart, whichever hospital started it */
+  /** Stop a medicine in the chart, whichever hospital started it */
   "stop": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    /** The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC */
     "time"?: string;
-    /** the line of the chart: its id, or a part of its name that no other line has */
+    /** The chart entry's id, or a unique part of its name */
     "entry": string;
-    /** why, for the patient and their other doctors */
+    /** The reason, shown to the patient and their other doctors */
     "reason"?: string;
   };
-  /** end a problem of the chart */
+  /** Mark a problem in the chart as resolved */
   "resolve": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** when, with the time zone: 2026-11-30T14:05:00+08:00; without it now, in UTC */
+    /** The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC */
     "time"?: string;
-    /** the line of the chart: its id, or a part of its name that no other line has */
+    /** The chart entry's id, or a unique part of its name */
     "entry": string;
-    /** why, for the patient and their other doctors */
+    /** The reason, shown to the patient and their other doctors */
     "reason"?: string;
   };
-  /** keep or delete a draft of the web app */
+  /** Save or delete a draft */
   "draft-save": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** the form that the draft is of */
+    /** The form that the draft belongs to */
     "form": "note" | "allergy" | "prescribe" | "stop" | "resolve";
-    /** the draft; without it the draft is deleted */
+    /** The draft's contents; omit this to delete the draft */
     "text"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** list your unsigned drafts */
+  /** List your unsigned drafts */
   "draft-list": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** list a patient's results and vital signs over time, with their ranges */
+  /** List a patient's results and vital signs over time, with their ranges */
   "results": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** instead of a patient: an emergency, as emergency open gave it */
+    /** Instead of a patient: the id from caduceus doctor emergency open */
     "case"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** only the tests with this in their name */
+    /** Only tests whose name contains this text */
     "test"?: string;
   };
-  /** list a patient's records from all hospitals, or search their contents */
+  /** List a patient's records from all hospitals, or search their contents */
   "timeline": {
-    /** the patient's card */
+    /** The file with the patient's card */
     "patient"?: string;
-    /** instead of a card: a patient whose card you were shown, by name or id, as doctor patients lists them */
+    /** Instead of a card: the patient's name or id, from caduceus doctor patients */
     "known"?: string;
-    /** instead of a patient: an emergency, as emergency open gave it */
+    /** Instead of a patient: the id from caduceus doctor emergency open */
     "case"?: string;
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** only the records that contain all of these words */
+    /** Only the records that contain all of these words */
     "search"?: string;
   };
-  /** list the hospitals and their doctors by name */
+  /** List the hospitals and their doctors by name */
   "directory": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** the version of an earlier answer: list nothing if it is still current */
+    /** The version of an earlier answer: list nothing if it is still current */
     "known"?: string;
   };
-  /** choose the PIN that confirms emergencies to your hospital */
+  /** Set the PIN with which you confirm emergency access */
   "pin": {
     /** your PIN for emergencies */
     "pin"?: string;
   };
-  /** let another program ask your agent by FHIR: the token is shown once */
+  /** Create a FHIR API token, which is shown only once */
   "token-make": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** the program that gets it, as you will know it again */
+    /** A name for the program that will use the token */
     "name": string;
-    /** what it may do: read, write records, ask patients; several with commas between them */
+    /** The token's permissions: read records, write records, or ask for consent */
     "may": ("read" | "write" | "ask")[];
-    /** only for this patient, by name or id, as doctor patients lists them; give it once for each */
+    /** Limit the token to this patient: a name or id from caduceus doctor patients */
     "known"?: string[];
   };
-  /** which programs have a token, what for, and when it was used */
+  /** List the tokens, with their permissions and last use */
   "token-list": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
   };
-  /** end a token: the next request with it is refused */
+  /** Revoke a token immediately */
   "token-revoke": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** the token's id, as token list shows it; its beginning is enough */
+    /** The token's id or its prefix, from caduceus doctor token list */
     "token": string;
   };
-  /** your whole folder in one file, under its passphrase */
+  /** Back up your data directory to one file, encrypted with its passphrase */
   "backup": {
-    /** a new file, outside the doctor's folder: best on another disk */
+    /** The file to create, outside the data directory and preferably on another disk */
     "out": string;
   };
 };
@@ -719,302 +719,302 @@ export type DoctorOperations = {
 };
 
 export type HospitalInputs = {
-  /** give a doctor a licence */
+  /** Issue a licence to a doctor */
   "hire": {
-    /** the doctor's public file */
+    /** The doctor's public file */
     "doctor": string;
-    /** which of the doctor's computers it is for, 0 to 15; no two may have the same number. 0 by default, for the first */
+    /** The number of the doctor's device; each device needs its own. 0 by default */
     "device"?: number;
-    /** for how long it is valid */
+    /** How many days the licence is valid */
     "days"?: number;
-    /** the licence */
+    /** The licence file to create */
     "out": string;
-    /** the doctor's name as patients see it, in English */
+    /** The doctor's name as patients see it, in English */
     "full-name"?: string;
-    /** the doctor's name as patients see it, in Chinese */
+    /** The doctor's name as patients see it, in Chinese */
     "full-name-zh"?: string;
-    /** the doctor's speciality in English */
+    /** The doctor's speciality in English */
     "speciality"?: string;
-    /** the doctor's speciality in Chinese */
+    /** The doctor's speciality in Chinese */
     "speciality-zh"?: string;
   };
-  /** list its doctors: until when they have a licence, and who is revoked */
+  /** List the hospital's doctors, with licence expiry and revocation status */
   "doctors": {
-    /** the consortium's genesis; by default the folder's */
+    /** The consortium's genesis file; by default the one in the data directory */
     "genesis"?: string;
-    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    /** A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first */
     "node"?: string[];
   };
-  /** renew a doctor's licence; the doctor's agent collects it by itself */
+  /** Renew a doctor's licence; the doctor's app collects it automatically */
   "renew": {
-    /** the doctor's name, as hospital doctors lists it */
+    /** The doctor's account name, from caduceus hospital doctors */
     "doctor": string;
-    /** for how long the new licence is valid, from today */
+    /** How many days the new licence is valid, from today */
     "days"?: number;
   };
-  /** put a doctor on the revocation list */
+  /** Put a doctor on the revocation list */
   "revoke": {
-    /** the consortium's genesis; by default the folder's */
+    /** The consortium's genesis file; by default the one in the data directory */
     "genesis"?: string;
-    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    /** A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first */
     "node"?: string[];
-    /** the doctor's name, as hospital doctors lists it */
+    /** The doctor's account name, from caduceus hospital doctors */
     "doctor"?: string;
-    /** a licence of the doctor, in place of the name; one that ends later counts nevertheless */
+    /** Identify the doctor by a licence file; licences that expire later are also affected */
     "licence"?: string;
   };
-  /** take a doctor off the revocation list */
+  /** Take a doctor off the revocation list */
   "reinstate": {
-    /** the consortium's genesis; by default the folder's */
+    /** The consortium's genesis file; by default the one in the data directory */
     "genesis"?: string;
-    /** a node to be asked, h2=HOST:PORT; several are tried in turn. By default the hospital's own first */
+    /** A node to query, as h2=HOST:PORT; several are tried in turn. By default the hospital's own comes first */
     "node"?: string[];
-    /** the doctor's name, as hospital doctors lists it */
+    /** The doctor's account name, from caduceus hospital doctors */
     "doctor"?: string;
-    /** a licence of the doctor, in place of the name; one that ends later counts nevertheless */
+    /** Identify the doctor by a licence file; licences that expire later are also affected */
     "licence"?: string;
   };
-  /** check one touch of a finger, from a picture or from this computer's reader */
+  /** Check the quality of one fingerprint image, from a file or this computer's reader */
   "finger-touch": {
-    /** a picture of the touch; without it the reader is used */
+    /** The fingerprint image; by default the reader is used */
     "picture"?: string;
   };
-  /** turn four touches into the code with which a patient enrols the finger */
+  /** Turn four fingerprint images into a code with which the patient enrols the finger */
   "finger-code": {
-    /** which finger it is: right-index, left-thumb, … */
+    /** Which finger, such as right-index or left-thumb */
     "finger"?: string;
-    /** pictures of one finger's touches, or a folder of them; or scan files, in the order of enrolment */
+    /** Images of one finger, or a directory of them; or scan files, in the order of enrolment */
     "scan": string[];
   };
-  /** invite a patient or a doctor: one text to hand over */
+  /** Create an invitation for a patient or a doctor */
   "invite": {
-    /** HOST:PORT of the enrolment authority; by default as the network file has it */
+    /** The enrolment authority's HOST:PORT; by default taken from the network file */
     "authority"?: string;
-    /** doctor or patient; after the hand-over also miner or hospital */
+    /** The new member's role; miners and hospitals can be invited only after the hand-over */
     "role": "doctor" | "patient" | "miner" | "hospital";
-    /** the newcomer's, of a-z 0-9 . - ; a patient's is drawn at random */
+    /** The account name (a-z, 0-9, dots and hyphens); a patient gets a random one */
     "name"?: string;
-    /** the doctor's name as patients see it, in English */
+    /** The doctor's name as patients see it, in English */
     "full-name"?: string;
-    /** the doctor's name as patients see it, in Chinese */
+    /** The doctor's name as patients see it, in Chinese */
     "full-name-zh"?: string;
-    /** the doctor's speciality in English */
+    /** The doctor's speciality in English */
     "speciality"?: string;
-    /** the doctor's speciality in Chinese */
+    /** The doctor's speciality in Chinese */
     "speciality-zh"?: string;
-    /** the version of the keys: one more than before, for somebody who enrols again */
+    /** The key version; increase it by one when someone enrols again */
     "version"?: number;
-    /** for how long a doctor's licence is valid; 365 by default */
+    /** How many days a doctor's licence is valid; 365 by default */
     "days"?: number;
-    /** a patient's name, for this hospital's own lists: nobody else learns it */
+    /** The patient's name, which only this hospital sees */
     "known-as"?: string;
-    /** the patient's date of birth, for the same lists: 1950-03-02 */
+    /** The patient's date of birth, such as 1950-03-02, which only this hospital sees */
     "born"?: string;
-    /** a file for the invitation, which the newcomer gets by a safe way */
+    /** Save the invitation to this file; deliver it over a private channel */
     "out"?: string;
   };
-  /** what its node keeps, where it is on both chains, and what needs attention */
+  /** Show the node's storage, its progress on both chains, and any warnings */
   "status": {};
-  /** check its access log, against SUP too */
+  /** Verify the audit log, and check it against SUP */
   "audit": {};
-  /** its access log: who was given what, and by what right */
+  /** Show the audit log: who accessed which records, and on what basis */
   "log": {
-    /** entries after this number */
+    /** Only entries after this number */
     "after"?: number;
-    /** only so many: the newest ones, the newest first */
+    /** Show at most this many, newest first */
     "newest"?: number;
-    /** list the records that were sent to their own patients instead */
+    /** List the records that were sent to their own patients instead */
     "to-patients"?: boolean;
-    /** the first day, in local time: 2026-12-01; or milliseconds since 1970 */
+    /** The first day, in local time: 2026-12-01; or milliseconds since 1970 */
     "from"?: string;
-    /** the last day, in local time; or milliseconds since 1970 */
+    /** The last day, in local time; or milliseconds since 1970 */
     "to"?: string;
-    /** only this doctor: the account name, or its beginning */
+    /** Only this doctor: an account name or its prefix */
     "doctor"?: string;
-    /** only this patient: the patient number, or its beginning */
+    /** Only this patient: a patient id or its prefix */
     "patient"?: string;
-    /** only this kind of access; emergency stands for looked_up, opened and read */
+    /** Only this kind of access; emergency covers looked_up, opened and read */
     "kind"?: "consented" | "emergency" | "looked_up" | "opened" | "read" | "handed_over" | "sent_to_patient";
-    /** print CSV for a spreadsheet */
+    /** Print CSV for a spreadsheet */
     "csv"?: boolean;
   };
-  /** list the doctors, of any hospital, in the access log and the emergencies */
+  /** List the doctors, from any hospital, who appear in the audit log or in emergency accesses */
   "logged-doctors": {};
-  /** list emergency access to this hospital's records or by its doctors */
+  /** List emergency accesses to this hospital's records or by its doctors */
   "emergencies": {
-    /** the first day, in local time: 2026-12-01; or milliseconds since 1970 */
+    /** The first day, in local time: 2026-12-01; or milliseconds since 1970 */
     "from"?: string;
-    /** the last day, in local time; or milliseconds since 1970 */
+    /** The last day, in local time; or milliseconds since 1970 */
     "to"?: string;
-    /** only this doctor: the account name, or its beginning */
+    /** Only this doctor: an account name or its prefix */
     "doctor"?: string;
-    /** only this patient: the patient number, or its beginning */
+    /** Only this patient: a patient id or its prefix */
     "patient"?: string;
-    /** only those that are not reviewed, or are to be looked into */
+    /** Only those that are unreviewed or need investigation */
     "open"?: boolean;
   };
-  /** mark an emergency as justified, or as one to look into */
+  /** Mark an emergency access as justified or as needing investigation */
   "review": {
-    /** which, as hospital emergencies lists it */
+    /** The id of the access, from caduceus hospital emergencies */
     "emergency": string;
-    /** justified, or investigate if it is to be looked into */
+    /** The outcome of the review */
     "verdict": "justified" | "investigate";
-    /** what you checked or found */
+    /** What you checked or found */
     "note"?: string;
-    /** your name; the staff portal takes that of the person who is signed in */
+    /** Your name; the staff portal uses the name of the signed-in user */
     "reviewer"?: string;
-    /** how many requests you saw in it; the review is refused if that has changed */
+    /** How many requests the access had when you checked; the review is refused if that has changed */
     "requests"?: number;
   };
-  /** list the invitations of patients and doctors that were not used */
+  /** List unused invitations for patients and doctors */
   "invitations": {};
-  /** find registered patients with the same name and birth date */
+  /** Find registered patients with the same name and birth date */
   "namesakes": {
-    /** the name to look for; case, accents and word order do not count */
+    /** The name to look for; case, accents and word order are ignored */
     "known-as": string;
-    /** the birth date to look for: 1950-03-02 */
+    /** The birth date to look for: 1950-03-02 */
     "born": string;
   };
-  /** let a doctor choose the PIN anew that confirms emergencies */
+  /** Reset a doctor's emergency access PIN, so that they can choose a new one */
   "reset-pin": {
-    /** the doctor's name, as hospital doctors lists it */
+    /** The doctor's account name, from caduceus hospital doctors */
     "doctor": string;
   };
-  /** say as whom this hospital knows a patient */
+  /** Set a patient's name and date of birth in this hospital's register */
   "name-patient": {
-    /** the patient's whole name in the network, as their card has it */
+    /** The full patient id, as on the patient's card */
     "patient": string;
-    /** the patient's name, for this hospital's staff */
+    /** The patient's name, for this hospital's staff */
     "known-as": string;
-    /** the patient's date of birth: 1950-03-02 */
+    /** The patient's date of birth: 1950-03-02 */
     "born"?: string;
   };
-  /** find records by patient, doctor, day or title */
+  /** Find records by patient, doctor, date or title */
   "records": {
-    /** only of this patient: the beginning of their name */
+    /** Only this patient: a patient id or its prefix */
     "patient"?: string;
-    /** only by this doctor: the beginning of their name */
+    /** Only this author: an account name or its prefix */
     "doctor"?: string;
-    /** only what was written from this day on: 2026-12-01 */
+    /** Only records written on or after this date: 2026-12-01 */
     "since"?: string;
-    /** only with this word in the title */
+    /** Only records with this word in the title */
     "title"?: string;
-    /** only so many: the newest ones, the newest first */
+    /** Show at most this many, newest first */
     "newest"?: number;
   };
-  /** the patients who are known here, and what the hospital has of each */
+  /** List the registered patients and their record counts */
   "patients": {};
-  /** destroy a record's key and salt */
+  /** Permanently erase a record by destroying its key and salt */
   "erase": {
-    /** its place, like 1.24, with --patient; or its htxM, of which the beginning is enough */
+    /** The record number, such as 1.24, with --patient; or the record's id on MED (htxM) or its prefix */
     "record"?: string;
-    /** whose record it is: the beginning of the patient's name */
+    /** The record's patient: a patient id or its prefix */
     "patient"?: string;
-    /** on whose order, and why: it stands in the receipt that the patient gets */
+    /** Who ordered the erasure, and why; this appears in the patient's receipt */
     "reason": string;
   };
-  /** show or name the identifier systems that tell this hospital's patients apart */
+  /** Show or set the identifier (MRN) systems used to match this hospital's patients */
   "identifiers": {
-    /** the URI of a system of record numbers; these replace those named before */
+    /** The URI of an identifier system; the given systems replace the current list */
     "system"?: string[];
-    /** name no system any more */
+    /** Clear the list */
     "none"?: boolean;
   };
-  /** list the hospitals and their doctors by name */
+  /** List the hospitals and their doctors by name */
   "directory": {
-    /** ask nobody: show what this computer has */
+    /** Use only local data, without contacting the network */
     "offline"?: boolean;
-    /** the version of an earlier answer: list nothing if it is still current */
+    /** The version of an earlier answer: list nothing if it is still current */
     "known"?: string;
   };
-  /** publish the hospital's name, address and telephone, in place of the earlier ones */
+  /** Publish or replace the hospital's name, address and telephone number */
   "profile": {
-    /** the hospital's name in English */
+    /** The hospital's name in English */
     "name"?: string;
-    /** the hospital's name in Chinese */
+    /** The hospital's name in Chinese */
     "name-zh"?: string;
-    /** its street address in English */
+    /** The street address in English */
     "address"?: string;
-    /** its street address in Chinese */
+    /** The street address in Chinese */
     "address-zh"?: string;
-    /** the number that patients and other hospitals call */
+    /** The number that patients and other hospitals call */
     "telephone"?: string;
   };
-  /** publish a doctor's name and speciality, in place of the earlier ones */
+  /** Publish or replace a doctor's name and speciality */
   "name-doctor": {
-    /** the doctor's name, as hospital doctors lists it */
+    /** The doctor's account name, from caduceus hospital doctors */
     "doctor": string;
-    /** the doctor's name as patients see it, in English */
+    /** The doctor's name as patients see it, in English */
     "full-name"?: string;
-    /** the doctor's name as patients see it, in Chinese */
+    /** The doctor's name as patients see it, in Chinese */
     "full-name-zh"?: string;
-    /** the doctor's speciality in English */
+    /** The doctor's speciality in English */
     "speciality"?: string;
-    /** the doctor's speciality in Chinese */
+    /** The doctor's speciality in Chinese */
     "speciality-zh"?: string;
   };
-  /** what patients dispute of emergency requests that it backed */
+  /** List patients' disputes of emergency accesses that this hospital endorsed */
   "disputes": {};
-  /** answer a dispute, on SUP */
+  /** Answer a patient's dispute */
   "answer": {
-    /** which, in hexadecimal: the beginning is enough */
+    /** The dispute's id or its prefix */
     "dispute": string;
-    /** the answer: the patient gets it, and SUP its hash */
+    /** The answer; the patient receives the text, and SUP records its hash */
     "words": string;
   };
-  /** let a patient in again who lost their keys, and is at the front desk */
+  /** Readmit a patient who has lost their keys and come to the front desk */
   "readmit": {
-    /** the patient's identity from now on, as their card has it */
+    /** The patient's current id, as on their card */
     "patient": string;
-    /** the earlier identity of a patient who has enrolled anew: its beginning is enough */
+    /** The previous id or its prefix, if the patient has enrolled again */
     "before"?: string;
-    /** how you identified the patient, and what happened: it appears in their notice */
+    /** How you identified the patient, and what happened: it appears in their notice */
     "reason": string;
   };
-  /** who belongs to the consortium, who is about to, and what has changed */
+  /** List current and pending members, and past membership changes */
   "members": {};
-  /** ask for a seat in the consortium, or for a lost key of it to be replaced */
+  /** Apply to join the consortium, or to replace a lost validator key */
   "apply": {
-    /** the application, for a member */
+    /** The application file to create; send it to a member */
     "out": string;
   };
-  /** approve of a hospital that has applied; it joins when a quorum has */
+  /** Vote to admit a hospital; it joins when a quorum has voted */
   "admit": {
-    /** what the newcomer made by hospital apply */
+    /** The applicant's file, from caduceus hospital apply */
     "application"?: string;
-    /** the newcomer's name, if another member has approved of it already */
+    /** The applicant's name, if another member has already voted for it */
     "hospital"?: string;
-    /** of the enrolment or the application, as the newcomer's operator reads it out to you */
+    /** The fingerprint of the enrolment or application, as read to you by the applicant's operator */
     "fingerprint"?: string;
-    /** take this hospital's approval back */
+    /** Withdraw this hospital's vote */
     "withdraw"?: boolean;
   };
-  /** approve of shutting a member out for good; it is when a quorum has */
+  /** Vote to expel a member permanently; it takes effect when a quorum has voted */
   "expel": {
-    /** whose keys were stolen, or who lies */
+    /** The member to expel, for example because its keys were stolen */
     "hospital": string;
-    /** take this hospital's approval back */
+    /** Withdraw this hospital's vote */
     "withdraw"?: boolean;
   };
-  /** replace the key by which this hospital votes, now or on a day */
+  /** Rotate this hospital's validator key, now or on a given date */
   "rotate": {
-    /** the day, 2027-01-31, at whose beginning in UTC the node does it; now by default */
+    /** Rotate at 00:00 UTC on this date, such as 2027-01-31; by default now */
     "on"?: string;
-    /** call a rotation off that is planned */
+    /** Cancel a scheduled rotation */
     "cancel"?: boolean;
   };
-  /** which hospitals hold the master secrets together */
+  /** Show which hospitals hold shares of the master secrets */
   "shares": {};
-  /** agree to keep the records of a member that closes */
+  /** Agree to take over the records of a member that is closing */
   "take-over": {
-    /** the member that closes */
+    /** The member that is closing */
     "hospital": string;
   };
-  /** hand all records over to a successor, tell each patient, and leave the consortium */
+  /** Transfer all records to a successor, notify the patients, and leave the consortium */
   "close": {
-    /** the member that has agreed to keep the records, by hospital take-over */
+    /** The member that agreed to keep the records, with caduceus hospital take-over */
     "successor": string;
-    /** your word that the hospital leaves: it cannot come back under this name */
+    /** Confirm that the hospital is leaving; it cannot rejoin under this name */
     "for-good"?: boolean;
   };
 };
