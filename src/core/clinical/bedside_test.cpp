@@ -124,8 +124,11 @@ TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
   const Chart whole = chart_from({order, stop});
   EXPECT_THAT(effects_of_leaving_out(whole, chart_from({order})),
               ElementsAre("Doctors would take this to be true now, although it is not: Medicines (Warfarin).",
-                          "Doctors would not learn of: Allergies (Latex); Problems (Stroke)."));
+                          "The summary for doctors would lack: Allergies (Latex); Problems (Stroke)."));
   EXPECT_THAT(effects_of_leaving_out(whole, chart_from({stop})), IsEmpty());
+  const Written aspirin = medicine("Statement", "Aspirin", "'status':'active','dosage':[{'text':'daily since the stroke'}]");
+  EXPECT_THAT(effects_of_leaving_out(chart_from({aspirin, stop}), chart_from({aspirin})),
+              Contains("Doctors could still read of this in other records: Stroke."));
 }
 
 }  // namespace

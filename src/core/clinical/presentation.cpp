@@ -346,7 +346,12 @@ Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
     all.push_back(format.say("Doctors would take this to be true now, although it is not: {0}."_t, {format.clauses(revived)}));
   }
   if (const Texts lost = only_in(whole, part); !lost.empty())
-    all.push_back(format.say("Doctors would not learn of: {0}."_t, {format.clauses(lost)}));
+    all.push_back(format.say("The summary for doctors would lack: {0}."_t, {format.clauses(lost)}));
+  std::string words;
+  for (const Entry& entry : part.entries) words.append(lower_case(words_in(entry))).append(" ");
+  Texts named = names_only_in(whole, part, Section::problems);
+  std::erase_if(named, [&](const std::string& name) { return words.find(lower_case(name)) == std::string::npos; });
+  if (!named.empty()) all.push_back(format.say("Doctors could still read of this in other records: {0}."_t, {format.list(named)}));
   return all;
 }
 

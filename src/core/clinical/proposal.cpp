@@ -48,10 +48,10 @@ class Proposer {
       if (at(i).kind <= Kind::other) entries[at(i).source].push_back(i);
     }
     for (std::size_t source = 0; source < all_.size(); ++source) describe(source, entries[source]);
+    name_disclosures();
     mark_sensitive(sensitive);
     link_versions();
     link_endings();
-    name_disclosures();
     link_documents();
     link_denials();
     for (const std::vector<Line>& section : chart_.sections) {
@@ -111,7 +111,8 @@ class Proposer {
     std::map<std::string, std::string> problems;  // their names, by the same in lower case
     std::vector<std::string> words(all_.size());
     for (const Entry& entry : chart_.entries) {
-      if (entry.kind == Kind::problem && !entry.is_denial) problems.emplace(lower_case(without_tag(entry.name)), without_tag(entry.name));
+      if (entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless)
+        problems.emplace(lower_case(without_tag(entry.name)), without_tag(entry.name));
       words[entry.source] += lower_case(words_in(entry)) + " ";
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
     }
@@ -120,7 +121,7 @@ class Proposer {
         if (words[source].find(key) != std::string::npos) all_[source].problems.push_back(name);
       }
     }
-    for (const Section section : {Section::alerts, Section::implants, Section::allergies}) {
+    for (const Section section : {Section::alerts, Section::implants, Section::allergies, Section::medicines}) {
       for (const Line& line : chart_.lines(section)) {
         if (at(line.entry).is_denial) continue;
         all_[at(line.entry).source].dangers.push_back(at(line.entry).name);
@@ -131,6 +132,16 @@ class Proposer {
     }
   }
 
+  // Returns, in lower case, the problems that only sensitive records diagnose.
+  [[nodiscard]] std::set<std::string> hidden_problems() const {
+    std::set<std::string> hidden, open;
+    for (const Entry& entry : chart_.entries) {
+      if (entry.kind == Kind::problem) (all_[entry.source].is_sensitive ? hidden : open).insert(lower_case(without_tag(entry.name)));
+    }
+    std::erase_if(hidden, [&](const std::string& name) { return open.contains(name); });
+    return hidden;
+  }
+
   // The record that stops a medicine names it, too.
   void mark_sensitive(const std::set<std::size_t>& sensitive) {
     std::set<std::string> ids;
@@ -139,6 +150,11 @@ class Proposer {
       ids.insert(chart_.sources[source].id);
     };
     for (const std::size_t source : sensitive) mark(source);
+    const std::set<std::string> hidden = hidden_problems();
+    for (std::size_t source = 0; source < all_.size(); ++source) {
+      if (std::ranges::any_of(all_[source].problems, [&](const std::string& name) { return hidden.contains(lower_case(name)); }))
+        mark(source);
+    }
     for (const Entry& entry : chart_.entries) {
       const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
       if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);

@@ -16,7 +16,7 @@ struct SourceProposal {
   bool is_proposed = false;
   std::set<std::size_t> updated_by;  // the sources without which this one misleads
   Texts problems;  // that it would disclose, as an entry or as the reason for one
-  Texts dangers;  // the allergies and alerts in it that are in force
+  Texts dangers;  // the allergies, alerts and medicines in it that are in force
   bool has_text = false;  // a letter or note, which `contents` does not cover
 };
 

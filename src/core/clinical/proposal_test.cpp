@@ -82,6 +82,9 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   const Chart chart = chart_from({condition("'code':{'text':'Depression'}"),
                                   medicine("Statement", "Sertraline", "'status':'active','dosage':[{'text':'50 mg for depression'}]")});
   EXPECT_THAT(propose(chart, {}, {})[1].problems, testing::ElementsAre("Depression"));
+  const SourceProposal beside_a_hidden_diagnosis = propose(chart, {}, {0})[1];
+  EXPECT_FALSE(beside_a_hidden_diagnosis.is_proposed);
+  EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
 
 TEST(proposal, any_label_but_a_harmless_one_is_sensitive) {

@@ -161,7 +161,8 @@ void EntryReader::read_observation() {
       {referenced_name(resource_["specimen"]), format_.name(resource_["bodySite"]), focus.empty() ? "" : format_.say("of {0}"_t, {focus})});
   fact("Method"_t, format_.name(resource_["method"]));
   if (is_directive(resource_["valueCodeableConcept"])) entry_.kind = Kind::directive;
-  const bool is_positive = has_code(resource_["valueCodeableConcept"], {"10828004"}) || is_among(lower_case(entry_.value), {"positive", "阳性"});
+  const bool is_positive =
+      has_code(resource_["valueCodeableConcept"], {"10828004"}) || is_among(lower_case(entry_.value), {"positive", "阳性"});
   const bool is_positive_test = is_positive && has_code(code, {"2106-3", "2110-5", "2118-8", "80384-1"});
   if (focus.empty() && (is_pregnancy(code) || is_positive_test || has_code(resource_["valueCodeableConcept"], {"77386006"})))
     expire_pregnancy();

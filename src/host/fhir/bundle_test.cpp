@@ -123,7 +123,7 @@ TEST(bundle, keywords_begin_with_what_an_emergency_wants) {
   const ImportedBundle bundle = imported(bundle_of(resources));
   ASSERT_EQ(bundle.records.size(), 1U);
   ASSERT_EQ(bundle.records[0].keywords.size(), 64U);
-  EXPECT_EQ(bundle.records[0].keywords.front(), "Nuts");
+  EXPECT_EQ(bundle.records[0].keywords.front(), "Allergy: Nuts");
   EXPECT_EQ(bundle.records[0].title, "81 resources without an encounter");
 }
 

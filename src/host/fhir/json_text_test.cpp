@@ -156,7 +156,7 @@ TEST(json_file, a_document_stays_whole) {
   ASSERT_EQ(bundle.records.size(), 1U);
   EXPECT_EQ(bundle.records[0].title, "2024-01-15 Patient summary of Li");
   EXPECT_EQ(bundle.records[0].date, "2024-01-15T10:00:00+01:00");
-  EXPECT_EQ(bundle.records[0].keywords, std::vector<std::string>{"Penicillin"});
+  EXPECT_EQ(bundle.records[0].keywords, std::vector<std::string>{"Allergy: Penicillin"});
   EXPECT_EQ(ids_in(bundle.records[0]), "i p e a ");
   const auto record = nlohmann::json::parse(text_of(bundle.records[0]));
   EXPECT_EQ(record.at("type"), "document");

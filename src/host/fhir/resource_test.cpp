@@ -54,13 +54,13 @@ TEST(names, of_what_does_not_hold_are_no_keywords) {
   EXPECT_EQ(allergy(R"({"coding":[{"code":"entered-in-error"}]})"), "AllergyIntolerance: Nuts (withdrawn: entered in error)");
   EXPECT_EQ(allergy(R"({"text":"Entered in Error"})"), "AllergyIntolerance: Nuts (withdrawn: entered in error)");
   EXPECT_EQ(allergy(R"({"coding":[{"code":"refuted"}]})"), "AllergyIntolerance: Nuts (refuted)");
-  EXPECT_EQ(allergy(R"({"coding":[{"code":"confirmed"}]})"), "AllergyIntolerance: Nuts; Nuts");
+  EXPECT_EQ(allergy(R"({"coding":[{"code":"confirmed"}]})"), "AllergyIntolerance: Nuts; Allergy: Nuts");
 }
 
 TEST(names, of_an_allergy_may_stand_in_its_reaction) {
   EXPECT_EQ(record({R"({"resourceType":"AllergyIntolerance","id":"a","patient":{"reference":"Patient/p"},
       "reaction":[{"substance":{"coding":[{"display":"Penicillin G"}]},"manifestation":[{"text":"Anaphylaxis"}]}]})"}),
-            "AllergyIntolerance: Penicillin G; Penicillin G");
+            "AllergyIntolerance: Penicillin G; Allergy: Penicillin G");
 }
 
 TEST(names, have_the_order_of_their_language) {

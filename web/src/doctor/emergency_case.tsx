@@ -96,6 +96,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const troubles = openingTroubles.get(of.case) ?? [];
   const [waiting, setWaiting] = useState<{ work: () => unknown }>();
   const hasPin = useReport("status", { offline: true }).report?.has_pin;
+  const pinErrors = [...new Set(reading?.missing.map((one) => one.why).filter((why) => why.includes("PIN")))];
   // The PIN is gone after a reload. One that was typed since then may have been wrong, if the reading failed.
   const isPinInDoubt = !pins.has(of.case) || (retyped.has(of.case) && (!!error || !!reading?.missing.length));
   const withPin = (work: () => unknown) => () => (hasPin && isPinInDoubt ? setWaiting({ work }) : work());
@@ -104,7 +105,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const news = (
     <>
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
-      <Troubles of={{ error }} />
+      <Troubles of={{ error, troubles: isBusy ? [] : pinErrors }} />
       {!of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">

@@ -8,6 +8,7 @@ import { say, tell } from "../words/records.ts";
 import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Glance } from "./glance.tsx";
 import { FoldedTitle, Labels, LineDetails, Warnings, whenOf } from "./line.tsx";
+import { Unread } from "./unread.tsx";
 
 // Returns the address of the page of a record, such as "h1:1.2".
 type SourceAddress = (record: string) => string;
@@ -100,8 +101,12 @@ function Section({ of: section, chart, children }: { of: ChartSection; chart: Ch
   if (isEmpty && !emptyText) return null;
   const isProminent = section.rank === "urgent" || section.key === "allergies";
   return (
-    <section data-section={section.key} class={isEmpty ? "without-lines" : isProminent ? "prominent" : ""}>
+    <section
+      data-section={section.key}
+      class={isEmpty && chart.unread_allergies.length === 0 ? "without-lines" : isProminent ? "prominent" : ""}
+    >
       <h2>{section.title}</h2>
+      <Unread of={chart} section={section.key} />
       {isEmpty ? <p class="quiet">{emptyText}</p> : children}
     </section>
   );

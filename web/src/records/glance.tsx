@@ -3,6 +3,7 @@ import { Guard } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Labels } from "./line.tsx";
+import { UnreadAllergy } from "./unread.tsx";
 
 interface Group {
   section: ChartSection;
@@ -62,7 +63,13 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
               </a>
             </Guard>
           ))}
-          {isAllergies(section) && <UnreadAllergies of={chart} />}
+          {isAllergies(section) &&
+            chart.unread_allergies.map((name, i) => (
+              <span key={name}>
+                {items.length + i > 0 && " · "}
+                <UnreadAllergy name={name} />
+              </span>
+            ))}
         </p>
       ))}
       {unread.length > 0 && (
@@ -71,16 +78,6 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
         </p>
       )}
     </div>
-  );
-}
-
-export function UnreadAllergies({ of: { unread_allergies: names } }: { of: Chart }) {
-  if (names.length === 0) return null;
-  return (
-    <>
-      {" "}
-      <span class="label danger">{say("unread_allergies")}</span> <b dir="auto">{names.join(" · ")}</b>
-    </>
   );
 }
 

@@ -26,8 +26,8 @@ export const { say, tell, table } = wordsOf({
     "写有{name}的病历还写有您已取消勾选的问题，因此仍不共享。",
   ],
   dangers_left_out: [
-    "You are leaving out an allergy or a warning: {names}. Without it, you may be given a treatment that harms you.",
-    "您未共享以下过敏或警示：{names}。医生不知情时，可能采用对您有害的治疗。",
+    "You are leaving out an allergy, a warning or a medicine: {names}. Without it, you may be given a treatment that harms you.",
+    "您未共享以下过敏、警示或用药：{names}。医生不知情时，可能采用对您有害的治疗。",
   ],
   find_hint: ["The text of letters and notes is not searched.", "不检索文书和备注的正文。"],
   preview: ["Open", "查看"],

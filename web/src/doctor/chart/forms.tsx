@@ -144,7 +144,8 @@ function FormFields({
     autocomplete: "off",
   });
   const drug = /\p{Script=Han}{2,3}|\p{L}{4,}/u.exec(fields.medicine?.toLowerCase() ?? "")?.[0];
-  const allergy = drug && chart?.allergies.find((one) => one.name.toLowerCase().includes(drug));
+  const allergies = [...(chart?.allergies.map((one) => one.headline) ?? []), ...(chart?.unread_allergies ?? [])];
+  const allergy = drug && allergies.find((one) => one.toLowerCase().includes(drug));
   if (form === "note")
     return (
       <>
@@ -173,12 +174,12 @@ function FormFields({
     return (
       <>
         <TextField {...text("medicine", true)} />
-        {allergy && <Notice tone="bad">{tell("allergic", { name: allergy.headline })}</Notice>}
+        {allergy && <Notice tone="bad">{tell("allergic", { name: allergy })}</Notice>}
         <TextField {...text("dosage", true)} />
         <TextField {...bound("days")} label={say("days")} type="number" min={1} max={3650} required={false} />
         <TextField {...text("reason")} />
         <Notice tone="warning">
-          {!!chart?.allergies.length && <p>{tell("allergies_are", { names: chart.allergies.map((one) => one.headline).join(" · ") })}</p>}
+          {allergies.length > 0 && <p>{tell("allergies_are", { names: allergies.join(" · ") })}</p>}
           <p>{say("nothing_checked")}</p>
         </Notice>
       </>

@@ -115,7 +115,9 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
       document.documentElement.style.removeProperty("--sheet");
     };
   }, [name, born, say("chart")]);
-  const isEmergency = "case" in scope.input;
+  // What an open emergency brought is in the chart by consent, too.
+  const cases = useReport("emergency-cases", { offline: true }).report?.cases;
+  const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);
   return (
     <div class={isEmergency ? "patient-banner emergency" : "patient-banner"} ref={banner}>
       <div class="identity">

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
 import { Guard, List } from "../../parts/index.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
-import { UnreadAllergies } from "../../records/glance.tsx";
+import { Unread } from "../../records/unread.tsx";
 import { say } from "../../words/chart.ts";
 import { RecordTitle } from "../names.tsx";
 import { openForm } from "./drafts.ts";
@@ -36,7 +36,7 @@ export function Summary({ of: chart, scope }: { of: DoctorSummary; scope: Scope 
 // The retrieved records that only a person can read.
 function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   return (
-    <section class="panel">
+    <section class="panel files">
       <div class="heading">
         <h2>{say("files")}</h2>
       </div>
@@ -80,8 +80,8 @@ function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSec
           </a>
         )}
       </div>
+      <Unread of={chart} section={key} />
       {lines.length === 0 && <p class="quiet">{chart.read > 0 ? empty : say("nothing_read")}</p>}
-      {key === "allergies" && <UnreadAllergies of={chart} />}
       <ul class="entries">
         {lines
           .filter((line, i) => !isMeasured || i < mostNormal || line.tone)

@@ -1,0 +1,30 @@
+// What an emergency's index says of the records that could not be fetched.
+import { say, tell } from "../words/records.ts";
+import type { Chart } from "./chart.ts";
+
+// Its severity is unknown, so it is shown as the worst.
+export function UnreadAllergy({ name }: { name: string }) {
+  return (
+    <span>
+      <b dir="auto">{name}</b> <span class="label danger">{say("unread_allergy")}</span>
+    </span>
+  );
+}
+
+// Draws what one section lacks. A keyword does not say whether it is a medicine or a problem.
+export function Unread({ of: chart, section }: { of: Chart; section: string }) {
+  const others = chart.unread_keywords ?? [];
+  if (section === "medicines" && others.length > 0) return <p class="caution">{tell("may_lack", { names: others.join(" · ") })}</p>;
+  if (section !== "allergies" || chart.unread_allergies.length === 0) return null;
+  return (
+    <ul class="entries">
+      {chart.unread_allergies.map((name) => (
+        <li key={name} class="danger">
+          <div class="line">
+            <UnreadAllergy name={name} />
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
