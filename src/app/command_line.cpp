@@ -90,6 +90,25 @@ Language language_in(const std::vector<std::string>& words) {
   return language_of("");
 }
 
+bool asks_for_help(const CLI::App& app) {
+  return app.count("--help") > 0 || (!app.get_subcommands().empty() && asks_for_help(*app.get_subcommands().front()));
+}
+
+// Rewords a message of CLI11, so that it can be translated and repeats no value.
+Failure broken_rule(std::string message) {
+  constexpr std::string_view conversion = "Could not convert: ";
+  if (message.starts_with(conversion)) message.erase(0, conversion.size());
+  const std::string option = message.substr(0, message.find_first_of(" :")), rule = message.substr(option.size());
+  const std::string other = message.substr(message.rfind(' ') + 1);
+  if (rule == " subcommand is required") return Failure("a command is required");
+  if (rule == " is required") return Failure("{0} is required", {option});
+  if (rule.starts_with(" requires ")) return Failure("{0} requires {1}", {option, other});
+  if (rule.starts_with(" excludes ")) return Failure("{0} excludes {1}", {option, other});
+  if (rule.ends_with(" missing") || rule.starts_with(": At least")) return Failure("{0} is missing a value", {option});
+  if (rule.starts_with(": At Most")) return Failure("{0} has too many values", {option});
+  return Failure("{0} has an invalid value", {option});
+}
+
 // Counts the letters that were changed, added, left out or swapped with the next one.
 std::size_t letters_apart(std::string_view a, std::string_view b) {
   std::vector<std::vector<std::size_t>> steps(a.size() + 1, std::vector<std::size_t>(b.size() + 1));
@@ -126,22 +145,21 @@ void declare_options(const CommandDescription& from, CLI::App& to) {
 int run_command_line(const Command& program, const std::string& version, int argc, char** argv) {
   CLI::App app(program.description().description);
   app.set_version_flag("--version", version);
-  Invocation invocation{language_in(std::vector<std::string>(argv, argv + argc)), {}};
+  std::vector<std::string> words(argv + 1, argv + argc);
+  Invocation invocation{language_in(words), {}};
+  if (!words.empty() && words.front() == "help") words.front() = "--help";
+  std::ranges::reverse(words);  // as CLI11 takes them
   add_commands(program.description(), "", app, invocation);
   try {
-    app.parse(argc, argv);
-  } catch (const CLI::CallForHelp&) {
-    std::cout << invocation.help << std::flush;
-    return 0;
-  } catch (const CLI::RequiredError& error) {
-    // CLI11 says that a command is missing; more of use is which word is none.
-    if (const auto unknown = app.remaining(true); !unknown.empty()) {
-      std::cerr << "caduceus: " << on_unknown_word(app, unknown) << '\n';
-      return 2;
-    }
-    return app.exit(error) == 0 ? 0 : 2;
+    app.parse(words);
   } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? 0 : 2;
+    if (asks_for_help(app)) {
+      std::cout << invocation.help << std::flush;
+      return 0;
+    }
+    if (error.get_exit_code() == 0) return app.exit(error);
+    std::cerr << "caduceus: " << in_words(invocation.language, usage_error(app, error.what())) << '\n';
+    return 2;
   }
   return invocation.status;
 }
@@ -160,20 +178,31 @@ std::optional<std::string> meant_word(std::string_view typed, std::span<const st
   return nearest;
 }
 
-std::string on_unknown_word(const CLI::App& app, const std::vector<std::string>& unknown) {
-  const CLI::App* group = &app;
+Failure usage_error(const CLI::App& app, const std::string& message) {
+  const CLI::App* command = &app;
   std::string path = "caduceus";
-  while (!group->get_subcommands().empty()) {
-    group = group->get_subcommands().front();
-    path += " " + group->get_name();
+  while (!command->get_subcommands().empty()) {
+    command = command->get_subcommands().front();
+    path += " " + command->get_name();
   }
-  const std::string& word = unknown.front();
-  if (word.starts_with("-")) return word + " comes after the command: " + path + " COMMAND " + word + " …";
+  const auto with_help = [&](const Failure& what) { return Failure("{0}: see {1} --help", {what, path}); };
+  const std::vector<std::string> unknown = app.remaining(true);
+  if (unknown.empty()) return with_help(broken_rule(message));
+
+  const std::string word = unknown.front().substr(0, unknown.front().find('='));  // a value may be a secret
+  const auto commands = command->get_subcommands([](const CLI::App* /*any*/) { return true; });
+  const bool is_option = word.starts_with("-");
+  if (is_option && (!commands.empty() || command->remaining_size() < unknown.size()))
+    return with_help(Failure("{0} comes after the command", {word}));
+  if (!is_option && commands.empty()) return with_help(Failure("an argument has no option before it, such as --dir"));
   std::vector<std::string> known;
-  for (const CLI::App* const one : group->get_subcommands([](const CLI::App* /*any*/) { return true; })) known.push_back(one->get_name());
+  for (const CLI::App* const one : commands) known.push_back(one->get_name());
+  for (const CLI::Option* const one : command->get_options()) {
+    for (const std::string& name : one->get_lnames()) known.push_back("--" + name);
+  }
+  const Failure what = is_option ? Failure("unknown option {0}", {word}) : Failure("unknown command {0}", {word});
   const auto meant = meant_word(word, known);
-  const std::string none = "there is no command " + path + " " + word + ": ";
-  return none + (meant ? "did you mean " + path + " " + *meant + "?" : path + " --help lists the commands");
+  return meant ? Failure("{0}: did you mean {1}?", {what, is_option ? *meant : path + " " + *meant}) : with_help(what);
 }
 
 }  // namespace caduceus

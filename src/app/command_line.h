@@ -27,8 +27,7 @@ void declare_options(const CommandDescription& from, CLI::App& to);
 // typed. The nearest one counts, and of several the first. Nothing: none is near.
 [[nodiscard]] std::optional<std::string> meant_word(std::string_view typed, std::span<const std::string> known);
 
-// Returns one sentence on the first word that the parser could not place: which command of this group was meant, or
-// where an option belongs. REQUIRES: parsing has failed, and `unknown` is not empty.
-[[nodiscard]] std::string on_unknown_word(const CLI::App& app, const std::vector<std::string>& unknown);
+// Says what is wrong with a command line, and what was probably meant. REQUIRES: parsing has failed with this message.
+[[nodiscard]] Failure usage_error(const CLI::App& app, const std::string& message);
 
 }  // namespace caduceus

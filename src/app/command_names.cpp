@@ -56,6 +56,7 @@ constexpr auto alias_rows = std::to_array<AliasRow>({
     {"doctor emergency cases", "accesses"},
     {"doctor token make", "create"},
     {"hospital log", "audit-log"},
+    {"hospital revoke", "dismiss"},
     {"--case", "--access"},
     {"--door", "--gateway"},
     {"--door-certificate", "--gateway-certificate"},

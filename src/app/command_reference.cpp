@@ -275,11 +275,11 @@ Result<std::string> manual_of(const Command& program, const std::string& party) 
   std::vector<Leaf> leaves;
   std::string what = program.description().description;
   for_each_command(program, "", [&](const std::string& path, const CommandDescription& command) {
-    if (path != party) return;
+    if (path != party && (party.empty() || command_alias(path) != party)) return;
     what = command.description;
     leaves = leaves_of(command, path);
   });
-  if (leaves.empty()) return failure("there are no commands of " + party + ": caduceus --help lists the parties");
+  if (leaves.empty()) return failure("{0}: see {1} --help", {Failure("unknown command {0}", {party}), "caduceus"});
   const std::string name = party.empty() ? "caduceus" : "caduceus-" + party;
   std::string title = name;
   std::ranges::transform(title, title.begin(), [](char one) { return one >= 'a' && one <= 'z' ? static_cast<char>(one - 32) : one; });

@@ -28,6 +28,7 @@ struct SessionOptions : LanguageOption {
   [[nodiscard]] Result<SecretBytes> read_passphrase() const { return passphrase.read(say(S::asks_passphrase)); }
   // Opens the session. Its progress is said on standard error.
   [[nodiscard]] Result<std::unique_ptr<S>> open() const {
+    if (!std::filesystem::exists(directory)) return failure("the directory {0} does not exist: check --dir", {directory.string()});
     TRY(SecretBytes words, read_passphrase());
     return open(std::move(words));
   }

@@ -25,16 +25,14 @@ tl::unexpected<Failure> LanguageOption::refuse(const std::string& what, Reject r
 
 void PassphraseOptions::declare(const Command& command) {
   const auto from_file = command.add_option("--passphrase-file", file, "Read the passphrase from the first line of this file");
-  command.add_option("--passphrase-fd", descriptor, "Read it from this file descriptor instead; with neither option, you are prompted")
+  command.add_option("--passphrase-fd", descriptor, "Read the passphrase from this file descriptor, instead of prompting")
       .not_negative()
       .excludes(from_file);
 }
 
 void PassphraseOptions::declare_new(const Command& command) {
   const auto from_file = command.add_option("--new-passphrase-file", file, "Read the new passphrase from the first line of this file");
-  command
-      .add_option("--new-passphrase-fd", descriptor,
-                  "Read it from this file descriptor instead; with neither option, you are prompted twice")
+  command.add_option("--new-passphrase-fd", descriptor, "Read the new passphrase from this file descriptor, instead of prompting twice")
       .not_negative()
       .excludes(from_file);
 }

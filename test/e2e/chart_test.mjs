@@ -121,7 +121,7 @@ async function leavesOutWhatIsExcluded(secret) {
   const unwarned = await net.attemptOf('pat-a', 'patient', 'exclude', '--record', `h1:${secret}`);
   assert.equal(unwarned.status, 1);
   assert.match(unwarned.err, /--yes/);
-  assert.match((await patient('exclusions', '--hospital', 'h2')).effects.join(), /would not learn of: .*Vancomycin/);
+  assert.match((await patient('exclusions', '--hospital', 'h2')).effects.join(), /would lack: .*Vancomycin/);
   await patient('exclude', '--record', `h1:${secret}`, '--yes');
   await patient('exclude', '--hospital', 'h2', '--yes');
   assert.equal((await patient('exclusions')).exclusions.length, 2);

@@ -46,7 +46,7 @@ async function rights(agent) {
   await agent.refused(403, 'does not allow reading', 'Patient', { token: asks });
   await agent.refused(405, 'signed record cannot be changed', 'Observation/1', { method: 'DELETE', token: reads });
   await agent.refused(406, 'JSON', 'Patient', { token: reads, accept: 'application/fhir+xml' });
-  await agent.refused(400, 'whose Observation', 'Observation', { token: reads });
+  await agent.refused(400, 'Observation needs a patient', 'Observation', { token: reads });
   await agent.refused(400, 'is not supported', 'Patient?shoe=42', { token: reads, prefer: 'handling=strict' });
   const { tokens } = await net.of('dr-lee', 'doctor', 'token', 'list');
   const viewer = tokens.find((one) => one.name === 'a viewer');

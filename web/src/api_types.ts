@@ -752,7 +752,7 @@ export type HospitalInputs = {
     /** How many days the new licence is valid, from today */
     "days"?: number;
   };
-  /** Put a doctor on the revocation list */
+  /** Dismiss a doctor, ending their access at every hospital */
   "revoke": {
     /** The consortium's genesis file; by default the one in the data directory */
     "genesis"?: string;
@@ -973,7 +973,7 @@ export type HospitalInputs = {
   };
   /** List current and pending members, and past membership changes */
   "members": {};
-  /** Apply to join the consortium, or to replace a lost validator key */
+  /** Apply to join the consortium, or to replace a lost consensus key */
   "apply": {
     /** The application file to create; send it to a member */
     "out": string;
@@ -996,7 +996,7 @@ export type HospitalInputs = {
     /** Withdraw this hospital's vote */
     "withdraw"?: boolean;
   };
-  /** Rotate this hospital's validator key, now or on a given date */
+  /** Rotate this hospital's consensus key, now or on a given date */
   "rotate": {
     /** Rotate at 00:00 UTC on this date, such as 2027-01-31; by default now */
     "on"?: string;

@@ -58,7 +58,8 @@ void renew_certificate(MemberSecrets& member, Time now) {
 
 Result<MemberSecrets> MemberFolder::open(const SecretBytes& passphrase) const {
   if (!std::filesystem::exists(keystore())) {
-    return failure("nobody has enrolled in {0}: run caduceus enrol --token FILE --dir {0}", {folder_.string()});
+    return failure("nobody has enrolled in {0}: check --dir. For a new account, use patient start, doctor start or caduceus enrol",
+                   {folder_.string()});
   }
   TRY(MemberSecrets secrets, open_file<MemberSecrets>(keystore(), passphrase));
   renew_certificate(secrets, wall_clock());

@@ -282,7 +282,8 @@ void add_doctors(std::vector<Operation<Desk>>& table) {
                             "hospital doctors --dir h1", doctors));
   table.push_back(operation(Effect::writes, "renew", "Renew a doctor's licence; the doctor's app collects it automatically",
                             "hospital renew" + example, renew_licences));
-  table.push_back(operation(Effect::writes, "revoke", "Put a doctor on the revocation list", "hospital revoke" + example, revoke));
+  table.push_back(
+      operation(Effect::writes, "revoke", "Dismiss a doctor, ending their access at every hospital", "hospital revoke" + example, revoke));
   table.push_back(
       operation(Effect::writes, "reinstate", "Take a doctor off the revocation list", "hospital reinstate" + example, reinstate));
 }

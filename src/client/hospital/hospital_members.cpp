@@ -349,13 +349,13 @@ Result<Reported<MasterShares>> shares(Desk& desk, const NoInput& /*input*/) {
 void add_members(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "members", "List current and pending members, and past membership changes",
                             "hospital members --dir h1", members));
-  table.push_back(operation(Effect::writes, "apply", "Apply to join the consortium, or to replace a lost validator key",
+  table.push_back(operation(Effect::writes, "apply", "Apply to join the consortium, or to replace a lost consensus key",
                             "hospital apply --dir h5 --out h5.application", apply));
   table.push_back(operation(Effect::writes, "admit", "Vote to admit a hospital; it joins when a quorum has voted",
                             "hospital admit --dir h1 --application h5.application --fingerprint \"3fa2 90bc …\"", admit));
   table.push_back(operation(Effect::writes, "expel", "Vote to expel a member permanently; it takes effect when a quorum has voted",
                             "hospital expel --dir h1 --hospital h4", expel));
-  table.push_back(operation(Effect::writes, "rotate", "Rotate this hospital's validator key, now or on a given date",
+  table.push_back(operation(Effect::writes, "rotate", "Rotate this hospital's consensus key, now or on a given date",
                             "hospital rotate --dir h1 --on 2027-01-31", rotate));
 }
 

@@ -115,7 +115,7 @@ TEST_F(warnings, tell_a_slow_clock_from_a_network_that_stands) {
   state.node.sup_time = state.now + 31'000;
   expect("31 s behind");
   state.node.sup_time = Time(state.now.value() - 7 * minute);
-  expect("For 7 minutes");
+  expect("for 7 minutes");
 }
 
 TEST_F(warnings, speak_of_disk_and_backup) {

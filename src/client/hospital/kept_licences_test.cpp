@@ -61,8 +61,8 @@ TEST_F(licences_of_a_hospital, a_shorter_one_is_refused_and_so_is_another_doctor
     return chosen ? "" : chosen.error().message;
   };
   EXPECT_NE(refusal("dr-lee.h1", licence(lee, 20)).find("leave --licence out"), std::string::npos);
-  EXPECT_NE(refusal("dr-lee.h1", licence(chen, 40)).find("not of doctor:dr-lee.h1#1"), std::string::npos);
-  EXPECT_NE(refusal("dr-who.h1", {}).find("no licence to a doctor dr-who.h1"), std::string::npos);
+  EXPECT_NE(refusal("dr-lee.h1", licence(chen, 40)).find("not to doctor:dr-lee.h1#1"), std::string::npos);
+  EXPECT_NE(refusal("dr-who.h1", {}).find("no licence to a doctor named dr-who.h1"), std::string::npos);
   EXPECT_NE(refusal("", {}).find("--doctor"), std::string::npos);
 }
 
@@ -71,7 +71,7 @@ TEST_F(licences_of_a_hospital, a_doctor_who_enrolled_again_is_named_with_a_versi
   keep(licence({Role::doctor, {"dr-lee.h1"}, 2}, 40));
   const auto both = doctor_named(kept(), "dr-lee.h1", Language::english);
   ASSERT_FALSE(both);
-  EXPECT_NE(both.error().message.find("say dr-lee.h1#1 or dr-lee.h1#2"), std::string::npos) << both.error().message;
+  EXPECT_NE(both.error().message.find("specify dr-lee.h1#1 or dr-lee.h1#2"), std::string::npos) << both.error().message;
   EXPECT_EQ(doctor_named(kept(), "dr-lee.h1#2", Language::english)->version, 2U);
 }
 

@@ -147,7 +147,7 @@
   X(try_begins, "A whole consortium begins on this computer: an authority, four hospitals, two chains, and invented people.") \
   X(try_hospitals, "the hospitals and both chains")                                                                           \
   X(try_people, "patients and doctors, and their records")                                                                    \
-  X(try_pages, "their pages")                                                                                                 \
+  X(try_pages, "the web apps")                                                                                                \
   X(try_step, "  {0} … {1} s")                                                                                                \
   X(try_ready, "Open these links in a browser:")                                                                              \
   X(try_patient, "{0}, a patient")                                                                                            \

@@ -1,4 +1,4 @@
-// A hospital's relay of letters (docs/protocol.md, "Cards and letters"): who is not online finds them later. The relay sees for whom an envelope is,
+// A hospital's relay of letters (docs/protocol.md, "Cards and messages"): who is not online finds them later. The relay sees for whom an envelope is,
 // how long it is, when and from whom it came; it can neither read nor forge what is in it. Bounded by §10: an envelope of 1 MiB, 256 MiB an
 // identity, 30 days. An identity's is what is for it, and as well what it left for others, of whom the relay need not have heard. A hospital
 // writes to all its patients, and may leave 16 GiB.

@@ -11,6 +11,8 @@ template <class T>
 [[nodiscard]] Result<T> load(const std::filesystem::path& path, const std::string& what, std::size_t most = 1U << 20U) {
   TRY(const SecretBytes bytes, read_whole(path, most));
   auto value = decode<T>(bytes.expose());
+  // In a file that was read whole, a length that is too long is no length at all.
+  if (!value && value.error() == Reject::too_long) value = reject(Reject::truncated);
   if (!value) return failure("{0} is not {1}: {2}", {path.string(), Failure(what), Failure::of(value.error())});
   return *std::move(value);
 }

@@ -60,7 +60,7 @@ export const { say, tell, table } = wordsOf({
   review_title: ["Review emergency access", "审核急救访问"],
   search_found: ["Patient search: {names}", "查找患者：{names}"],
   opened_elsewhere: ["Search or unlock request, not answered here", "查找或解锁请求，未由本院应答"],
-  read_elsewhere: ["Request for {n} {n|record|records}, not answered here", "请求查看 {n} 份病历，未由本院提供"],
+  read_elsewhere: ["Request for {n} {n|record|records}; this hospital released none", "请求查看 {n} 份病历，未由本院提供"],
   grouped_by_time: [
     "Requests to other hospitals do not name the patient here. They are grouped by doctor and time, and may concern another patient: ask the doctor if in doubt.",
     "发往外院的请求不会向本院透露患者身份，仅按医生和时间归入此处，可能涉及其他患者。如有疑问，请向医生核实。",

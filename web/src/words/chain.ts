@@ -2,12 +2,12 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
-  title: ["The chains of {consortium}", "{consortium} 的两条链"],
+  title: ["Network: {consortium}", "{consortium} 的两条链"],
   lead: [
-    "Hospitals put a fingerprint of every medical record on a public chain, and confirm it together. Here anybody can check that.",
-    "医院为每份病历在公开链上登记指纹，并共同确认。任何人都可以在这里核对。",
+    "Hospitals put a hash of each record on a public chain, and confirm it together. Here anybody can check that.",
+    "医院为每份病历在公开链上登记哈希值，并共同确认。任何人都可以在这里核对。",
   ],
-  home: ["Both chains", "两条链"],
+  home: ["Chain explorer", "区块链浏览器"],
   of_hospital: ["as {hospital} has them", "由 {hospital} 提供"],
   silent: [
     "{hospital} does not answer, or this device is offline. What you see is from {time}; receipts can still be checked.",
@@ -18,7 +18,7 @@ export const { say, tell, table } = wordsOf({
 
   // Search.
   search: ["Search", "搜索"],
-  search_hint: ["A block's number, a hash, or a hospital", "区块编号、哈希值或医院名称"],
+  search_hint: ["Block, hash, hospital", "区块编号、哈希值或医院名称"],
   find: ["Find", "查找"],
   found_several: ["There are several", "找到多项"],
   found_record: ["A record of this hash", "此哈希值对应的病历"],
@@ -70,7 +70,7 @@ export const { say, tell, table } = wordsOf({
     "其模块的 SHA-256 如下。任何人构建此版本都会得到相同的值：caduceus --version --json。",
   ],
   not_here: ["What nobody can see here", "这里看不到什么"],
-  not_here_1: ["No record, and no name of a patient. A record's fingerprint is mixed with a secret, so nobody can guess its content and compare.", "没有病历，也没有患者姓名。病历指纹混有密值，无法通过猜测内容来比对。"],
+  not_here_1: ["No record, and no name of a patient. A record's hash is mixed with a secret, so nobody can guess its content and compare.", "没有病历，也没有患者姓名。病历哈希值混有密值，无法通过猜测内容来比对。"],
   not_here_2: ["Not how many records a patient has: hospitals mix those of all patients.", "也看不出某位患者有多少份病历：医院会将所有患者的记录混在一起。"],
 
   // A block.

@@ -10,7 +10,7 @@ export const { say, tell, table } = wordsOf({
   ],
   checking: ["Checking…", "正在核对……"],
   confirmed: ["The record is unchanged", "病历未被改动"],
-  confirmed_why: ["since the hospitals confirmed it on {time}. Nobody has to be believed for that.", "自医院于 {time} 确认以来未变。核对无需信任任何人。"],
+  confirmed_why: ["since the hospitals confirmed it on {time}. You need not trust any one hospital.", "自医院于 {time} 确认以来未变。核对无需信任任何单独一家医院。"],
   open: ["The record is unchanged, but not confirmed yet", "病历未被改动，但尚未确认"],
   open_why: [
     "This receipt was saved before the hospitals had confirmed the record's block. That block may have lost its place since.",
@@ -52,7 +52,7 @@ export const { say, tell, table } = wordsOf({
   at_hospital: ["Hospital", "医院"],
   written: ["Written", "书写时间"],
   size: ["Size", "大小"],
-  salted: ["Fingerprint, mixed with the secret", "加盐指纹"],
+  salted: ["Salted hash", "加盐哈希值"],
   htxm: ["Its hash on the chain", "链上哈希值"],
   block_hash: ["The block's hash", "区块哈希值"],
   block_target: ["It must not be above", "不得高于"],

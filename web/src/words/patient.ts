@@ -184,7 +184,7 @@ export const { say, tell, table } = wordsOf({
   grant_over: ["{doctor}: {n} {n|record|records} of {hospital}", "{doctor}：{hospital} 的 {n} 份病历"],
   and_more: ["and {n} more", "以及另外 {n} 份"],
   take_back: ["Take back", "收回"],
-  taken_back: ["By this permission {doctor} can no longer read it. Confirmed by {hospital}. Other permissions and emergency access are not affected. What the doctor has already seen or saved cannot be taken back.", "凭此授权，{doctor} 不能再查看，{hospital} 已确认。其他授权和紧急访问不受影响。医生已经看过或另存的内容无法收回。"],
+  taken_back: ["By this permission {doctor} can no longer read it. Confirmed by {hospital}. Other permissions and emergency access are not affected. What the doctor has already seen or saved cannot be taken back.", "凭此授权，{doctor} 不能再查看，{hospital} 已确认。其他授权和急救访问不受影响。医生已经看过或另存的内容无法收回。"],
   seen_stays: ["You can end this at any time, but what the doctor has seen or saved by then stays with them.", "您可以随时终止授权，但医生届时已经看过或另存的内容无法收回。"],
   being_revoked: [
     "You took this back. {hospital} does not answer, and gets your word as soon as it does.",
