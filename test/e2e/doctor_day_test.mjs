@@ -139,6 +139,14 @@ async function fillInByKeyboard(person, button, ...fields) {
   await person.sees('Signed, and in the chart.');
 }
 
+async function focusStaysWithItsMedicine(person) {
+  await person.button('Stop Betahistine').focus();
+  await agent('prescribe', '--medicine', 'Aspirin', '--dosage', '75 mg daily');
+  await person.button('Stop Aspirin').waitFor();
+  assert.match(await chartSection(person, 'medicines').innerText(), /Aspirin.*Betahistine/s);
+  assert.equal(await person.page.locator(':focus').getAttribute('aria-label'), 'Stop Betahistine 16 mg');
+}
+
 async function shortForms(person) {
   const problem = (await agent('chart')).summary.problems[0].headline;
   await expectClicks(person, 0, async () => {
@@ -153,7 +161,10 @@ async function shortForms(person) {
   const names = (lines) => lines.map((one) => one.headline);
   await until('the patient has the changes', async () => !names((await net.of(patient, 'patient', 'summary')).problems).includes(problem));
   const own = await net.of(patient, 'patient', 'summary', '--ips', net.path('ips.json'));
-  assert.ok(names(own.medicines).includes('Betahistine 16 mg') && !names(own.medicines).includes(medicine));
+  assert.ok(
+    names(own.medicines).includes('Betahistine 16 mg') && !names(own.medicines).includes(medicine),
+    JSON.stringify(names(own.medicines)),
+  );
   assert.deepEqual((await net.call('emr', 'import', net.path('ips.json'), '--out', net.path('ips'))).refused, []);
   assert.deepEqual((await net.of(doctor, 'doctor', 'draft', 'list')).drafts, []);
 }
@@ -221,7 +232,8 @@ await runAndReset(net, async () => {
       viewport: { width: 1366, height: 850 },
       timezoneId: 'Asia/Shanghai',
     });
-    for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, printChart]) await step(person);
+    for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, focusStaysWithItsMedicine, printChart])
+      await step(person);
     await inChineseOnAPhone(browser);
     await afterRevocation(person);
     await whenItCannotBeDelivered(person);

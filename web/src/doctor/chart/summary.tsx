@@ -86,7 +86,8 @@ function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSec
         {lines
           .filter((line, i) => !isMeasured || i < mostNormal || line.tone)
           .map((line) => (
-            <li class={line.tone}>
+            // Without a key, a focused Stop button would pass to another medicine when a line arrives above it.
+            <li key={line.id || undefined} class={line.tone}>
               <Guard>
                 <ChartLine of={line} sourceAddress={scope.source} />
                 {line.id && key !== "not_understood" && (
