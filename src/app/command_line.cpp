@@ -106,6 +106,8 @@ Failure broken_rule(std::string message) {
   if (rule.starts_with(" excludes ")) return Failure("{0} excludes {1}", {option, other});
   if (rule.ends_with(" missing") || rule.starts_with(": At least")) return Failure("{0} is missing a value", {option});
   if (rule.starts_with(": At Most")) return Failure("{0} has too many values", {option});
+  if (other.starts_with('{') && other.ends_with('}'))
+    return Failure("{0} must be one of: {1}", {option, other.substr(1, other.size() - 2)});
   return Failure("{0} has an invalid value", {option});
 }
 

@@ -61,7 +61,7 @@ async function settle() {
 
 async function refusesBadInput() {
   for (const [options, why] of [
-    ['--topics gossip', /gossip/],
+    ['--topics gossip', /must be one of: .*allergies/],
     ['--from 2020-13', /--from and --to/],
     ['--from 2021 --to 2020', /--from and --to/],
     ['--hospital h1 --topics results', /exclude/],

@@ -101,7 +101,7 @@ async function checkOffline(somebody) {
   await somebody.field("A patient's receipt").setInputFiles(receipt);
   await somebody.sees('The record is unchanged');
   await somebody.unfold('The record is the one in the block');
-  await somebody.sees('Fingerprint, mixed with the secret');
+  await somebody.sees('Salted hash');
   await somebody.unfold(' confirmed it');
   await somebody.look();
   const { path } = await somebody.saves(() => somebody.press('Save the record itself'));

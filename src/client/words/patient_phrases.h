@@ -39,7 +39,7 @@
   X(access_read, "{0} read in an emergency ({1}): {2}")                                                                                                                           \
   X(access_asked, "{0} asked in an emergency ({1}) for {2}")                                                                                                                      \
   X(no_reason_known, "no reason is known")                                                                                                                                        \
-  X(concern_not_answered, "the hospitals' chain has the request; no hospital has reported releasing records yet")                                                                 \
+  X(concern_not_answered, "the hospitals' chain has the request; no hospital says yet that it gave anything out")                                                                 \
   X(concern_not_on_sup, "ALARM: {0} released records, but the hospitals' chain has no such request")                                                                              \
   X(concern_not_granted, "ALARM: {0} released records under a grant that is not yours")                                                                                           \
   X(concern_not_logged, "ALARM: the doctor reported this access, but the audit log of {0} does not have it")                                                                      \
