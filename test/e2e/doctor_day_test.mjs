@@ -142,6 +142,8 @@ async function fillInByKeyboard(person, button, ...fields) {
 async function focusStaysWithItsMedicine(person) {
   await person.button('Stop Betahistine').focus();
   await agent('prescribe', '--medicine', 'Aspirin', '--dosage', '75 mg daily');
+  // A command does not notify open pages, so this does what another tab would.
+  await person.page.evaluate(() => new BroadcastChannel('events').postMessage({ news: 0 }));
   await person.button('Stop Aspirin').waitFor();
   assert.match(await chartSection(person, 'medicines').innerText(), /Aspirin.*Betahistine/s);
   assert.equal(await person.page.locator(':focus').getAttribute('aria-label'), 'Stop Betahistine 16 mg');

@@ -29,10 +29,7 @@ test("a chart shows the patient, its completeness, and then the urgent sections"
     "Penicillin",
   ]);
   assert.doesNotMatch(drawChart({ ...chart, is_complete: true }).text, /may be incomplete/);
-  assert.match(
-    drawChart({ ...chart, unread_allergies: ["Allergy: Heparin"] }).text,
-    /(Allergy: Heparin\s+record unread, may be severe.*){2}/s,
-  );
+  assert.match(drawChart({ ...chart, unread_allergies: ["Allergy: Heparin"] }).text, /(Heparin\s+record unread, may be severe.*){2}/s);
 });
 
 const glanceOf = (changes) => /At a glance(.*)This summary may/.exec(drawChart({ ...chart, ...changes }).text)[1];

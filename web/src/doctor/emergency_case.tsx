@@ -34,7 +34,6 @@ export function found(entries: readonly CaseEntryRow[], text: string): CaseEntry
 }
 
 const pins = new Map<string, string>(); // what he typed for a case: he is asked once
-const retyped = new Set<string>(); // the cases whose PIN was typed after a reload
 const askedAgain = new Map<string, number>(); // when a case's hospitals were last asked from this page
 export const openingTroubles = new Map<string, string[]>(); // which hospitals answered wrongly when a case was opened
 
@@ -96,16 +95,17 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const troubles = openingTroubles.get(of.case) ?? [];
   const [waiting, setWaiting] = useState<{ work: () => unknown }>();
   const hasPin = useReport("status", { offline: true }).report?.has_pin;
-  const pinErrors = [...new Set(reading?.missing.map((one) => one.why).filter((why) => why.includes("PIN")))];
-  // The PIN is gone after a reload. One that was typed since then may have been wrong, if the reading failed.
-  const isPinInDoubt = !pins.has(of.case) || (retyped.has(of.case) && (!!error || !!reading?.missing.length));
+  const isPinRefused = !isBusy && reading?.missing.some((one) => one.why.includes("PIN"));
+  // The PIN is gone after a reload.
+  const isPinInDoubt = !pins.has(of.case) || isPinRefused || error.includes("PIN");
   const withPin = (work: () => unknown) => () => (hasPin && isPinInDoubt ? setWaiting({ work }) : work());
   const retrieve = (records: readonly string[]) => void withPin(() => readRecords(of.case, records))();
   const hasFailed = troubles.length > 0 || unread.length > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
   const news = (
     <>
       {isBusy && <Progress text={progress || say("asking_hospitals")} />}
-      <Troubles of={{ error, troubles: isBusy ? [] : pinErrors }} />
+      <Troubles of={{ error }} />
+      {isPinRefused && <Notice tone="bad">{say("pin_refused")}</Notice>}
       {!of.entries.some((entry) => entry.for_summary) && <Notice>{say(of.entries.length > 0 ? "no_summary" : "no_records_listed")}</Notice>}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">
@@ -153,7 +153,6 @@ function PinDialog({ id, then, onClose }: { id: string; then: () => unknown; onC
   const [pin, setPin] = useState("");
   const send = async () => {
     pins.set(id, pin);
-    retyped.add(id);
     onClose();
     then();
   };

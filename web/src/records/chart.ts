@@ -15,5 +15,6 @@ export function linesOf(chart: Chart, section: ChartSection): Line[] {
 
 // Returns what to say of a section without lines. One whose list is missing must not read as "none found".
 export function emptyTextOf(chart: Chart, section: ChartSection): string {
+  if (section.key === "allergies" && chart.unread_allergies.length > 0) return say("may_be_more");
   return Array.isArray(chart[section.key]) ? section.empty : say("section_fault");
 }

@@ -6,7 +6,7 @@ import type { Chart } from "./chart.ts";
 export function UnreadAllergy({ name }: { name: string }) {
   return (
     <span>
-      <b dir="auto">{name}</b> <span class="label danger">{say("unread_allergy")}</span>
+      <b dir="auto">{name.replace(/^(Allergy: |过敏：)/, "")}</b> <span class="label danger">{say("unread_allergy")}</span>
     </span>
   );
 }
@@ -14,7 +14,12 @@ export function UnreadAllergy({ name }: { name: string }) {
 // Draws what one section lacks. A keyword does not say whether it is a medicine or a problem.
 export function Unread({ of: chart, section }: { of: Chart; section: string }) {
   const others = chart.unread_keywords ?? [];
-  if (section === "medicines" && others.length > 0) return <p class="caution">{tell("may_lack", { names: others.join(" · ") })}</p>;
+  if (section === "medicines" && others.length > 0)
+    return (
+      <p class="caution">
+        <span>{tell("may_lack", { names: others.join(" · ") })}</span>
+      </p>
+    );
   if (section !== "allergies" || chart.unread_allergies.length === 0) return null;
   return (
     <ul class="entries">

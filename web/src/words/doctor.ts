@@ -166,6 +166,7 @@ export const { say, tell, table } = wordsOf({
   confused: ["Confused", "意识不清"],
   other: ["Something else", "其他"],
   pin: ["Your PIN", "您的 PIN"],
+  pin_refused: ["Your PIN was not accepted. Press the button again to retype it.", "PIN 未通过验证。请再次点击按钮，重新输入。"],
   pin_again: ["Each new request needs it.", "每次新的请求都需要。"],
   still_missing: ["Still missing: {what}", "还缺少：{what}"],
   who_she_is: ["the patient's identity", "患者身份"],

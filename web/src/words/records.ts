@@ -36,6 +36,7 @@ export const { say, tell, table } = wordsOf({
   range_is: ["Reference range: {range}", "参考范围：{range}"],
   at_a_glance: ["At a glance", "要点速览"],
   unread_allergy: ["record unread, may be severe", "病历未读取，可能严重"],
+  may_be_more: ["There may be others.", "可能还有其他过敏。"],
   may_lack: ["This list may be incomplete. Unread records name: {names}", "此列表可能不全。未读取的病历中提到：{names}"],
   in_unread_records: ["Named in unread records (any may be an allergy)", "未读取的病历中提到（其中可能有过敏原）"],
   may_be_incomplete: ["may be incomplete", "可能不完整"],

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_types.ts";
 import { Guard, List } from "../../parts/index.ts";
+import { emptyTextOf } from "../../records/chart.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
 import { Unread } from "../../records/unread.tsx";
 import { say } from "../../words/chart.ts";
@@ -55,7 +56,9 @@ function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
   );
 }
 
-function SectionCard({ of: { key, title, empty }, chart, scope }: { of: ChartSection; chart: DoctorSummary; scope: Scope }) {
+function SectionCard({ of: section, chart, scope }: { of: ChartSection; chart: DoctorSummary; scope: Scope }) {
+  const { key, title } = section;
+  const empty = emptyTextOf(chart, section);
   const lines = chart[key];
   if (lines.length === 0 && !empty) return null;
   const isMeasured = key === "results" || key === "vital_signs";
