@@ -52,6 +52,7 @@ export interface Program {
   call(name: string, json: string): Promise<Answer<object>>;
   file(what: string): Promise<File>;
   upload(file: File): Promise<string>;
+  unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled
 }
 
 export let inBrowser: Program | undefined;

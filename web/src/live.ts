@@ -3,6 +3,7 @@
 // and a stream keeps one for itself.
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, CallError, client, me, onUnanswered, type Operations, type Party } from "./api.ts";
+import { onPersonChange } from "./person_change.ts";
 import { language } from "./words/language.ts";
 
 export type Connection = "open" | "gone" | "locked";
@@ -123,6 +124,12 @@ const underWay = new Map<string, Promise<Kept>>();
 let order = 0;
 onEvent((heard) => {
   if (heard.news !== undefined) underWay.clear();
+});
+
+onPersonChange(() => {
+  kept.clear();
+  underWay.clear();
+  progress = { text: "", at: 0 };
 });
 
 async function askOnce(key: string, what: string, ask: () => Promise<Answer<object>>): Promise<void> {

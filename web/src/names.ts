@@ -3,12 +3,14 @@
 import { client, inBrowser, me, type Party } from "./api.ts";
 import type { BilingualText, DirectoryDoctor, DirectoryHospital, DirectoryOutput, PatientOperations } from "./api_types.ts";
 import { onNews } from "./live.ts";
+import { onPersonChange } from "./person_change.ts";
 import { say } from "./words/common.ts";
 import { language } from "./words/language.ts";
 
 export const plainId = (identity: string) => identity.replace(/^[^:]*:/, "").replace(/#\d+$/, "");
 
-export let directory: DirectoryOutput = { identity: "", version: "", hospitals: [], doctors: [] };
+const noNames: DirectoryOutput = { identity: "", version: "", hospitals: [], doctors: [] };
+export let directory = noNames;
 let hospitals = new Map<string, DirectoryHospital>();
 let doctors = new Map<string, DirectoryDoctor>();
 let nameCounts = new Map<string, number>(); // of doctors
@@ -33,6 +35,8 @@ export function setDirectory(next: DirectoryOutput): void {
     nameCounts.set(name, (nameCounts.get(name) ?? 0) + 1);
   redraw();
 }
+
+onPersonChange(() => setDirectory(noNames));
 
 // Asks for the names now and whenever there is news. Returns what ends that.
 export function watchNames(): () => void {

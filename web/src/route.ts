@@ -1,6 +1,7 @@
 // Addresses within a face: #/records/h1%3A1.2 is the path ["records", "h1:1.2"]. Back and forward work, and a page that
 // somebody returns to is as it was left.
 import { useEffect, useRef, useState } from "preact/hooks";
+import { onPersonChange } from "./person_change.ts";
 
 export type Path = readonly string[];
 
@@ -30,6 +31,7 @@ export function parse(hash: string): Path {
 
 // What pages were left like, by the entry of the browser's history and a name.
 const left = new Map<string, unknown>();
+onPersonChange(() => left.clear());
 
 // Returns the name of the history's entry that is shown now.
 function entry(): string {

@@ -90,6 +90,13 @@ export class Tab extends Person {
     return tab;
   }
 
+  // Goes through the whole first run. The tab then has the recovery `code`, and the file of the patient's `card`.
+  static async enrol(net, phone, wrong, link) {
+    const tab = await Tab.open(net, phone, wrong, link ?? (await net.of('h1', 'hospital', 'invite', '--role', 'patient')).link);
+    await tab.choosePassphrase('Begin here');
+    return Object.assign(tab, { code: await tab.writeCodeDown(), card: await tab.showCard() });
+  }
+
   to(place) { return this.link(place, this.page.getByRole('navigation')).click(); }
   async firstCall(name) {
     return (await this.page.waitForFunction((wanted) => calls.find((one) => one.name === wanted), name)).jsonValue();

@@ -13,6 +13,15 @@ export interface Work {
   run: (work: () => unknown) => Promise<void>;
 }
 
+const running = new Set<Promise<unknown>>();
+
+// Waits for what buttons and forms have begun so far, but not for ever: some work waits for the user.
+export async function finishWork(): Promise<void> {
+  const begun = [...running];
+  await Promise.race([Promise.allSettled(begun), new Promise((done) => setTimeout(done, 60_000))]);
+  for (const work of begun) running.delete(work);
+}
+
 // Does one thing at a time, and keeps why it failed.
 export function useWork(): Work {
   const [isBusy, setBusy] = useState(false);
@@ -24,7 +33,9 @@ export function useWork(): Work {
     const result = work();
     if (!(result instanceof Promise)) return;
     setBusy(true);
+    running.add(result);
     await result.catch((reason: Error) => setError(reason.message));
+    running.delete(result);
     setBusy(false);
   };
   return { isBusy, error, progress, run };
