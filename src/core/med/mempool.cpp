@@ -109,7 +109,9 @@ void Mempool::sweep(const State& state, const BlockPlace& next) {
     if (const auto* bundle = std::get_if<SignedBundle>(&item)) {
       stays = after.apply(bundle->bundle).has_value();
     } else if (const auto* call = std::get_if<SignedCall>(&item)) {
-      stays = call->call.number >= state.next_call(call->call.account) && !state.is_retired(call->call.account);
+      // An account's next call that the contract refuses would keep its number from every other call for good.
+      const bool waits = call->call.number > state.next_call(call->call.account) && !state.is_retired(call->call.account);
+      stays = waits || after.apply(call->call).has_value();
     } else {
       stays = !state.is_retired(std::get<ReuseEvidence>(item).signer);
     }

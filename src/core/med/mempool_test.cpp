@@ -115,6 +115,16 @@ TEST_F(med_mempool, an_account_has_its_share_of_calls) {
   EXPECT_THAT(add(pool, call(1, 1)), refused_as(Reject::pool_full));
 }
 
+TEST_F(med_mempool, a_call_that_the_contract_refuses_gives_up_its_number) {
+  Mempool pool;
+  Call refused = call(0, 0).call;
+  refused.input.value = encode(IndexOperation(DeleteEntry{}));
+  ASSERT_TRUE(add(pool, sign_call(world.keys().net, refused, world.patient(0).account, world.rng)));
+  EXPECT_TRUE(mine(pool).calls.items.empty());
+  pool.sweep(state, next);
+  EXPECT_TRUE(add(pool, call(0, 0)));
+}
+
 TEST_F(med_mempool, evidence_has_its_limit) {
   Mempool pool({.evidence = 1});
   ASSERT_TRUE(add(pool, evidence(0)));
