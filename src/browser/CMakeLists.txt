@@ -62,7 +62,9 @@ wallet_unit(core chains
   core/sup/ anchoring genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
+    replica
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
+    index_conflicts patient_devices replication shared_tables
     patient_locks patient_matching patient_recovery patient_slot_upkeep)
 wallet_unit(core clinical
   core/base/ json_limits
@@ -85,6 +87,7 @@ wallet_unit(linked member
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input
   client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+    devices
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
     patient_proposal
   browser/ connection folder module system words)

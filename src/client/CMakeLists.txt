@@ -42,6 +42,7 @@ caduceus_library(scan_client
 caduceus_library(patient_client
   HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/patient_proposal.h
+          patient/devices.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
@@ -49,6 +50,7 @@ caduceus_library(patient_client
           patient/patient_proposal.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
+          patient/devices.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
   USES operation scan_client directory_client patient_roles fhir nlohmann_json::nlohmann_json)

@@ -113,6 +113,7 @@ caduceus_library(records
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/record_lookups.h records/directory_exchange.h
+          records/record_replicas.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
@@ -120,6 +121,7 @@ caduceus_library(records
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/record_lookups.cpp records/directory_exchange.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
+          records/record_replicas.cpp
           records/record_renewals.cpp
   USES hospital_roles runtime)
 

@@ -41,20 +41,6 @@ struct Backup {
   }
 };
 
-// A table's key or value, with no length before it.
-struct Raw {
-  ByteView bytes;
-};
-
-}  // namespace
-
-template <>
-struct Codec<Raw> {
-  static void write(auto& writer, const Raw& raw) { writer.append(raw.bytes); }
-};
-
-namespace {
-
 // What the passphrase opens: the key of the stream that follows.
 using KeyBlob = Blob<1, 4096>;
 
@@ -105,9 +91,7 @@ Result<MemberSecrets> member_of(const Backup& backup, const SecretBytes& passphr
   return refused(language, say(language, Phrase::the_backup), Reject::wallet_backup);
 }
 
-void put(roles::WriteSet& step, const BackupEntry& entry) {
-  step.put(roles::Table<Raw, Raw>{entry.table}, Raw{entry.key.value}, Raw{entry.value.value});
-}
+void put(roles::WriteSet& step, const BackupEntry& entry) { step.put_bytes(entry.table, entry.key.value, SecretBytes(entry.value.value)); }
 
 Result<void> restore_tables(const Backup& backup, TableFolder& tables) {
   constexpr std::size_t entries_a_step = 256;
@@ -248,12 +232,10 @@ Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, 
 }
 
 Result<void> take_over_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, roles::WriteSet& step,
-                              Stays stays, Language language) {
+                              Language language) {
   const auto backup = open_backup(contents, packed, passphrase);
   if (!backup) return refused(language, say(language, Phrase::the_backup), backup.error());
-  for (const BackupEntry& entry : backup->entries.items) {
-    if (!stays(step, entry.table, entry.key.value)) put(step, entry);
-  }
+  for (const BackupEntry& entry : backup->entries.items) put(step, entry);
   return {};
 }
 

@@ -58,10 +58,9 @@ using KeystoreContent = std::function<Result<SecretBytes>(std::string_view name)
 [[nodiscard]] Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase,
                                              const SecretBytes& own, const std::filesystem::path& folder, Language language,
                                              const AfterRestore& adapt = {});
-// Puts the entries of such bytes into a step, but for those of which the member's own is to stay.
-using Stays = bool (*)(const roles::WriteSet& step, roles::TableId table, ByteView key);
+// Puts the entries of such bytes into a step.
 [[nodiscard]] Result<void> take_over_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase,
-                                            roles::WriteSet& step, Stays stays, Language language);
+                                            roles::WriteSet& step, Language language);
 
 // The newest backup that was made of a folder.
 struct BackupNote {

@@ -7,7 +7,9 @@
 #include "core/clinical/entry.h"
 #include "core/med/emr_index.h"
 #include "core/med/mempool.h"
+#include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/patient_accesses.h"
+#include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
@@ -101,18 +103,39 @@ Result<void> settle_hospital_entries(Wallet& wallet, std::uint64_t next) {
   return wallet.commit(step);
 }
 
-// Passes over entries that a restored wallet has forgotten: MED never takes one that is there already, nor any call
-// after it.
-Result<void> pass_over_entries(Wallet& wallet) {
+bool has_several_devices(const Wallet& wallet) { return pat::devices_of(wallet.step()).size() > 1; }
+
+// Takes over entries that another device wrote, or that a restored wallet has forgotten: MED never takes one that is
+// there already, nor any call after it.
+Result<void> adopt_entries(Wallet& wallet) {
   roles::WriteSet step = wallet.step();
   const auto vault = pat::vault_of(step);
-  if (!vault || pat::records_to_index(step).empty()) return {};
-  for (std::uint32_t n = step.get(pat::next_entry, Byte{0}).value_or(0);; ++n) {
+  const bool is_searching = has_several_devices(wallet) && pat::calls_to_submit(step).empty();
+  if (!vault || (!is_searching && pat::records_to_index(step).empty())) return {};
+  TRY(const PatientAccount* const account, wallet.account());
+  const std::uint32_t longest_gap = is_searching ? 8 : 0;  // of entries that were deleted again
+  for (std::uint32_t next = step.get(pat::next_entry, pat::only).value_or(0), n = next; n <= next + longest_gap; ++n) {
     TRY(const auto there, stored_entry(wallet, roles::entry_id(vault->key, n)));
-    if (!there) break;
-    step.put(pat::next_entry, Byte{0}, n + 1);
+    if (!there) continue;
+    pat::adopt_entry(step, {wallet.net(), account->key}, n, *there);
+    next = n + 1;
+    step.put(pat::next_entry, pat::only, next);
   }
   return wallet.commit(step);
+}
+
+Result<bool> is_call_overtaken(Wallet& wallet, const Call& call, bool is_number_used) {
+  const auto operation = decode<med::IndexOperation>(call.input.value);
+  if (!operation) return false;
+  if (const auto id = pat::entry_changed_by(*operation)) {
+    TRY(const auto there, stored_entry(wallet, *id));
+    return pat::is_overtaken(*operation, is_number_used, there);
+  }
+  const auto* const named = std::get_if<med::SetSlot>(&*operation);
+  if (named == nullptr || !is_number_used) return false;
+  TRY(const PatientAccount* const account, wallet.account());
+  TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
+  return !index || !index->slot || index->slot->slot != named->slot;
 }
 
 // Finds out which hospitals of these records may run release 0.1.0, which takes tokens of no keyslot (R20). One that
@@ -228,8 +251,8 @@ Result<void> make_round(Wallet& wallet) {
   // A new keyslot waits for these calls, as it does for the entries of records.
   TRY_VOID(settle_hospital_entries(wallet, next));
   if (pat::is_slot_due(wallet.step())) TRY_VOID(hand_out_slot(wallet));
+  TRY_VOID(adopt_entries(wallet));
   TRY_VOID(delete_old_entries(wallet, next));
-  TRY_VOID(pass_over_entries(wallet));
   auto kept = is_slot_upkeep_due(wallet) ? leave_slot(wallet) : Result<void>();
   TRY_VOID(write_entries(wallet, next));
   TRY_VOID(retire_tokens(wallet));
@@ -237,6 +260,22 @@ Result<void> make_round(Wallet& wallet) {
 }
 
 }  // namespace
+
+Result<void> undo_overtaken_calls(Wallet& wallet, std::uint64_t next) {
+  roles::WriteSet step = wallet.step();
+  const auto vault = pat::vault_of(step);
+  if (!vault || !has_several_devices(wallet)) return {};
+  // A keyslot that may have been replaced since must not be named on MED again.
+  if (pat::lacks_keyslot_of_other_device(step) || (!vault->is_on_med && vault->slot.hash() != pat::setup_of(step).slot)) return {};
+  for (const med::SignedCall& one : pat::calls_to_submit(step)) {
+    if (one.call.number > next) break;
+    TRY(const bool is_lost, is_call_overtaken(wallet, one.call, one.call.number < next));
+    if (!is_lost) continue;
+    pat::undo_calls(step, one.call.number);
+    return wallet.commit(step);
+  }
+  return {};
+}
 
 Result<void> leave_slot(Wallet& wallet) {
   TRY(const roles::Card card, wallet.card());

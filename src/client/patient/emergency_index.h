@@ -45,4 +45,8 @@ enum class Until : std::uint8_t { handed_in, active };
 // today.
 [[nodiscard]] Result<unsigned> protocol_of(Wallet& wallet, const Identity& hospital);
 
+// Undoes the waiting calls from the first one that another device's call has overtaken. `next` is the number of the account's
+// call after MED's newest final block.
+[[nodiscard]] Result<void> undo_overtaken_calls(Wallet& wallet, std::uint64_t next);
+
 }  // namespace caduceus

@@ -1,5 +1,6 @@
 // caduceus patient dispute: what she says against an emergency request (docs/protocol.md §7).
 #include "client/operation/operation.h"
+#include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
 #include "core/roles/patient/patient_accesses.h"
@@ -54,6 +55,7 @@ Result<Reported<PatientDisputeOutput>> dispute(Wallet& wallet, const DisputeInpu
   roles::WriteSet step = wallet.step();
   pat::dispute_committed(step, htxu, committed);
   TRY_VOID(wallet.commit(step));
+  share_changes(wallet);
   const auto told = send_dispute_words(wallet, htxu, *held);
   Reported<PatientDisputeOutput> report({to_hex(held->hash()), committed.height.value(), told.has_value()});
   report.say(wallet.say(Phrase::dispute), report.output.dispute)

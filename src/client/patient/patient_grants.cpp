@@ -4,6 +4,7 @@
 
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
+#include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
@@ -291,6 +292,7 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const RevokeInput& input
       report.troubles.push_back(wallet.say(sent.error()));
     }
   }
+  share_changes(wallet);
   if (!silent.empty()) return failure(wallet.say(Phrase::revocation_waits) + ": " + clinical::joined(report.troubles, "; "));
   report.say(wallet.say(Phrase::you_revoked,
                         {doctor_in_words(wallet, named->policy.doctor), clinical::joined({hospitals.begin(), hospitals.end()}, ", ")}));

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
@@ -12,8 +13,10 @@
 #include "client/patient/wallet_backup.h"
 #include "client/words/refusals.h"
 #include "core/chain/sup_transaction.h"
+#include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/replication.h"
 
 namespace caduceus {
 namespace {
@@ -57,17 +60,30 @@ void count_letter(const Wallet& wallet, const Checked<pat::LetterOutcome>& outco
   if (*outcome == pat::LetterOutcome::dispute_reply) ++synced.replies;
 }
 
+// Another device may have read the messages before these, so its changes come first. It will not see these, so their
+// effects are in the replica before they are discarded.
+Result<void> take_mail(Wallet& wallet, const Identity& host, std::span<const NumberedEnvelope> envelopes, Synced& synced) {
+  TRY_VOID(replicate(wallet, synced.troubles));
+  if (envelopes.empty()) return {};
+  for (const NumberedEnvelope& one : envelopes) {
+    TRY_VOID(take_letter(wallet, one.envelope, synced));
+    ++synced.letters;
+  }
+  WriteSet step = wallet.step();
+  pat::note_mail_taken(step);
+  TRY_VOID(wallet.commit(step));
+  TRY_VOID(replicate(wallet, synced.troubles));
+  TRY_VOID(wallet.hospitals().ask<Done>(host, Discard{envelopes.back().number}));
+  return {};
+}
+
 Result<void> read_mail(Wallet& wallet, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
   for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
     TRY(const MailList mail, wallet.hospitals().ask<MailList>(card.relay, Collect{after}));
-    for (const NumberedEnvelope& one : mail.envelopes.items) {
-      TRY_VOID(take_letter(wallet, one.envelope, synced));
-      after = one.number;
-      ++synced.letters;
-    }
-    if (after > 0) TRY_VOID(wallet.hospitals().ask<Done>(card.relay, Discard{after}));
+    TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
+    if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
     if (mail.is_all || mail.envelopes.items.empty()) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
@@ -136,6 +152,7 @@ void send_letters(Wallet& wallet, std::vector<std::string>& troubles) {
     pat::letter_sent(step, number);
     note(wallet, troubles, wallet.commit(step));
   }
+  if (silent.empty()) share_changes(wallet);
 }
 
 Result<void> send_revocation(Wallet& wallet, const pat::PolicyId& id, const RevokeGrant& revocation) {
@@ -160,13 +177,14 @@ Result<void> hold_accesses_against_sup(Wallet& wallet) {
   WriteSet scanned = wallet.step();
   pat::scan(scanned, emergencies.value, emergencies.height);
   TRY_VOID(wallet.commit(scanned));
+  WriteSet step = wallet.step();
   for (const Identity& doctor : pat::doctors_to_verify(wallet.step())) {
     TRY(const auto party, wallet.find_party(doctor));
-    WriteSet step = wallet.step();
     pat::verify_requests(step, wallet.self().ppub, doctor, party ? std::optional(party->key) : std::nullopt);
-    TRY_VOID(wallet.commit(step));
   }
-  return {};
+  // In the same step, so that no list shows another device's grant as forged.
+  pat::adopt_logged_grants(step, wallet.rng());
+  return wallet.commit(step);
 }
 
 Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synced) {
@@ -177,15 +195,16 @@ Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synce
 
 Result<Synced> sync(Wallet& wallet, bool asks_all) {
   Synced synced;
+  TRY_VOID(note_device(wallet));
   TRY_VOID(follow_departures(wallet, synced.troubles));
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, synced);
   compare_with_hospitals(wallet, asks_all, synced);
   TRY_VOID(mail);
   if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
-  send_letters(wallet, synced.troubles);
   send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, synced.troubles);
+  send_letters(wallet, synced.troubles);
   look_for_custody(wallet);
   if (synced.agreements > 0) {
     const BackupNews news = keep_backup_current(wallet);
@@ -224,8 +243,17 @@ bool say_enrol_again(const Wallet& wallet, Report& report) {
 
 namespace {
 
+// The keyslot travels in the recovery backup, with the state of its index.
+Result<void> fetch_newer_keyslot(Wallet& wallet) {
+  constexpr std::uint64_t pause = 30'000;  // ms
+  if (!pat::lacks_keyslot_of_other_device(wallet.step()) || distance(wallet.keyslot_fetched, wall_clock()) < pause) return {};
+  wallet.keyslot_fetched = wall_clock();
+  return catch_up(wallet);
+}
+
 // Sees where her records stand on MED, and puts them into her index, if she has one.
 void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
+  note(wallet, troubles, fetch_newer_keyslot(wallet));
   const bool has_index = pat::vault_of(wallet.step()).has_value();
   const auto update = [&] { return bring_index_up_to_date(wallet, std::chrono::seconds(0)); };
   const auto done = has_index ? follow_other_devices(wallet).and_then(update) : look_at_records(wallet);
@@ -239,8 +267,9 @@ struct PatientSyncOutput {
   Omittable<Flattened<EmergencySetupOutput>> setup{};
   bool enrol_again = false;
   std::string directory{};  // changes when a name does
+  std::uint64_t replica = 0;  // changes when any device changes what they share
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, anchored, unconfirmed_exclusions, not_in_index,
-                unsent, being_revoked, setup, enrol_again, directory);
+                unsent, being_revoked, setup, enrol_again, directory, replica);
 };
 
 // Adds what changes without a letter: a page asks again when a round has another report than the one before.
@@ -251,6 +280,7 @@ void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   const auto revoking = std::ranges::count_if(grants, [](const pat::HeldGrant& one) { return one.revocation && !one.revoked; });
   std::size_t untold = 0;
   for (const Identity& hospital : pat::visited(step)) untold += pat::exclusions_to_tell(step, hospital).size();
+  output.replica = pat::replica_cursor_of(step).number;
   output.anchored = static_cast<std::size_t>(anchored);
   output.unconfirmed_exclusions = untold;
   output.not_in_index = pat::count_outside_index(step);
@@ -258,7 +288,14 @@ void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   output.being_revoked = static_cast<std::size_t>(revoking);
 }
 
-Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const NoInput& /*input*/) {
+struct PatientSyncInput {
+  std::string device;
+
+  void declare(const Command& command) { command.add_option("--device", device, "This device's name in the list of your devices"); }
+};
+
+Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
+  TRY_VOID(note_device(wallet, input.device));
   TRY(Synced synced, sync(wallet, wallet.is_first_round()));
   look_after_records(wallet, synced.troubles);
   Reported<PatientSyncOutput> report({synced.letters, synced.refused, synced.records, synced.accesses, synced.replies, synced.questions});

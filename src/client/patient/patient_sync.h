@@ -26,7 +26,7 @@ struct Visited {
 [[nodiscard]] Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital);
 
 // Sends the letters in the outbox to their readers' relays. A letter that does not arrive stays there, and is a
-// trouble.
+// trouble. Then the other devices learn of what has changed.
 void send_letters(Wallet& wallet, std::vector<std::string>& troubles);
 // Sends a revocation to its hospital, which has it on disk when this returns.
 [[nodiscard]] Result<void> send_revocation(Wallet& wallet, const roles::patient::PolicyId& id, const roles::RevokeGrant& revocation);

@@ -1,5 +1,6 @@
 // caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
 // that invites her, and the successor of one that has gone.
+#include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -105,6 +106,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   const auto done = pat::visit_acknowledged(active, hospital, ack);
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
   TRY_VOID(wallet.commit(active));
+  share_changes(wallet);
   return Visited{true, keep_backup_current(wallet)};
 }
 
@@ -120,13 +122,15 @@ struct PatientVisitOutput {
 Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& input) {
   wallet.chains().look_for_epochs(input.hospital);
   TRY(const Identity hospital, wallet.hospital(input.hospital));
+  // Another device may have linked already, and the hospital agrees on keys only once.
+  std::vector<std::string> troubles;
+  static_cast<void>(replicate(wallet, troubles));
   const bool was_there = pat::visit_at(wallet.step(), hospital).has_value();
   TRY(const Visited visited, visit_hospital(wallet, hospital));
   if (was_there) TRY_VOID(wallet.hospitals().ask<Done>(hospital, TellAgain{}));
   const std::string news = in_words(wallet, visited.backup);
   using State = BackupNews::State;
   const State backup = visited.backup.state;
-  std::vector<std::string> troubles;
   if (const auto indexed = bring_index_up_to_date(wallet, std::chrono::seconds(0)); !indexed) {
     troubles.push_back(wallet.say(Phrase::index_waits, {wallet.say(indexed.error())}));
   }

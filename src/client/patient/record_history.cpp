@@ -1,6 +1,7 @@
 #include "client/patient/record_history.h"
 
 #include "client/patient/access_report.h"
+#include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
@@ -113,7 +114,7 @@ void compare_with_hospitals(Wallet& wallet, bool is_forced, Synced& synced) {
   if (has_asked || synced.reports > 0) {
     lacks_accesses = lacks_accesses || !std::ranges::all_of(pat::unlogged_reports(wallet.step()), &pat::ReportedAccess::is_compared);
   }
-  if (lacks_accesses) fetch_accesses(wallet, synced);
+  if (lacks_accesses || (has_asked && pat::lacks_log_entries_of_other_device(wallet.step()))) fetch_accesses(wallet, synced);
 }
 
 Result<void> tell_exclusions(Wallet& wallet, const Identity& hospital) {

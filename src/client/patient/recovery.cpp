@@ -5,6 +5,7 @@
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
+#include "core/roles/patient/shared_tables.h"
 
 namespace caduceus {
 namespace {
@@ -85,9 +86,7 @@ std::optional<SealedBackup> newer_at(Wallet& wallet, const Identity& hospital, c
 Result<roles::WriteSet> tables_in(const Wallet& wallet, const BackupKeys& keys, const SecretBytes& content) {
   static const roles::MemoryTables empty;
   roles::WriteSet step(empty);
-  const Stays nothing = [](const roles::WriteSet& /*step*/, roles::TableId /*table*/, ByteView /*key*/) { return false; };
-  TRY_VOID(take_over_backup(wallet_contents, content.expose(), SecretBytes(ByteView(keys.passphrase.expose())), step, nothing,
-                            wallet.language()));
+  TRY_VOID(take_over_backup(wallet_contents, content.expose(), SecretBytes(ByteView(keys.passphrase.expose())), step, wallet.language()));
   return step;
 }
 
@@ -101,14 +100,18 @@ Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBacku
     TRY_VOID(wallet.commit(step));
     return wallet.fail(Phrase::recovery_code_ended);
   }
-  const SecretBytes passphrase(ByteView(keys.passphrase.expose()));
   TRY(const roles::WriteSet theirs, tables_in(wallet, keys, *content));
-  const Stays stays = pat::merge_setups(step, theirs) ? pat::stays_with_index : pat::stays;
-  TRY_VOID(take_over_backup(wallet_contents, content->expose(), passphrase, step, stays, wallet.language()));
+  const auto stays = pat::merge_setups(step, theirs) ? pat::stays_with_index : pat::stays;
+  for (const auto& [place, value] : theirs.writes()) {
+    const auto& [table, key] = place;
+    if (!stays(step, table, key) && !pat::has_higher_rank(step, table, key, value->expose()))
+      step.put_bytes(table, key, SecretBytes(value->expose()));
+  }
   pat::Recovery recovery = *pat::recovery_of(step);
   recovery.number = newer.number;
   recovery.essentials = {};  // a backup of what both have is due
   recovery.to_tell.items = pat::visited(step);  // the other copy may have taken her letters
+  std::erase_if(recovery.to_tell.items, [&](const Identity& one) { return wallet.hospitals().has_protocol_3(one).value_or(false); });
   step.put(pat::recoveries, pat::only, recovery);
   return wallet.commit(step);
 }
@@ -152,7 +155,7 @@ Result<void> renew(Wallet& wallet, std::vector<std::string>& troubles) {
     if (!newer) return keep(wallet, recovery);
     TRY_VOID(take_over(wallet, keys, *newer));
   }
-  return wallet.fail(Phrase::recovery_two_copies);
+  return {};  // the backup stays due
 }
 
 // Asks hospitals to write to a recovered wallet of her records. One that does not answer is asked again later.

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "client/operation/operation.h"
+#include "client/patient/emergency_index.h"
 #include "client/words/refusals.h"
 #include "core/med/emr_index.h"
 #include "core/roles/patient/patient_index.h"
@@ -189,6 +190,7 @@ Result<std::uint64_t> next_call(Wallet& wallet) {
     if (!number) return wallet.refused(Phrase::not_published, number.error());
     next = *number;
   }
+  TRY_VOID(undo_overtaken_calls(wallet, next));
   roles::WriteSet step = wallet.step();
   pat::calls_are_final(step, next);
   TRY_VOID(wallet.commit(step));

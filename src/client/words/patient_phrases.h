@@ -193,7 +193,10 @@
   X(recovery_odd_answer, "{0} sent an unexpected reply")                                                                                                                                      \
   X(recovery_nowhere, "no hospital has accepted your newest backup; the wallet will try again:")                                                                                              \
   X(recovery_one_place, "only one hospital has your newest backup; the wallet will keep trying to store a second copy:")                                                                      \
-  X(recovery_two_copies, "another phone or computer is also backing up your wallet right now: use only one of them")                                                                          \
+  X(device_computer, "Caduceus on a computer")                                                                                                                                                \
+  X(device_current, "this device")                                                                                                                                                            \
+  X(device_last_used, "last used {0}")                                                                                                                                                        \
+  X(replica_unusable, "the changes from your other devices could not be read at {0}: tell the hospital if this goes on")                                                                      \
   X(recovery_records_wait, "{0} has not started resending your records; the wallet will ask again")                                                                                           \
   X(recovery_code_ended, "this recovery code was replaced by a newer one: use that, or ask for one with caduceus patient recovery")                                                           \
   X(recovery_end_unconfirmed,                                                                                                                                                                 \

@@ -140,6 +140,7 @@
   X(keyslot_other, "not the keyslot that MED names")                                                              \
   X(wallet_backup, "not a backup of this wallet")                                                                 \
   X(backup_older, "a recovery backup that is not newer than the one that is kept here")                           \
+  X(replica_full, "no room for more of what a patient's devices share")                                           \
   X(backups_full, "no room for more recovery backups")                                                            \
   X(hospital_busy, "too many requests are queued: ask again later")                                               \
   /* Consensus, §8. */                                                                                            \

@@ -1,7 +1,9 @@
 caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
+          replica.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
+          replica.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
   USES med sup clinical)
 
@@ -29,9 +31,11 @@ caduceus_library(doctor_roles
 
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
+          patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h
   SOURCES patient/patient.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
+          patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp
@@ -45,6 +49,7 @@ caduceus_test(roles
           hospital/console_service_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
+          patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp

@@ -11,6 +11,7 @@
 #include "core/roles/history_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/replica.h"
 #include "core/roles/upkeep_request.h"
 #include "core/sup/state_entries.h"
 
@@ -274,7 +275,7 @@ using RecordRequest =
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
-                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole>;
+                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -391,10 +392,10 @@ struct RecordList {
   static auto fields(auto& self, auto visit) { return visit(self.records, self.is_all); }
 };
 
-using RecordResponse =
-    std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
-                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
-                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories, ConsoleAnswer>;
+using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
+                                    sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
+                                    PatientNames, NetworkFiles, HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register,
+                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

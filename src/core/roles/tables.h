@@ -75,6 +75,13 @@ class WriteSet {
     return is_found;
   }
 
+  // These copy entries without knowing their types. Putting no value erases.
+  [[nodiscard]] std::optional<SecretBytes> get_bytes(TableId table, const Bytes& key) const;
+  void put_bytes(TableId table, const Bytes& key, std::optional<SecretBytes> value) {
+    writes_.insert_or_assign({table, key}, std::move(value));
+  }
+  void for_each_bytes(TableId table, ByteView prefix, ByteView first, const Tables::Visit& visit) const;
+
   // What is to be written, in the order of tables and keys; no value: the entry goes.
   using Writes = std::map<std::pair<TableId, Bytes>, std::optional<SecretBytes>>;
   [[nodiscard]] const Writes& writes() const { return writes_; }
@@ -88,8 +95,6 @@ class WriteSet {
     CHECK(caduceus::read(reader, value).has_value() && reader.left() == 0);
     return value;
   }
-  [[nodiscard]] std::optional<SecretBytes> get_bytes(TableId table, const Bytes& key) const;
-  void for_each_bytes(TableId table, ByteView prefix, ByteView first, const Tables::Visit& visit) const;
 
   const Tables& tables_;
   Writes writes_;

@@ -15,7 +15,7 @@ constexpr bool is_sent_by(Sender sender) {
                          NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskConsole, OfferLicence, UpdateDirectory>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
-                                TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode>) {
+                                TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode, ExchangeRows>) {
     return sender == patient;
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
                                 AskRenewals, SignAgain>) {

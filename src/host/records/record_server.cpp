@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "host/records/record_renewals.h"
+#include "host/records/record_replicas.h"
 #include "host/records/record_senders.h"
 
 namespace caduceus {
@@ -226,6 +227,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::Collect& one) { letters_.on(std::move(call), one); },
                  [&](const roles::Discard& one) { letters_.on(std::move(call), one); },
                  [&](const roles::TellAgain& one) { letters_.on(std::move(call), one); },
+                 [&](const roles::ExchangeRows& one) { serve_replica(*context_, call, one, has_room()); },
 
                  [&](roles::Meet& one) { visits_.on(std::move(call), std::move(one)); },
                  [&](const roles::ConfirmMeeting& one) { visits_.on(std::move(call), one); },

@@ -1,7 +1,13 @@
 
 #include "core/roles/patient/patient.h"
 
+#include "core/crypto/hash.h"
+
 namespace caduceus::roles::patient {
+
+SecretKey PatientSelf::key_for(std::string_view use) const {
+  return derive_key(KeyHash::hsk, use, {encode_secret(sealing.secret).expose()});
+}
 
 void send_letter(WriteSet& step, const PatientSelf& self, const Party& to, LetterContent content, Time now, Rng& rng) {
   const std::uint64_t number = step.get(outbox_next, only).value_or(1);

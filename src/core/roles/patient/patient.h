@@ -17,6 +17,8 @@ struct PatientSelf {
   const SealingKey& sealing;
 
   [[nodiscard]] const Identity& identity() const { return keys.signing.identity; }
+  // Derives a key that all of the patient's devices have, and nobody else.
+  [[nodiscard]] SecretKey key_for(std::string_view use) const;
 };
 
 // A letter that waits until its reader's relay has it: the same bytes are sent until then.

@@ -67,7 +67,9 @@ Access claimed_access(const WriteSet& step, const GrantUses& uses, const LoggedA
     access.records = names(signed_entry.hospital, request->records.items);
     access.purpose = request->policy.purpose.value;
     access.grant = request->policy.id;
-    access.concern = concern_of(step, uses, *request, entry.time);
+    // A grant that is unknown here may be another device's, until the request has been verified.
+    if (step.get(grants, request->policy.id) || step.get(verified_requests, entry_hash(entry)).has_value())
+      access.concern = concern_of(step, uses, *request, entry.time);
     return access;
   }
   const LoggedEmergencyRequest& request = signed_entry.emergency();

@@ -150,6 +150,17 @@ void verify_requests(WriteSet& step, const G1& ppub, const Identity& doctor, con
   }
 }
 
+void adopt_logged_grants(WriteSet& step, Rng& rng) {
+  for (const LoggedAccess& one : logged_accesses(step)) {
+    const auto* const logged = one.consented();
+    if (logged == nullptr || step.get(grants, logged->policy.id) || step.get(verified_requests, entry_hash(one.entry)) != true) continue;
+    const auto link = visit_at(step, one.hospital);
+    const auto request = decode<GrantRequest>(encode(*logged));
+    if (!link || !request || !are_consented(std::array{ConsentClaim::of(link->hello().t1, *request)}, rng)) continue;
+    step.put(grants, logged->policy.id, HeldGrant{logged->policy, {}, logged->policy.not_before + request_window, {}, {}});
+  }
+}
+
 Height scan_from(const WriteSet& step) { return step.get(scanned_up_to, only).value_or(Height(0)); }
 void scan_again(WriteSet& step) { step.erase(scanned_up_to, only); }
 
@@ -193,7 +204,7 @@ Checked<void> take_reply(WriteSet& step, const Identity& from, const DisputeRepl
   const auto htxu = step.get(disputes_by_hash, reply.dispute);
   if (!htxu) return reject(Reject::dispute_unknown);
   const auto dispute = step.get(disputes, *htxu);
-  CHECK(dispute.has_value());
+  if (!dispute) return reject(Reject::dispute_unknown);
   if (dispute->hospital != from) return reject(Reject::dispute_hospital);
   if (!dispute->is_answered) change_dispute(step, *htxu, [&](HeldDispute& one) { one.reply = reply.words; });
   return {};

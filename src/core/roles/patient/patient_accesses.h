@@ -62,6 +62,8 @@ void compare_reports(WriteSet& step, const Identity& hospital);
 // signed none. REQUIRES: what SUP has was scanned since the requests came: one that is not there is an alarm from now
 // on.
 void verify_requests(WriteSet& step, const G1& ppub, const Identity& doctor, const std::optional<VerificationKey>& key);
+// Adds the grants that another device made, and that the verified requests prove: only the patient can sign a policy (R11).
+void adopt_logged_grants(WriteSet& step, Rng& rng);
 
 // From which block of SUP on she has to look for what is about her.
 [[nodiscard]] Height scan_from(const WriteSet& step);

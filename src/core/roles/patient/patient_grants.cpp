@@ -7,7 +7,8 @@ namespace {
 
 Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id) {
   auto question = step.get(questions, id);
-  if (!question || question->state != QuestionState::open) return reject(Reject::request_unknown);
+  if (!question || question->state != QuestionState::open || !step.get(correspondents, question->doctor))
+    return reject(Reject::request_unknown);
   return *std::move(question);
 }
 
@@ -46,7 +47,7 @@ Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& r
 
 Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
   const auto agreement = step.get(doctors, given.doctor);
-  if (!agreement || !agreement->is_active()) return reject(Reject::agreement_unknown);
+  if (!agreement || !agreement->is_active() || !step.get(correspondents, given.doctor)) return reject(Reject::agreement_unknown);
   const Policy policy = policy_of(self, given, now, rng);
   if (policy.records.items.empty() || policy.records.items.size() > most_records_at_once) return reject(Reject::policy_records);
   if (policy.purpose.value.empty() || policy.purpose.value.size() > 64) return reject(Reject::too_long);

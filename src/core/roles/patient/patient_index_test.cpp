@@ -1,3 +1,4 @@
+#include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
 #include "test/patient_wallet.h"
@@ -79,6 +80,32 @@ TEST_F(IndexTest, who_has_her_eye_finds_every_entry) {
     const auto factors = must(factors_of(view(), hospital_id, {&entry.place, 1}));
     EXPECT_EQ(entry.token.expose(), emergency_token(factors.front(), keyslot_hash(slot)).expose());
   }
+}
+
+TEST_F(IndexTest, a_device_whose_calls_lost_adopts_the_other_devices_entries) {
+  visit();
+  take_anchored();
+  enrol();
+  WriteSet other = view();
+  const std::array last{RecordToIndex{records_to_index(other).back(), {}}};
+  ASSERT_TRUE(add_calls(other, account, 0, last, 16, world.rng));
+  const auto winner = must(decode<med::IndexOperation>(calls_to_submit(other).back().call.input.value));
+  const SealedEntry stored = std::get<med::PutEntry>(winner).entry;
+  ASSERT_TRUE(add(0));
+  const med::IndexOperation loser = operations(1).front();
+  EXPECT_FALSE(is_overtaken(winner, true, stored));
+  EXPECT_FALSE(is_overtaken(loser, false, std::nullopt));
+  EXPECT_TRUE(is_overtaken(loser, true, stored));
+  EXPECT_TRUE(is_overtaken(loser, false, stored));
+
+  change([](WriteSet& one) { undo_calls(one, 1); });
+  are_final(2);
+  EXPECT_EQ(view().get(next_entry, only), 0U);
+  change([&](WriteSet& one) { adopt_entry(one, account, 0, stored); });
+  EXPECT_TRUE(view().get(indexed_records, last.front().record.htxm()));
+  EXPECT_EQ(records_to_index(view()).size(), 2U);
+  EXPECT_TRUE(records_to_write_anew(view()).empty());
+  EXPECT_TRUE(calls_to_submit(view()).empty());
 }
 
 // Or an index would be full by its bytes, and could not be written anew beside the old entries.

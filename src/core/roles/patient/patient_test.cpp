@@ -274,7 +274,7 @@ TEST_F(PatientTest, an_access_is_by_a_grant_of_hers_or_it_shows) {
   ASSERT_EQ(accesses_of(view()).size(), 1U);
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::none);
   GrantRequest other = request_by(content);
-  other.policy.id[0] ^= 1;
+  ++other.policy.uses;
   ASSERT_EQ(take(log(other)), true);
   EXPECT_EQ(accesses_of(view()).back().concern, AccessConcern::not_granted);
 }

@@ -1,0 +1,99 @@
+#include "client/patient/devices.h"
+
+#include "client/patient/patient_operations.h"
+#include "client/patient/patient_sync.h"
+#include "core/base/shown_text.h"
+#include "core/roles/patient/patient_devices.h"
+#include "core/roles/patient/replication.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+roles::ExchangeRows next_replica_request(Wallet& wallet) {
+  return pat::replica_request(wallet.step(), wallet.self(), wall_clock(), wallet.rng());
+}
+
+// Returns whether the device has seen all that the host has.
+Result<bool> keep_replica_page(Wallet& wallet, const Identity& host, const roles::ReplicaPage& page) {
+  roles::WriteSet step = wallet.step();
+  const auto has_all = pat::take_replica_page(step, wallet.self(), page);
+  if (!has_all) return wallet.fail(Phrase::replica_unusable, {short_name(host)});
+  if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
+  return *has_all;
+}
+
+struct PatientDeviceRow {
+  std::string device, name;
+  Time added, used;
+  bool current = false;
+  CADUCEUS_KEYS(PatientDeviceRow, device, name, added, used, current);
+};
+struct PatientDevices {
+  std::vector<PatientDeviceRow> devices;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(PatientDevices, devices, as_of);
+};
+
+Result<Reported<PatientDevices>> list_devices(Wallet& wallet, const ListInput& input) {
+  const Freshness freshness = look_first(wallet, input.is_offline);
+  const roles::WriteSet step = wallet.step();
+  Reported<PatientDevices> report;
+  std::vector<std::vector<std::string>> rows;
+  for (const auto& [id, device] : pat::devices_of(step)) {
+    const bool is_current = id == step.get(pat::own_device, pat::only);
+    const std::string name = device.name.value.empty() ? wallet.say(Phrase::device_computer) : one_line(device.name.value);
+    report.output.devices.push_back({to_hex(id), name, device.added, device.used, is_current});
+    rows.push_back({name, wallet.say(is_current ? Phrase::device_current : Phrase::device_last_used, {to_text(device.used)})});
+  }
+  report.say_in_columns(rows);
+  report.output.as_of = say_freshness(wallet, freshness, report);
+  return report;
+}
+
+}  // namespace
+
+Result<void> note_device(Wallet& wallet, const std::string& name) {
+  if (name.size() > 128) return wallet.refused(Phrase::device_current, Reject::too_long);
+  const Text<0, 128> text{name};
+  if (const auto valid = decode<Text<0, 128>>(encode(text)); !valid) return wallet.refused(Phrase::device_current, valid.error());
+  roles::WriteSet step = wallet.step();
+  pat::note_device_use(step, text, wall_clock(), wallet.rng());
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
+}
+
+Result<void> replicate(Wallet& wallet, std::vector<std::string>& troubles) {
+  constexpr int most_exchanges = 256;  // enough to read and to write a full replica
+  TRY(const roles::Card card, wallet.card());
+  TRY(const bool has_replica, wallet.hospitals().has_protocol_3(card.relay));
+  if (!has_replica) return {};
+  roles::ExchangeRows request = next_replica_request(wallet);
+  for (int i = 0; i < most_exchanges; ++i) {
+    TRY(const roles::RecordResponse response, wallet.hospitals().exchange(card.relay, request));
+    if (const auto* const refusal = std::get_if<Refusal>(&response);
+        refusal != nullptr && refusal->reason.value == name(Reject::replica_full)) {
+      troubles.push_back(wallet.say(RecordsClient::unexpected(card.relay, response).value()));
+      return {};
+    }
+    const auto* const page = std::get_if<roles::ReplicaPage>(&response);
+    if (page == nullptr) return RecordsClient::unexpected(card.relay, response);
+    TRY(const bool has_all, keep_replica_page(wallet, card.relay, *page));
+    request = next_replica_request(wallet);
+    if (!has_all) request.changes = {};
+    if (has_all && request.changes.items.empty()) return {};
+  }
+  return wallet.fail(Phrase::replica_unusable, {short_name(card.relay)});
+}
+
+void share_changes(Wallet& wallet) {
+  std::vector<std::string> ignored;
+  if (!next_replica_request(wallet).changes.items.empty()) static_cast<void>(replicate(wallet, ignored));
+}
+
+void add_devices(std::vector<Operation<Wallet>>& table) {
+  table.push_back(operation(Effect::reads, "devices", "List the phones and computers that can open your records",
+                            "patient devices --dir pat-a", list_devices));
+}
+
+}  // namespace caduceus

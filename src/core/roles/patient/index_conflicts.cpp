@@ -1,0 +1,75 @@
+#include "core/roles/patient/index_conflicts.h"
+
+#include <algorithm>
+
+#include "core/roles/patient/patient_records.h"
+
+namespace caduceus::roles::patient {
+namespace {
+
+// Returns no form for an entry that has to be written again.
+std::optional<EntryForm> form_of_adopted(const WriteSet& step, const Vault& vault, const IndexEntry& entry) {
+  if (step.get(records_by_hash, entry.htxm) != RecordName{entry.hospital, entry.place}) return std::nullopt;
+  const auto factors = factors_of(step, entry.hospital, {&entry.place, 1});
+  if (!factors || !equal_in_constant_time(emergency_token(factors->front(), vault.slot.hash()).expose(), entry.token.expose()))
+    return std::nullopt;
+  return EntryForm{true, note_of(step, entry.htxm).has_value()};
+}
+
+}  // namespace
+
+std::optional<EntryId> entry_changed_by(const med::IndexOperation& operation) {
+  if (const auto* const written = std::get_if<med::PutEntry>(&operation)) return written->entry.id;
+  if (const auto* const deleted = std::get_if<med::DeleteEntry>(&operation)) return deleted->id;
+  return std::nullopt;
+}
+
+bool is_overtaken(const med::IndexOperation& operation, bool is_number_used, const std::optional<SealedEntry>& stored) {
+  const auto* const written = std::get_if<med::PutEntry>(&operation);
+  if (written == nullptr) return stored.has_value() == is_number_used;
+  if (is_number_used) return !stored || stored->sealed != written->entry.sealed;
+  return written->entry.version != (stored ? stored->version + 1 : 1);
+}
+
+void undo_calls(WriteSet& step, std::uint64_t first) {
+  std::vector<std::pair<TransactionHash, IndexedRecord>> unwritten;
+  step.for_each_under(indexed_records, {}, [&](const TransactionHash& htxm, const IndexedRecord& record) {
+    if (record.call >= first) unwritten.emplace_back(htxm, record);
+    return true;
+  });
+  for (const auto& [htxm, record] : unwritten) {
+    if (record.is_on_med) {
+      step.put(indexed_records, htxm, IndexedRecord{record.n, 0, true, {}});
+      continue;
+    }
+    step.erase(indexed_records, htxm);
+    step.put(next_entry, only, std::min(record.n, step.get(next_entry, only).value_or(0)));
+  }
+  for (const med::SignedCall& one : calls_to_submit(step)) {
+    if (one.call.number < first) continue;
+    step.erase(calls, one.call.number);
+    const auto operation = decode<med::IndexOperation>(one.call.input.value);
+    if (const auto* const deleted = operation ? std::get_if<med::DeleteEntry>(&*operation) : nullptr)
+      step.put(old_entries, deleted->id, TransactionHash{});
+  }
+  if (auto vault = vault_of(step); vault && !vault->is_on_med && vault->call >= first) {
+    vault->call.reset();
+    step.put(vaults, only, *vault);
+  }
+}
+
+void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, const SealedEntry& stored) {
+  const auto vault = vault_of(step);
+  CHECK(vault.has_value());
+  const auto entry = open_entry(vault->key, account.index_key(), stored);
+  if (!entry || step.get(old_entries, stored.id)) return;
+  if (const auto own = step.get(indexed_records, entry->htxm)) {
+    if (!own->is_on_med) return;
+    if (own->n != n) step.put(old_entries, entry_id(vault->key, std::min(own->n, n)), entry->htxm);
+    if (own->n >= n) return;
+  }
+  step.put(indexed_records, entry->htxm, IndexedRecord{n, 0, true, {form_of_adopted(step, *vault, *entry)}});
+  remember_token_slot(step, vault->slot.hash());
+}
+
+}  // namespace caduceus::roles::patient

@@ -1,0 +1,20 @@
+// Lets several devices write one emergency index without agreeing first: MED takes one call under each number, and a device
+// whose call lost corrects its tables by what MED has (docs/protocol.md, "Several devices").
+#pragma once
+
+#include "core/roles/patient/patient_index.h"
+
+namespace caduceus::roles::patient {
+
+// Returns the entry that an operation writes or deletes.
+[[nodiscard]] std::optional<EntryId> entry_changed_by(const med::IndexOperation& operation);
+// Says whether another call got in the way of this operation on an entry. `stored` is what a final block has of that entry;
+// the operation's call is one whose number is used there, or else the next.
+[[nodiscard]] bool is_overtaken(const med::IndexOperation& operation, bool is_number_used, const std::optional<SealedEntry>& stored);
+// Drops the waiting calls from this number on, and makes their work due again.
+void undo_calls(WriteSet& step, std::uint64_t first);
+// Takes over the n-th entry from a final block. Of two entries for one record, the earlier is to be deleted.
+// REQUIRES: the wallet has a vault.
+void adopt_entry(WriteSet& step, const MedAccount& account, std::uint32_t n, const SealedEntry& stored);
+
+}  // namespace caduceus::roles::patient

@@ -1,0 +1,71 @@
+#include "core/roles/patient/shared_tables.h"
+
+#include <algorithm>
+
+#include "core/roles/patient/patient_devices.h"
+#include "core/roles/patient/patient_grants.h"
+#include "core/roles/patient/patient_history.h"
+
+namespace caduceus::roles::patient {
+namespace {
+
+using Rank = std::optional<std::uint64_t>;
+
+// Ranks by milestones, the most important first.
+Rank milestones(std::initializer_list<bool> reached) {
+  std::uint64_t rank = 0;
+  for (const bool one : reached) rank = 2 * rank + (one ? 1U : 0U);
+  return rank;
+}
+
+// A hospital may refuse a Hello. Once it has answered, the agreement replaces any earlier one.
+Rank rank_of(const Initiator& link) { return link.state() == AgreementState::waiting ? Rank() : Rank(0); }
+Rank rank_of(const Responder& agreement) { return milestones({agreement.is_active()}); }
+// If one device granted and another declined, the doctor has the grant.
+Rank rank_of(const HeldQuestion& held) {
+  return milestones({held.state == QuestionState::granted, held.state == QuestionState::denied, held.scoped.value.has_value()});
+}
+Rank rank_of(const HeldGrant& grant) {
+  return milestones({grant.revoked.has_value(), grant.revocation.has_value(), grant.question != QuestionId{}});
+}
+Rank rank_of(const HeldDispute& dispute) {
+  return milestones({dispute.is_answered, dispute.reply.has_value(), dispute.is_told, dispute.committed.has_value()});
+}
+Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
+Rank rank_of(const HeldExclusion& held) { return held.exclusion.time.value(); }
+
+// A table without ranks holds plain choices: the last change to reach the host wins, an erasure too.
+template <class K, class V>
+constexpr SharedTable shared(Table<K, V> table) {
+  constexpr bool is_ranked = requires(const V& value) { rank_of(value); };
+  const auto rank = [](ByteView bytes) -> Rank {
+    const auto value = decode<V>(bytes);
+    if (!value) return std::nullopt;
+    if constexpr (is_ranked) return rank_of(*value);
+    return 0;
+  };
+  return {table.id, [](ByteView key) { return decode<K>(key).has_value(); }, rank, !is_ranked};
+}
+
+constexpr std::array all_shared_tables{
+    shared(visits),   shared(correspondents),   shared(doctors),         shared(questions), shared(grants), shared(reported_accesses),
+    shared(disputes), shared(disputes_by_hash), shared(held_exclusions), shared(devices),
+};
+
+}  // namespace
+
+std::span<const SharedTable> shared_tables() { return all_shared_tables; }
+
+const SharedTable* shared_table(TableId id) {
+  const auto found = std::ranges::find(shared_tables(), id, &SharedTable::id);
+  return found == shared_tables().end() ? nullptr : &*found;
+}
+
+bool has_higher_rank(const WriteSet& step, TableId table, const Bytes& key, ByteView value) {
+  const SharedTable* const rules = shared_table(table);
+  if (rules == nullptr) return false;
+  const auto own = step.get_bytes(table, key);
+  return own && rules->rank(own->expose()) > rules->rank(value);
+}
+
+}  // namespace caduceus::roles::patient
