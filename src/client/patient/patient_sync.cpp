@@ -16,6 +16,7 @@
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/replication.h"
 
 namespace caduceus {
@@ -243,17 +244,18 @@ bool say_enrol_again(const Wallet& wallet, Report& report) {
 
 namespace {
 
-// The keyslot travels in the recovery backup, with the state of its index.
-Result<void> fetch_newer_keyslot(Wallet& wallet) {
+// The keyslot travels in the recovery backup, with the state of its index. An empty backup says that its code was cancelled.
+Result<void> fetch_newer_backup(Wallet& wallet) {
   constexpr std::uint64_t pause = 30'000;  // ms
-  if (!pat::lacks_keyslot_of_other_device(wallet.step()) || distance(wallet.keyslot_fetched, wall_clock()) < pause) return {};
-  wallet.keyslot_fetched = wall_clock();
+  const bool is_behind = pat::lacks_keyslot_of_other_device(wallet.step()) || pat::lacks_newest_code(wallet.step());
+  if (!is_behind || distance(wallet.backup_fetched, wall_clock()) < pause) return {};
+  wallet.backup_fetched = wall_clock();
   return catch_up(wallet);
 }
 
 // Sees where her records stand on MED, and puts them into her index, if she has one.
 void look_after_records(Wallet& wallet, std::vector<std::string>& troubles) {
-  note(wallet, troubles, fetch_newer_keyslot(wallet));
+  note(wallet, troubles, fetch_newer_backup(wallet));
   const bool has_index = pat::vault_of(wallet.step()).has_value();
   const auto update = [&] { return bring_index_up_to_date(wallet, std::chrono::seconds(0)); };
   const auto done = has_index ? follow_other_devices(wallet).and_then(update) : look_at_records(wallet);

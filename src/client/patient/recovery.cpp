@@ -1,6 +1,7 @@
 // caduceus patient recovery: the code, and where the sealed backups are.
 #include "client/patient/recovery.h"
 
+#include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_locks.h"
@@ -21,6 +22,12 @@ constexpr std::size_t around_entries = 8192;  // bytes: what seals the parts of 
 Result<void> keep(Wallet& wallet, const pat::Recovery& recovery) {
   roles::WriteSet step = wallet.step();
   step.put(pat::recoveries, pat::only, recovery);
+  return wallet.commit(step);
+}
+
+Result<void> keep_new_code(Wallet& wallet, const pat::Recovery& recovery) {
+  roles::WriteSet step = wallet.step();
+  pat::keep_new_code(step, recovery, wall_clock());
   return wallet.commit(step);
 }
 
@@ -90,16 +97,22 @@ Result<roles::WriteSet> tables_in(const Wallet& wallet, const BackupKeys& keys, 
   return step;
 }
 
+// Errors: no other device has shared a code, and the wallet has none from now on.
+Result<void> take_newest_code(Wallet& wallet) {
+  std::vector<std::string> ignored;
+  static_cast<void>(replicate(wallet, ignored));
+  roles::WriteSet step = wallet.step();
+  const bool has_code = pat::move_to_newest_code(step);
+  TRY_VOID(wallet.commit(step));
+  return has_code ? Result<void>() : wallet.fail(Phrase::recovery_code_ended);
+}
+
 // Takes over what another copy of the wallet has sealed, and goes on above its number.
 Result<void> take_over(Wallet& wallet, const BackupKeys& keys, const SealedBackup& newer) {
   const auto content = open_backup(keys, newer);
   if (!content) return wallet.refused(Phrase::the_backup, content.error());
+  if (content->size() == 0) return take_newest_code(wallet);
   roles::WriteSet step = wallet.step();
-  if (content->size() == 0) {
-    step.erase(pat::recoveries, pat::only);
-    TRY_VOID(wallet.commit(step));
-    return wallet.fail(Phrase::recovery_code_ended);
-  }
   TRY(const roles::WriteSet theirs, tables_in(wallet, keys, *content));
   const auto stays = pat::merge_setups(step, theirs) ? pat::stays_with_index : pat::stays;
   for (const auto& [place, value] : theirs.writes()) {
@@ -180,7 +193,7 @@ void add_trouble(const Wallet& wallet, std::vector<std::string>& troubles, const
 Result<void> draw_code(Wallet& wallet) {
   pat::Recovery recovery;
   recovery.code = roles::RecoveryCode(wallet.rng().bytes<16>());
-  return keep(wallet, recovery);
+  return keep_new_code(wallet, recovery);
 }
 
 // Stores a first backup under a new code, which the wallet does not keep yet. Errors: no hospital takes it.
@@ -217,7 +230,7 @@ Result<void> replace_code(Wallet& wallet, std::vector<std::string>& troubles) {
     if (!cancelled) troubles.push_back(wallet.say(Phrase::recovery_end_unconfirmed, {short_name(one), wallet.say(cancelled.error())}));
   }
   fresh.to_tell = std::move(recovery->to_tell);
-  return keep(wallet, fresh);
+  return keep_new_code(wallet, fresh);
 }
 
 struct RecoveryInput {
@@ -243,6 +256,7 @@ Result<Reported<RecoveryCodeOutput>> recovery(Wallet& wallet, const RecoveryInpu
   if (input.is_new) TRY_VOID(replace_code(wallet, troubles));
   if (!pat::recovery_of(wallet.step())) TRY_VOID(draw_code(wallet));
   if (!input.is_offline && !recovery_standing(wallet).has_all) add_trouble(wallet, troubles, renew(wallet, troubles));
+  if (!input.is_offline) share_changes(wallet);
 
   const auto now = pat::recovery_of(wallet.step());
   if (!now) return failure(troubles.empty() ? wallet.say(Phrase::recovery_code_ended) : troubles.front());
@@ -291,7 +305,7 @@ void keep_recoverable(Wallet& wallet, std::vector<std::string>& troubles) {
 
 Result<void> catch_up(Wallet& wallet) {
   const auto recovery = pat::recovery_of(wallet.step());
-  if (!recovery) return {};
+  if (!recovery) return pat::lacks_newest_code(wallet.step()) ? take_newest_code(wallet) : Result<void>();
   TRY(const roles::Card card, wallet.card());
   const BackupKeys keys = BackupKeys::of(recovery->code);
   const auto newer = newer_at(wallet, card.relay, keys, recovery->number + 1);

@@ -74,7 +74,7 @@ class Wallet final : public Session {
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
   Time slot_compared;  // when follow_other_devices() last found all well
-  Time keyslot_fetched;  // when it last looked for the keyslot that another device has announced
+  Time backup_fetched;  // when it last looked for a keyslot or a code that another device has announced
 
  private:
   Wallet(std::filesystem::path folder, SecretBytes passphrase, Language language, ChainReader chains);

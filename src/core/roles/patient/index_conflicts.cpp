@@ -16,6 +16,12 @@ std::optional<EntryForm> form_of_adopted(const WriteSet& step, const Vault& vaul
   return EntryForm{true, note_of(step, entry.htxm).has_value()};
 }
 
+// Such an entry may be wanted again by now. hospital_entries_due() sees to it.
+bool is_hospital_entry(const WriteSet& step, const EntryId& id) {
+  const auto vault = vault_of(step);
+  return vault && std::ranges::any_of(visited(step), [&](const Identity& one) { return hospital_entry_id(vault->key, one) == id; });
+}
+
 }  // namespace
 
 std::optional<EntryId> entry_changed_by(const med::IndexOperation& operation) {
@@ -49,8 +55,8 @@ void undo_calls(WriteSet& step, std::uint64_t first) {
     if (one.call.number < first) continue;
     step.erase(calls, one.call.number);
     const auto operation = decode<med::IndexOperation>(one.call.input.value);
-    if (const auto* const deleted = operation ? std::get_if<med::DeleteEntry>(&*operation) : nullptr)
-      step.put(old_entries, deleted->id, TransactionHash{});
+    const auto* const deleted = operation ? std::get_if<med::DeleteEntry>(&*operation) : nullptr;
+    if (deleted != nullptr && !is_hospital_entry(step, deleted->id)) step.put(old_entries, deleted->id, TransactionHash{});
   }
   if (auto vault = vault_of(step); vault && !vault->is_on_med && vault->call >= first) {
     vault->call.reset();

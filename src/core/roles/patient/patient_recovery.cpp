@@ -46,6 +46,30 @@ bool Recovery::is_due(const Bytes32& essentials_now, std::size_t wanted, Time no
   return distance(made, now) >= pause;
 }
 
+void keep_new_code(WriteSet& step, const Recovery& recovery, Time now) {
+  const auto before = step.get(newest_code, only);
+  step.put(newest_code, only, NewestCode{recovery.code.copy(), before ? std::max(now, before->drawn + 1) : now});
+  step.put(recoveries, only, recovery);
+}
+
+bool lacks_newest_code(const WriteSet& step) {
+  const auto newest = step.get(newest_code, only);
+  const auto own = recovery_of(step);
+  return newest && !(own && equal_in_constant_time(own->code.expose(), newest->code.expose()));
+}
+
+bool move_to_newest_code(WriteSet& step) {
+  if (!lacks_newest_code(step)) {
+    step.erase(recoveries, only);
+    step.erase(newest_code, only);
+    return false;
+  }
+  Recovery recovery;
+  recovery.code = step.get(newest_code, only)->code.copy();
+  step.put(recoveries, only, recovery);
+  return true;
+}
+
 Bytes32 essentials_of(const Tables& tables) {
   Bytes hashes;
   const auto add = [&](const Bytes32& one) { hashes.insert(hashes.end(), one.begin(), one.end()); };
@@ -121,7 +145,7 @@ bool merge_setups(WriteSet& step, const WriteSet& other) {
   EmergencySetup own = setup_of(step), theirs = setup_of(other);
   const auto own_vault = vault_of(step), their_vault = vault_of(other);
   const bool is_same = own_vault && their_vault && own_vault->slot.hash() == their_vault->slot.hash();
-  const bool keeps_own = is_same ? own_vault->is_on_med && !their_vault->is_on_med : !their_vault || own.changed > theirs.changed;
+  const bool keeps_own = is_same ? own_vault->is_on_med : !their_vault || own.changed > theirs.changed;
   if (!keeps_own && !is_same) {
     erase_all(step, indexed_records);
     erase_all(step, hospital_entries);

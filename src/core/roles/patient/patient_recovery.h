@@ -44,6 +44,20 @@ inline constexpr Table<Byte, Recovery> recoveries{87};  // one, under 0, once sh
 
 [[nodiscard]] inline std::optional<Recovery> recovery_of(const WriteSet& step) { return step.get(recoveries, only); }
 
+// The code that a device drew last. The other devices take it when theirs has been cancelled.
+struct NewestCode {
+  RecoveryCode code;
+  Time drawn;
+  static auto fields(auto& self, auto visit) { return visit(self.code, self.drawn); }
+};
+inline constexpr Table<Byte, NewestCode> newest_code{157};  // one, under 0
+
+// Makes this the wallet's code, and the newest.
+void keep_new_code(WriteSet& step, const Recovery& recovery, Time now);
+[[nodiscard]] bool lacks_newest_code(const WriteSet& step);
+// Forgets the wallet's code, if it has one. Returns whether another device's has taken its place.
+bool move_to_newest_code(WriteSet& step);
+
 // Returns a hash of what must not be lost: agreements, the keyslot, grants, exclusions and disputes.
 [[nodiscard]] Bytes32 essentials_of(const Tables& tables);
 

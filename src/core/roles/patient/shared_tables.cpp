@@ -5,6 +5,7 @@
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_recovery.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -32,6 +33,7 @@ Rank rank_of(const HeldDispute& dispute) {
   return milestones({dispute.is_answered, dispute.reply.has_value(), dispute.is_told, dispute.committed.has_value()});
 }
 Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
+Rank rank_of(const NewestCode& newest) { return newest.drawn.value(); }
 Rank rank_of(const HeldExclusion& held) { return held.exclusion.time.value(); }
 
 // A table without ranks holds plain choices: the last change to reach the host wins, an erasure too.
@@ -48,8 +50,8 @@ constexpr SharedTable shared(Table<K, V> table) {
 }
 
 constexpr std::array all_shared_tables{
-    shared(visits),   shared(correspondents),   shared(doctors),         shared(questions), shared(grants), shared(reported_accesses),
-    shared(disputes), shared(disputes_by_hash), shared(held_exclusions), shared(devices),
+    shared(visits),   shared(correspondents),   shared(doctors),         shared(questions), shared(grants),      shared(reported_accesses),
+    shared(disputes), shared(disputes_by_hash), shared(held_exclusions), shared(devices),   shared(newest_code),
 };
 
 }  // namespace
