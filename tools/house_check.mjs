@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold', 'finger'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
-const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'records', 'hospital'];
+const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'notify', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
 const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory', 'client/patient', 'client/doctor', 'client/hospital'];
 const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
@@ -23,7 +23,7 @@ const arrows = {
   finger: ['base'], picture: ['base', 'finger'],
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
   store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
-  records: [...runtime, 'roles/hospital'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
+  notify: [...runtime, 'roles/hospital'], records: [...runtime, 'roles/hospital', 'notify'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],
   'client/scan': [...core, 'store', 'picture', ...words], 'client/directory': [...runtime, ...words, 'client/network'],

@@ -89,7 +89,7 @@ wallet_unit(linked patient
   client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
-    patient_proposal
+    patient_proposal notification_settings
   browser/ connection folder module system words)
 
 if(CADUCEUS_TOGETHER)

@@ -3,7 +3,7 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
-  HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h
+  HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
@@ -41,13 +41,13 @@ caduceus_library(scan_client
 
 caduceus_library(patient_client
   HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
-          patient/patient_proposal.h
+          patient/patient_proposal.h patient/notification_settings.h
           patient/devices.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
-          patient/patient_proposal.cpp
+          patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
           patient/devices.cpp
@@ -57,7 +57,7 @@ caduceus_library(patient_client
 
 find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
-  HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/referrals.h
+  HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/referrals.h doctor/request_notifications.h
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
           doctor/doctor_grants.h doctor/doctor_matching.h doctor/doctor_operations.h doctor/doctor_reading.h doctor/doctor_session.h
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
@@ -67,7 +67,7 @@ caduceus_library(doctor_client
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
           doctor/employment.cpp doctor/chart_cache.cpp doctor/doctor_drafts.cpp doctor/doctor_forms.cpp doctor/doctor_patients.cpp
-          doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/referrals.cpp
+          doctor/doctor_results.cpp doctor/doctor_timeline.cpp doctor/referrals.cpp doctor/request_notifications.cpp
           doctor/emergency_case.cpp doctor/emr_import.cpp doctor/fetched_records.cpp doctor/received_content.cpp doctor/record_sources.cpp
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp

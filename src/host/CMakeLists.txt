@@ -107,23 +107,29 @@ caduceus_test(med_node
           med/med_store_test.cpp
   USES med_node consortium faulty_disk sim OpenSSL::SSL OpenSSL::Crypto)
 
+caduceus_library(notify
+  HEADERS notify/notification_sender.h notify/notification_text.h notify/web_push.h
+  SOURCES notify/notification_sender.cpp notify/notification_text.cpp notify/web_push.cpp
+  USES hospital_roles runtime
+  PRIVATE_USES CURL::libcurl OpenSSL::Crypto nlohmann_json::nlohmann_json)
+
 caduceus_library(records
   HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/key_issuer.h records/record_access.h
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
-          records/record_lookups.h records/directory_exchange.h
+          records/record_lookups.h records/directory_exchange.h records/record_notifications.h
           records/record_replicas.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
-          records/record_lookups.cpp records/directory_exchange.cpp
+          records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/record_replicas.cpp
           records/record_renewals.cpp
-  USES hospital_roles runtime)
+  USES hospital_roles notify runtime)
 
 caduceus_test(records CHEAP_ARGON2
   SOURCES records/backup_keeper_test.cpp records/enrolment_front_test.cpp records/record_access_test.cpp records/record_admin_test.cpp

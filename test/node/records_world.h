@@ -220,6 +220,7 @@ class RecordsWorld : public testing::Test {
     boost::asio::post(*loop_, [this, heard, other, frame = frame_of(Channel::answer, response)] {
       const PeerId peer(other + 1);
       running_->server->on_up(peer, Caller(others_.at(other)));
+      running_->server->on_frame(peer, *frame_of(Channel::answer, roles::NumberedResponse{0, roles::ProtocolNumber{}}));
       running_->server->on_frame(peer, *frame);
       heard->set_value();
     });

@@ -8,6 +8,7 @@
 
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_pages.h"
+#include "app/hospital/notification_options.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
 #include "client/hospital/hospital_folder.h"
@@ -83,6 +84,7 @@ struct HospitalServeOptions : LanguageOption {
   unsigned share = 100;
   PagesOptions pages;
   DoorOptions door;
+  NotificationOptions notifications;
   PassphraseOptions passphrase;
   bool json = false;
 
@@ -98,6 +100,7 @@ struct HospitalServeOptions : LanguageOption {
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     pages.declare(command);
     door.declare(command);
+    notifications.declare(command);
     passphrase.declare(command);
     declare_language(command);
     command.add_flag("--json", json, "Print one JSON object once the server is listening");
@@ -147,6 +150,7 @@ std::vector<Shown> shown_of_node(const LanguageOption& words, const Identity& se
 }
 
 Result<void> serve_hospital(const HospitalServeOptions& options) {
+  TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const Network network, folder.network(genesis));
@@ -193,11 +197,9 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   listeners.push_back({"sup_", {credentials(), ports.sup, std::move(sup_peers_of_ours), {}, {}, {}}, node->sup().events()});
   listeners.push_back(
       {"med_", {credentials(), ports.med, std::move(med_peers_of_ours), {}, MedServer::limits(), {}}, node->med().events()});
-  RecordServer::Options record_options;
-  record_options.publish_every = std::chrono::seconds(config.publish_seconds);
-  record_options.checkpoint = folder.checkpoint();
   ShareFile shares(options.directory / "shares");
-  record_options.shares = &shares;
+  NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key());
+  RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,

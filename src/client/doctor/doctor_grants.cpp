@@ -4,6 +4,7 @@
 #include "client/doctor/doctor_delivery.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/ended_rights.h"
+#include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
@@ -70,8 +71,9 @@ struct DoctorRequestRow {
   std::optional<std::string> grant;  // one of those that answer it
   std::string gap;
   std::string sentence;
+  std::optional<OneOf<"waiting", "sent", "failed", "off">> notification{};  // while the request is open
   CADUCEUS_KEYS(DoctorRequestRow, question, patient, patient_name, hospital, scope, passed_by, purpose, wanted, uses, until, asked, state,
-                words, grant, gap, sentence);
+                words, grant, gap, sentence, notification);
 };
 struct ReferralRow {
   std::string question;
@@ -128,6 +130,7 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
 void add_questions(const DoctorSession& session, const roles::WriteSet& view, Reported<DoctorGrants>& report) {
   std::map<std::string, std::vector<std::string>> granted;
   for (const DoctorGrantRow& one : report.output.grants) granted[one.question].push_back(one.grant);
+  const auto notifications = notifications_by_request(view);
   for (const auto& [id, asked] : roles::asked_questions(view)) {
     const roles::GrantQuestion& question = asked.question;
     const auto& scoped = asked.scoped.value;
@@ -151,10 +154,12 @@ void add_questions(const DoctorSession& session, const roles::WriteSet& view, Re
     if (scoped) row.scope = asked_in_words(session.language(), scoped->scope);
     if (scoped && scoped->passed_by) row.passed_by = scoped->passed_by->name.value;
     if (!answers.empty()) row.grant = answers.back();
+    if (asked.state == roles::AnswerState::waits && notifications.contains(id)) row.notification.emplace(notifications.at(id));
     report.output.questions.push_back(row);
     if (!row.gap.empty()) report.say(row.sentence).say("    " + row.gap);
     if (asked.state == roles::AnswerState::granted) continue;
     report.say(row.sentence);
+    if (row.notification) report.say("    " + session.say(notification_phrase(notifications.at(id))));
     if (row.passed_by) report.say("    " + session.say(Phrase::request_passed_by, {session.display_name(*scoped->passed_by)}));
     if (!row.words.empty()) report.say("    " + one_line(row.words));
     report.output.requests.push_back(std::move(row));
@@ -188,6 +193,7 @@ Result<Reported<DoctorGrants>> grants(DoctorSession& session, const OfflineInput
     const std::string when = before ? to_text(*before) : session.say(Phrase::unknown_time);
     if (!mail) report.troubles.push_back(session.say(Phrase::list_as_of, {when, session.say(mail.error())}));
     if (mail) check_rights(session, std::nullopt, report.troubles);
+    if (mail) TRY_VOID(check_notifications(session));
   }
   const roles::WriteSet view = session.step();
   add_grants(session, view, report);

@@ -18,6 +18,15 @@ std::optional<std::uint32_t> parse_number(std::string_view text) {
   return number;
 }
 
+Result<roles::RecordResponse> deposit_letter(RecordsClient& hospitals, const roles::DoctorLetter& letter, bool is_request) {
+  roles::Deposit deposit{letter.envelope};
+  if (is_request) {
+    TRY(const bool is_upgraded, hospitals.has_protocol_3(letter.relay));
+    if (is_upgraded) deposit.notification.value = roles::NotificationKind::request;
+  }
+  return hospitals.exchange(letter.relay, std::move(deposit));
+}
+
 }  // namespace
 
 DoctorSession::DoctorSession(std::filesystem::path folder, const SecretBytes& passphrase, Language language, ChainReader chains,
@@ -96,9 +105,9 @@ Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
 Result<void> DoctorSession::post() {
   std::string trouble;
   std::set<Identity> silent;  // a relay that did not answer is not waited for again
-  for (auto& [number, letter] : roles::doctor_letters(step())) {
+  for (const auto& [number, letter] : roles::doctor_letters(step())) {
     if (silent.contains(letter.relay)) continue;
-    const auto done = hospitals_.exchange(letter.relay, roles::Deposit{std::move(letter.envelope)});
+    const auto done = deposit_letter(hospitals_, letter, step().get(roles::announced_requests, number).has_value());
     if (!done) silent.insert(letter.relay);
     if (!done || !std::holds_alternative<roles::Done>(*done)) {
       trouble += (trouble.empty() ? "" : "; ") + say(done ? RecordsClient::unexpected(letter.relay, *done).value() : done.error());

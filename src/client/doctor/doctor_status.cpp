@@ -9,6 +9,7 @@
 #include "client/doctor/doctor_renewals.h"
 #include "client/doctor/ended_rights.h"
 #include "client/doctor/record_statuses.h"
+#include "client/doctor/request_notifications.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
@@ -175,10 +176,11 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());
   const Result<void> delivered = deliver_waiting(session), posted = session.post();
+  TRY(const std::size_t notifications, check_notifications(session));
   const roles::WriteSet view = session.step();
   Reported report(DoctorRound{letters, roles::grants_in_force(view, session.now()), roles::pending_deliveries(view).size(),
                               roles::doctor_letters(view).size(), count_ended(view), session.self().licence.licence.expires,
-                              session.directory().names()->version()});
+                              session.directory().names()->version(), notifications});
   report.say(session.say(Phrase::letters), letters).say(session.say(Phrase::grants_in_force), report.output.grants);
   report.troubles = troubles;
   for (const Result<void>& one : {delivered, posted}) {

@@ -28,7 +28,8 @@ struct DoctorRound {
   std::uint64_t ended = 0;
   Time expires;
   std::string directory;  // changes with the names of hospitals and doctors
-  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires, directory);
+  std::uint64_t notifications = 0;  // of open requests, whose outcome is known
+  CADUCEUS_KEYS(DoctorRound, letters, grants, deliveries, unsent, ended, expires, directory, notifications);
 };
 
 // One exchange of a doctor's agent with the hospitals: `caduceus doctor sync`, and what `doctor serve` repeats.

@@ -195,6 +195,8 @@ template Result<roles::HandedPart> RecordsClient::ask(const Identity&, roles::Re
 template Result<roles::LogList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::MailList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::NetworkFiles> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::ChannelList> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::Notified> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Part> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::PatientNames> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::RecordStatus> RecordsClient::ask(const Identity&, roles::RecordRequest);

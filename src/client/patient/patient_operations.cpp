@@ -7,6 +7,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_status(table);
   add_visits(table);
   add_sync(table);
+  add_notifications(table);
   add_devices(table);
   add_records(table);
   add_reading(table);

@@ -12,6 +12,7 @@ namespace caduceus {
 void add_visits(std::vector<Operation<Wallet>>& table);
 void add_status(std::vector<Operation<Wallet>>& table);
 void add_sync(std::vector<Operation<Wallet>>& table);
+void add_notifications(std::vector<Operation<Wallet>>& table);
 void add_devices(std::vector<Operation<Wallet>>& table);
 void add_records(std::vector<Operation<Wallet>>& table);
 void add_reading(std::vector<Operation<Wallet>>& table);

@@ -6,6 +6,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/notification_settings.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
@@ -207,6 +208,7 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   look_after_disputes(wallet, synced.troubles);
   send_letters(wallet, synced.troubles);
   look_for_custody(wallet);
+  note(wallet, synced.troubles, move_email_notifications(wallet));
   if (synced.agreements > 0) {
     const BackupNews news = keep_backup_current(wallet);
     if (news.state == BackupNews::State::failed) synced.troubles.push_back(in_words(wallet, news));

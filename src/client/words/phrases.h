@@ -12,6 +12,7 @@
 #include "client/words/directory_phrases.h"
 #include "client/words/doctor_phrases.h"
 #include "client/words/hospital_phrases.h"
+#include "client/words/notification_phrases.h"
 #include "client/words/office_phrases.h"
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
@@ -58,6 +59,7 @@ namespace caduceus {
   CADUCEUS_COMMON_PHRASES(X)     \
   CADUCEUS_CHAIN_PHRASES(X)      \
   CADUCEUS_CHART_PHRASES(X)      \
+  CADUCEUS_NOTIFY_PHRASES(X)     \
   CADUCEUS_CONSENT_PHRASES(X)    \
   CADUCEUS_CONSOLE_PHRASES(X)    \
   CADUCEUS_CONTINUITY_PHRASES(X) \

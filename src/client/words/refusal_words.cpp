@@ -165,6 +165,10 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     // Mail.
     {"letter_parties", "the message was rejected because its sender or recipient is not the one stated"},
     {"letter_kind", "the message was rejected because its sender may not send this kind of message"},
+    {"push_service", "the hospital does not send notifications to this browser: use e-mail or another browser"},
+    {"email_not_offered", "the hospital does not send notifications by e-mail: ask at its front desk"},
+    {"email_address", "that is not an e-mail address: write it like name@example.org"},
+    {"notification_limit", "too many messages were sent just now: try again in 15 minutes"},
     {"mailbox_full", "the recipient's mailbox is full until they sync: try again later"},
 
     // Emergencies.

@@ -115,6 +115,10 @@
   X(card_parties, "a card whose owner is not a patient, or whose mailbox host is not a hospital")                 \
   X(letter_parties, "a message whose sender or recipient is not the one stated")                                  \
   X(letter_kind, "a kind of message that this role may not send")                                                 \
+  X(push_service, "a push service that is not on the hospital's list")                                            \
+  X(email_not_offered, "the hospital has no mail server configured")                                              \
+  X(email_address, "not a plain e-mail address")                                                                  \
+  X(notification_limit, "too many codes or test notifications")                                                   \
   X(mailbox_full, "the recipient's mailbox is full, or too many of your messages are queued")                     \
   X(caller_other, "the caller is not the party named in the request")                                             \
   X(visit_unknown, "the patient has not linked to this hospital")                                                 \

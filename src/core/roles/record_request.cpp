@@ -65,6 +65,7 @@ bool is_protocol_probe(const RecordRequest& request) {
 }
 
 bool needs_protocol_3(const RecordRequest& request) {
+  if (const auto* const deposit = std::get_if<Deposit>(&request)) return deposit->notification.value.has_value();
   if (const auto* const log = std::get_if<AskLog>(&request)) return log->chain.value.has_value();
   return request.index() >= RecordRequest(AskStatuses{}).index();
 }

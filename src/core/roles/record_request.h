@@ -11,6 +11,7 @@
 #include "core/roles/history_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
+#include "core/roles/notification_request.h"
 #include "core/roles/replica.h"
 #include "core/roles/upkeep_request.h"
 #include "core/sup/state_entries.h"
@@ -20,7 +21,8 @@ namespace caduceus::roles {
 // Mail (mailbox.h). Anybody's: leave an envelope for somebody whose mail is kept here.
 struct Deposit {
   Envelope envelope;
-  static auto fields(auto& self, auto visit) { return visit(self.envelope); }
+  Tail<NotificationKind> notification{};  // protocol 3: the message is worth one
+  static auto fields(auto& self, auto visit) { return visit(self.envelope, self.notification); }
 };
 // The owner's. Answered by Mail list; what is not discarded comes again.
 struct Collect {
@@ -275,7 +277,8 @@ using RecordRequest =
                  AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
-                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows>;
+                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
+                 ManageChannels, AskNotified>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -395,7 +398,7 @@ struct RecordList {
 using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
                                     sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
                                     PatientNames, NetworkFiles, HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register,
-                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage>;
+                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage, ChannelList, Notified>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

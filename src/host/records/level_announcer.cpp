@@ -26,11 +26,6 @@ bool LevelAnnouncer::may_announce(const TrieDraft& state) const {
   return std::ranges::any_of(seated.seats, has_announced) || std::ranges::all_of(seated.seats, is_upgraded);
 }
 
-// No other request to a hospital has the number 0.
-void LevelAnnouncer::connected(PeerId hospital) {
-  if (!has_announced_) context_.transport().send(hospital, frame_of(Channel::request, roles::NumberedRequest{0, roles::protocol_probe()}));
-}
-
 void LevelAnnouncer::on_response(PeerId from, const roles::NumberedResponse& response) {
   if (std::holds_alternative<roles::ProtocolNumber>(response.response)) upgraded_.insert(identity_of(from));
 }

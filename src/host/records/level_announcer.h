@@ -15,7 +15,6 @@ class LevelAnnouncer {
   LevelAnnouncer(RecordContext& context, const std::vector<Identity>& hospitals);
 
   void start();
-  void connected(PeerId hospital);
   void disconnected(PeerId hospital) { upgraded_.erase(identity_of(hospital)); }
   void on_response(PeerId from, const roles::NumberedResponse& response);
 

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "host/net/callers.h"
 #include "host/runtime/stored_value.h"
@@ -92,9 +93,18 @@ bool RecordLetters::keeps_mail_of(const Identity& owner) {
   return owner.role == Role::doctor && account && account->hospital == context_.self();
 }
 
+bool RecordLetters::may_notify(const Identity& depositor) {
+  const sup::SupState& state = context_.chains().sup();
+  const auto account = state.account(depositor);
+  return account && !state.is_revoked(account->hospital, depositor);
+}
+
 void RecordLetters::on(RecordCall call, roles::Deposit deposit) {
   if (!keeps_mail_of(deposit.envelope.to)) return context_.refuse(call, Reject::account_hospital);
   roles::WriteSet step = context_.step();
+  if (deposit.notification.value && may_notify(call.caller)) {
+    roles::raise_notification(step, call.caller, deposit.envelope.to, *deposit.notification.value, context_.now());
+  }
   const auto number = mailbox(step).deposit(std::move(deposit.envelope), call.caller, context_.now(), call.sponsor);
   if (!number) return context_.refuse(call, number.error());
   context_.write(step, [this, call] { context_.answer(call, roles::Done{}); });
@@ -315,13 +325,17 @@ void RecordLetters::leave(const Identity& patient, Written written) {
     return;  // Her letters wait until she shows another card.
   }
   const PeerId to = peer_of(at);
+  if (!connected_.contains(to)) return;  // connected() sends them again.
+  const bool has_protocol_3 = connected_.at(to);
   for (auto& [notice, letter] : written.letters) {
     if (!letter) {
       arrived(patient, {&notice, 1}, {});
       continue;
     }
     sent_.insert_or_assign(++last_request_, Sent{to, patient, notice});
-    context_.transport().send(to, frame_of(Channel::request, roles::NumberedRequest{last_request_, roles::Deposit{*std::move(letter)}}));
+    roles::Deposit deposit{*std::move(letter)};
+    if (has_protocol_3) deposit.notification.value = context_.step().get(roles::announced_notices, notice);
+    context_.transport().send(to, frame_of(Channel::request, roles::NumberedRequest{last_request_, std::move(deposit)}));
   }
 }
 
@@ -329,16 +343,18 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   roles::WriteSet step = context_.step();
   std::vector<std::uint64_t> done;
   for (auto& [notice, letter] : letters) {
+    const auto kind = letter ? step.get(roles::announced_notices, notice) : std::nullopt;
     if (letter && !mailbox(step).deposit(*std::move(letter), std::nullopt, context_.now())) {
       break;  // Her mailbox is full until she collects it.
     }
+    if (kind) roles::raise_notification(step, context_.self(), patient, *kind, context_.now());
     done.push_back(notice);
   }
   arrived(patient, done, std::move(step));
 }
 
-void RecordLetters::connected(PeerId hospital) {
-  if (!connected_.insert(hospital).second) return;
+void RecordLetters::connected(PeerId hospital, bool has_protocol_3) {
+  if (!connected_.emplace(hospital, has_protocol_3).second) return;
   for (auto& [patient, line] : lines_) {
     if (line.relay == hospitals_[hospital.value() - 1]) line.pause = 0;
   }
@@ -359,7 +375,10 @@ void RecordLetters::on_response(PeerId from, const roles::NumberedResponse& resp
 
 void RecordLetters::arrived(const Identity& patient, std::span<const std::uint64_t> notices, std::optional<roles::WriteSet> with) {
   roles::WriteSet step = with ? *std::move(with) : context_.step();
-  for (const std::uint64_t number : notices) step.erase(roles::notices, number);
+  for (const std::uint64_t number : notices) {
+    step.erase(roles::notices, number);
+    step.erase(roles::announced_notices, number);
+  }
   context_.write(step, [] {});
   Line& line = lines_[patient];
   for (const std::uint64_t number : notices) {

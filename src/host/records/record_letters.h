@@ -28,8 +28,8 @@ class RecordLetters {
   // Does the same for the notice of this entry, which is kept here so that it need not be decoded again: that takes as
   // long as a pairing.
   void send(roles::LogEntry entry);
-  // Sends what waits for this hospital, which is there now.
-  void connected(PeerId hospital);
+  // Sends what waits for this hospital, which has answered the protocol probe.
+  void connected(PeerId hospital, bool has_protocol_3);
   void disconnected(PeerId hospital) { connected_.erase(hospital); }
   // Hears what another hospital answers to a Deposit that was sent there.
   void on_response(PeerId from, const roles::NumberedResponse& response);
@@ -78,10 +78,12 @@ class RecordLetters {
   [[nodiscard]] roles::Mailbox mailbox(roles::WriteSet& step) { return {limits_, step, context_.chains().heights().sup_time}; }
   void sweep();
   [[nodiscard]] bool keeps_mail_of(const Identity& owner);
+  // Says whether a depositor has an account on SUP, and was not dismissed.
+  [[nodiscard]] bool may_notify(const Identity& depositor);
 
   RecordContext& context_;
   const std::vector<Identity>& hospitals_;
-  std::set<PeerId> connected_;
+  std::map<PeerId, bool> connected_;  // whether each has protocol 3
   roles::MailLimits limits_;
   Bytes swept_;  // mailboxes before this place are without what is too old
   std::map<Identity, Line> lines_;

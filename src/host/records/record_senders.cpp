@@ -15,10 +15,11 @@ constexpr bool is_sent_by(Sender sender) {
                          NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskConsole, OfferLicence, UpdateDirectory>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
-                                TellAgain, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode, ExchangeRows>) {
+                                TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,
+                                ExchangeRows>) {
     return sender == patient;
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
-                                AskRenewals, SignAgain>) {
+                                AskRenewals, AskNotified, SignAgain>) {
     return sender == doctor;
   } else if constexpr (is_among<T, Collect, Discard, AskPart, AskVaultHolder, BindKey>) {
     return sender == patient || sender == doctor;

@@ -11,6 +11,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::seconds ban_time{60};
+constexpr std::uint64_t greeting_probe = 0;  // no other request to a hospital has this number
 constexpr std::uintmax_t least_free = 1U << 30U;  // bytes of the disk
 
 Checked<roles::AccessRequest> open_access(const SealingKey& sealing, const SealedTo& request) {
@@ -52,6 +53,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       directories_(*context_),
       endings_(*context_),
       letters_(*context_, hospitals_),
+      notifications_(*context_, options.notifications),
       streams_(*context_),
       visits_(*context_, endings_),
       deliveries_(*context_, letters_),
@@ -86,6 +88,7 @@ void RecordServer::start(Transport& transport) {
   directories_.start();
   endings_.start();
   letters_.start();
+  notifications_.start();
   deliveries_.start();
   answers_.start();
   vault_.start();
@@ -109,8 +112,7 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   if (identity == nullptr) return;
   callers_.insert_or_assign(peer, std::make_shared<RecordCallers::Caller>(RecordCallers::Caller{*identity, transport_->key_of(peer)}));
   if (peer.value() <= hospitals_.size()) {
-    letters_.connected(peer);
-    level_.connected(peer);
+    transport_->send(peer, frame_of(Channel::request, roles::NumberedRequest{greeting_probe, roles::protocol_probe()}));
     directories_.connected(peer);
   }
   context_->connected(*identity, peer);
@@ -227,6 +229,8 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::Collect& one) { letters_.on(std::move(call), one); },
                  [&](const roles::Discard& one) { letters_.on(std::move(call), one); },
                  [&](const roles::TellAgain& one) { letters_.on(std::move(call), one); },
+                 [&](const roles::ManageChannels& one) { notifications_.on(call, one); },
+                 [&](const roles::AskNotified& one) { notifications_.on(call, one); },
                  [&](const roles::ExchangeRows& one) { serve_replica(*context_, call, one, has_room()); },
 
                  [&](roles::Meet& one) { visits_.on(std::move(call), std::move(one)); },
@@ -300,6 +304,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 void RecordServer::hear(PeerId from, const Bytes& frame) {
   const auto response = decode<roles::NumberedResponse>(ByteView(frame).subspan(1));
   if (!response) return ban(from, std::string(explain(response.error())));
+  if (response->number == greeting_probe) letters_.connected(from, std::holds_alternative<roles::ProtocolNumber>(response->response));
   letters_.on_response(from, *response);
   front_.on_response(from, *response);
   level_.on_response(from, *response);

@@ -12,6 +12,7 @@
 #include "host/records/record_callers.h"
 #include "host/records/record_deliveries.h"
 #include "host/records/record_history.h"
+#include "host/records/record_notifications.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
@@ -28,6 +29,7 @@ class RecordServer final : public TransportEvents {
     std::filesystem::path checkpoint{};  // the folder that holds a copy of the store when the operator asks for one; on the store's disk
     std::vector<std::string> elsewhere{};  // where the other hospitals' records ports listen
     ShareStore* shares = nullptr;  // without it the hospital takes no share of the master secrets
+    NotificationSender* notifications = nullptr;  // without it the hospital offers none
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as
@@ -85,6 +87,7 @@ class RecordServer final : public TransportEvents {
   DirectoryExchange directories_;
   RecordEndings endings_;
   RecordLetters letters_;
+  RecordNotifications notifications_;
   RecordStreams streams_;
   RecordVisits visits_;
   RecordDeliveries deliveries_;

@@ -2,6 +2,7 @@
 
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_lookup.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_shares.h"
 #include "host/records/record_access.h"
@@ -109,7 +110,7 @@ void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
     constexpr std::size_t most_told = 256;
     if (!step.get(roles::slot_cards, arrival.patient) && !roles::active_visit_of(step, arrival.patient)) {
       for (const roles::LogEntry& entry : roles::AccessLog(step).entries_of(arrival.patient, 0, most_told))
-        roles::notify(step, {arrival.patient, roles::NewAccess{entry.number}});
+        roles::announce(step, {arrival.patient, roles::NewAccess{entry.number}}, roles::NotificationKind::emergency);
     }
     step.put(roles::slot_cards, arrival.patient, *arrival.card);
   }

@@ -10,10 +10,11 @@ Checked<void> meet(WriteSet& step, const DoctorSelf& self, const Card& card) {
   return {};
 }
 
-void send_letter(WriteSet& step, const DoctorSelf& self, const Party& to, LetterContent content, Time now, Rng& rng) {
+std::uint64_t send_letter(WriteSet& step, const DoctorSelf& self, const Party& to, LetterContent content, Time now, Rng& rng) {
   const std::uint64_t number = step.get(doctor_outbox_next, Byte{0}).value_or(1);
   step.put(doctor_outbox, number, {to.relay, write_letter(self.ppub, self.keys.signing, to, std::move(content), now, rng)});
   step.put(doctor_outbox_next, Byte{0}, number + 1);
+  return number;
 }
 
 std::vector<std::pair<std::uint64_t, DoctorLetter>> doctor_letters(const WriteSet& step) {

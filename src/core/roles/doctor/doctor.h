@@ -49,7 +49,8 @@ inline constexpr Table<Identity, Party> proven_accounts{57};
 // Errors: signature_other_key, and those of verify() of a card.
 [[nodiscard]] Checked<void> meet(WriteSet& step, const DoctorSelf& self, const Card& card);
 
-void send_letter(WriteSet& step, const DoctorSelf& self, const Party& to, LetterContent content, Time now, Rng& rng);
+// Returns its number in the outbox.
+std::uint64_t send_letter(WriteSet& step, const DoctorSelf& self, const Party& to, LetterContent content, Time now, Rng& rng);
 [[nodiscard]] std::vector<std::pair<std::uint64_t, DoctorLetter>> doctor_letters(const WriteSet& step);
 
 // Says whether the hospital takes the same request in a while: it had no time, or heard nothing of SUP.

@@ -97,7 +97,7 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
 Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Card& card, GrantQuestion question, Time now, Rng& rng) {
   TRY_VOID(greet(step, self, card, now, rng));
   question.id = rng.bytes<16>();
-  send_letter(step, self, card.party(), question, now, rng);
+  step.put(announced_requests, send_letter(step, self, card.party(), question, now, rng), {question.id, card.relay});
   step.put(doctor_questions, question.id, AskedQuestion{card.patient.identity, question, now, AnswerState::waits, {}});
   return question.id;
 }
@@ -110,7 +110,7 @@ Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& ca
   GrantQuestion copy = request.question;
   std::string& words = copy.words.value;
   if (words.size() + note.size() < 1024) words += (words.empty() ? "" : "\n") + note;
-  send_letter(step, self, card.party(), copy, now, rng);
+  step.put(announced_requests, send_letter(step, self, card.party(), copy, now, rng), {copy.id, card.relay});
   AskedScope scoped{request.scope, {}, 0};
   if (request.referrer) scoped.passed_by = request.referrer->doctor;
   step.put(doctor_questions, copy.id, AskedQuestion{card.patient.identity, request.question, now, AnswerState::waits, {}, {scoped}});

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/doctor/doctor.h"
+#include "core/roles/notification_request.h"
 #include "core/roles/record_request.h"
 
 namespace caduceus::roles {
@@ -91,6 +92,17 @@ inline constexpr Table<GrantId, ReceivedGrant> doctor_grants{47};
 inline constexpr Table<GrantId, GrantFetch> doctor_fetches{48};
 inline constexpr Table<GrantId, GrantHistory> doctor_grant_histories{52};
 inline constexpr Table<Byte, Time> doctor_mail_read{56};  // when the relay was last asked for letters; one, under 0
+
+// An open request whose deposit asks the patient's mailbox host for a notification.
+struct AnnouncedRequest {
+  QuestionId question{};
+  Identity host;
+  NotificationState state = NotificationState::waiting;
+  Time next_check{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.question, self.host, self.state, self.next_check); }
+};
+inline constexpr Table<std::uint64_t, AnnouncedRequest> announced_requests{192};  // by the message's number in the outbox
 
 // Writes to the patient: the agreement's Hello, as long as she has not answered it, and the question, whose id is drawn
 // here.

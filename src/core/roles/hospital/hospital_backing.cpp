@@ -2,6 +2,7 @@
 #include "core/roles/hospital/hospital_backing.h"
 
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -91,7 +92,7 @@ void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
   if (held->is_answered) return;
   held->is_answered = true;
   step.put(held_disputes, dispute, *held);
-  notify(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}});
+  announce(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}}, NotificationKind::answer);
 }
 
 std::vector<OpenDispute> disputes_of(const WriteSet& step) {

@@ -5,6 +5,7 @@
 
 #include "core/med/state.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
@@ -117,7 +118,7 @@ Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::s
                         note});
     step.put(records_by_place, {delivery.patient, place}, htxm);
     step.erase(bodies_in_doubt, uploads[i].body);
-    notify(step, {delivery.patient, NewRecord{htxm}});
+    announce(step, {delivery.patient, NewRecord{htxm}}, NotificationKind::record);
     if (note.value) notify(step, {delivery.patient, NewNote{htxm}});
     if (note.value && note.value->replaces) notify_readers(step, hospital, *note.value->replaces);
     bytes += uploads[i].size;

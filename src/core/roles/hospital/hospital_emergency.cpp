@@ -3,6 +3,7 @@
 
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_lookup.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -91,7 +92,7 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
   if (request.kind == EmergencyKind::open) TRY_VOID(count_opening(step, request, now));
   step.put(emergency_memories, request.htxu, to_persist);
   LogEntry entry = AccessLog(step).add(patient, request, now);
-  notify(step, {patient, NewAccess{entry.number}});
+  announce(step, {patient, NewAccess{entry.number}}, NotificationKind::emergency);
   return entry;
 }
 
@@ -162,7 +163,8 @@ Checked<CountedAttempt> count_attempt(WriteSet& step, const EmergencyRequest& re
     const Identity& patient = request.scope.patient;
     counted.entry = AccessLog(step).add(patient, request, now);
     // A holder that has never seen her card cannot write to her. Her wallet asks every member for its log.
-    if (step.get(slot_cards, patient) || active_visit_of(step, patient)) notify(step, {patient, NewAccess{counted.entry->number}});
+    if (step.get(slot_cards, patient) || active_visit_of(step, patient))
+      announce(step, {patient, NewAccess{counted.entry->number}}, NotificationKind::emergency);
   }
   step.put(comparison_attempts, request.htxu, static_cast<std::uint16_t>(counted.before + 1));
   return counted;

@@ -7,6 +7,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_backing.h"
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_sharing.h"
 #include "core/roles/logged_entry.h"
@@ -173,7 +174,7 @@ std::optional<LogEntry> record_listing(WriteSet& step, const EmergencyRequest& r
   if (step.get(listed_emergencies, htxu) || step.get(comparison_attempts, htxu) || step.get(emergency_memories, htxu)) return std::nullopt;
   step.put(listed_emergencies, htxu, Byte{1});
   LogEntry entry = AccessLog(step).add(request.scope.patient, request, now);
-  notify(step, {request.scope.patient, NewAccess{entry.number}});
+  announce(step, {request.scope.patient, NewAccess{entry.number}}, NotificationKind::emergency);
   return entry;
 }
 

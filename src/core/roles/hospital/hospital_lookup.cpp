@@ -1,6 +1,7 @@
 #include "core/roles/hospital/hospital_lookup.h"
 
 #include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -72,7 +73,7 @@ Checked<AnsweredLookup> look_up(WriteSet& step, const EmergencyRequest& request,
   AnsweredLookup answer{candidates_for(step, request.scope.patient), {}};
   for (const Identity& patient : answer.candidates.patients.items) {
     answer.entries.push_back(AccessLog(step).add(patient, request, now));
-    notify(step, {patient, NewAccess{answer.entries.back().number}});
+    announce(step, {patient, NewAccess{answer.entries.back().number}}, NotificationKind::emergency);
   }
   if (answer.entries.empty()) AccessLog(step).add(request.scope.patient, request, now);
   step.put(answered_lookups, request.htxu, answer.candidates);

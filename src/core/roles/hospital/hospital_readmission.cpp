@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
@@ -197,7 +198,7 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
     ++counts.records;
     counts.bytes += notice.size;
   });
-  notify(step, {order.before, NewRecord{htxm}});
+  announce(step, {order.before, NewRecord{htxm}}, NotificationKind::record);
 }
 
 bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now) {
@@ -270,6 +271,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   if (!is_of_pinned(visit, step.get(visits, patient))) {
     if (!awaits_new_visit(step, patient, now)) return reject(Reject::agreement_pinned);
     end_grants(step, patient);
+    end_notifications(step, patient);
     queue_ending(step, AgreementReplaced{patient, agreement_hash(visit_of(step, patient).value())});
     step.erase(ended_agreements, patient);
     step.erase(readmissions, patient);
@@ -278,6 +280,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
     end_grants(step, one);
+    end_notifications(step, one);
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
     step.erase(readmissions, one);
@@ -308,6 +311,7 @@ void bring_waiting_records(WriteSet& step, const Identity& patient, Time now) {
 
 void end_agreement(WriteSet& step, const Identity& patient) {
   end_grants(step, patient);
+  end_notifications(step, patient);
   step.put(ended_agreements, patient, Byte{1});
   step.erase(readmissions, patient);
 }

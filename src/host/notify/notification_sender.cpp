@@ -1,0 +1,140 @@
+#include "host/notify/notification_sender.h"
+
+#include <curl/curl.h>
+
+#include "host/notify/notification_text.h"
+
+namespace caduceus {
+namespace {
+
+using roles::SendOutcome;
+
+// One request by libcurl, which follows no redirect. The body of the answer is dropped.
+class Transfer {
+ public:
+  Transfer(const std::string& url, const char* protocols, const std::atomic<bool>& is_stopping) {
+    CHECK(curl_ != nullptr);
+    set(CURLOPT_URL, url.c_str());
+    set(CURLOPT_PROTOCOLS_STR, protocols);
+    set(CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
+    if (!url.starts_with("https:")) set(CURLOPT_PROXY, "");
+    set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_CONNECTTIMEOUT, 10L);
+    set(CURLOPT_TIMEOUT, 30L);
+    set(CURLOPT_WRITEFUNCTION, +[](char* /*data*/, std::size_t size, std::size_t count, void* /*user*/) { return size * count; });
+    set(CURLOPT_NOPROGRESS, 0L);
+    set(CURLOPT_XFERINFODATA, &is_stopping);
+    set(
+        CURLOPT_XFERINFOFUNCTION,
+        +[](void* flag, curl_off_t, curl_off_t, curl_off_t, curl_off_t) { return static_cast<std::atomic<bool>*>(flag)->load() ? 1 : 0; });
+  }
+
+  template <class T>
+  void set(CURLoption option, T value) {
+    if (code_ == CURLE_OK) code_ = curl_easy_setopt(curl_.get(), option, value);
+  }
+  // REQUIRES: it is called once.
+  void set_list(CURLoption option, std::initializer_list<std::string> lines) {
+    for (const std::string& line : lines) {
+      list_.reset(curl_slist_append(list_.release(), line.c_str()));
+      CHECK(list_ != nullptr);
+    }
+    set(option, list_.get());
+  }
+  CURLcode run() {
+    if (code_ == CURLE_OK) code_ = curl_easy_perform(curl_.get());
+    CHECK(curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status_) == CURLE_OK);
+    return code_;
+  }
+
+  [[nodiscard]] long status() const { return status_; }
+  [[nodiscard]] std::string trouble_at(std::string_view server) const {
+    std::string text(server);
+    if (status_ >= 300) text.append(" answered ").append(std::to_string(status_));
+    if (code_ != CURLE_OK) text.append(": ").append(curl_easy_strerror(code_));
+    return text;
+  }
+
+ private:
+  std::unique_ptr<curl_slist, void (*)(curl_slist*)> list_{nullptr, curl_slist_free_all};
+  std::unique_ptr<CURL, void (*)(CURL*)> curl_{curl_easy_init(), curl_easy_cleanup};
+  CURLcode code_ = CURLE_OK;
+  long status_ = 0;
+};
+
+std::size_t read_message(char* out, std::size_t size, std::size_t count, void* user) {
+  std::string_view& rest = *static_cast<std::string_view*>(user);
+  const std::size_t copied = rest.copy(out, size * count);
+  rest.remove_prefix(copied);
+  return copied;
+}
+
+}  // namespace
+
+NotificationSender::NotificationSender(boost::asio::io_context& loop, Config config, SecretBytes smtp_password, const SecretKey& secret)
+    : loop_(loop),
+      config_(std::move(config)),
+      smtp_password_(std::move(smtp_password)),
+      key_(secret),
+      offer_{config_.push_services, key_.public_key(), !config_.smtp.empty()} {
+  smtp_password_.append(ByteArray<1>{});
+  CHECK(curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
+}
+
+void NotificationSender::send(const roles::QueuedNotification& notification, std::function<void(const Sent&)> then) {
+  if (!pool_) pool_.emplace(loop_, threads_per_lane * roles::notification_lanes);
+  pool_->run([this, notification, then = std::move(then)](std::size_t /*thread*/) -> WorkerPool::Then {
+    return [then, sent = attempt(notification)] { then(sent); };
+  });
+}
+
+NotificationSender::Sent NotificationSender::attempt(const roles::QueuedNotification& notification) const {
+  if (const auto allowed = offer_.allows(notification.to); !allowed) return {SendOutcome::refused, std::string(explain(allowed.error()))};
+  return notification.to.push ? push(notification) : email(notification);
+}
+
+NotificationSender::Sent NotificationSender::push(const roles::QueuedNotification& notification) const {
+  SystemRandom random;
+  const auto body = encrypt_push(*notification.to.push, push_message(notification), random);
+  if (!body) return {SendOutcome::gone};
+  const std::string_view origin = roles::origin_of_url(notification.to.address.value);
+  Transfer transfer(notification.to.address.value, "https,http", is_stopping_);
+  // The headers are the same for every kind, which the push service is not to learn. A phone may be off for four weeks.
+  transfer.set_list(CURLOPT_HTTPHEADER,
+                    {"Authorization: " + key_.authorization(origin, "mailto:" + config_.from, wall_clock()), "TTL: 2419200",
+                     "Urgency: high", "Content-Encoding: aes128gcm", "Content-Type: application/octet-stream"});
+  transfer.set(CURLOPT_POSTFIELDSIZE, static_cast<long>(body->size()));
+  transfer.set(CURLOPT_POSTFIELDS, body->data());
+  transfer.run();
+  const long status = transfer.status();
+  if (status / 100 == 2) return {};
+  if (status == 404 || status == 410) return {SendOutcome::gone};
+  const bool may_pass = status < 200 || status == 408 || status == 429 || status >= 500;
+  return {may_pass ? SendOutcome::try_again : SendOutcome::refused, transfer.trouble_at(origin)};
+}
+
+NotificationSender::Sent NotificationSender::email(const roles::QueuedNotification& notification) const {
+  SystemRandom random;
+  const std::string message = email_message(notification, config_.from, wall_clock(), random);
+  std::string_view rest = message;
+  Transfer transfer(config_.smtp, "smtps,smtp", is_stopping_);
+  const bool signs_in = !config_.smtp_user.empty();
+  if (signs_in || !roles::ServerOrigin::parse(config_.smtp).value().is_loopback()) {
+    transfer.set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
+  }
+  if (signs_in) {
+    transfer.set(CURLOPT_USERNAME, config_.smtp_user.c_str());
+    transfer.set(CURLOPT_PASSWORD, smtp_password_.expose().data());
+  }
+  if (!config_.smtp_ca.empty()) transfer.set(CURLOPT_CAINFO, config_.smtp_ca.c_str());
+  transfer.set(CURLOPT_MAIL_FROM, config_.from.c_str());
+  transfer.set_list(CURLOPT_MAIL_RCPT, {notification.to.address.value});
+  transfer.set(CURLOPT_UPLOAD, 1L);
+  transfer.set(CURLOPT_READFUNCTION, &read_message);
+  transfer.set(CURLOPT_READDATA, &rest);
+  if (transfer.run() == CURLE_OK) return {};
+  // Lower codes, such as that of a wrong password, are for the operator to fix while the message waits.
+  return {transfer.status() >= 550 ? SendOutcome::refused : SendOutcome::try_again, transfer.trouble_at(config_.smtp)};
+}
+
+}  // namespace caduceus

@@ -1,0 +1,55 @@
+// Sends notifications to push services (RFC 8030) and to a mail server. It has threads of its own, so a server that
+// hangs delays neither the node's loop nor its workers.
+#pragma once
+
+#include <atomic>
+#include <filesystem>
+
+#include "core/roles/hospital/hospital_notifications.h"
+#include "host/notify/web_push.h"
+#include "host/runtime/runtime.h"
+
+namespace caduceus {
+
+class NotificationSender {
+ public:
+  static constexpr std::size_t threads_per_lane = 3;
+
+  struct Config {
+    std::vector<std::string> push_services;  // each passes is_push_service()
+    std::string from;  // passes is_email_address(); also the contact that push services are given
+    std::string smtp;  // a ServerOrigin with smtp or smtps; empty: no e-mail
+    std::string smtp_user;
+    std::filesystem::path smtp_ca;
+  };
+  struct Sent {
+    roles::SendOutcome outcome = roles::SendOutcome::accepted;
+    std::string trouble{};  // for the operator; never has a patient's address
+  };
+
+  // The VAPID key is derived from `secret`. REQUIRES: the loop outlives the sender.
+  NotificationSender(boost::asio::io_context& loop, Config config, SecretBytes smtp_password, const SecretKey& secret);
+  NotificationSender(const NotificationSender&) = delete;
+  NotificationSender& operator=(const NotificationSender&) = delete;
+  // Aborts the transfers that are under way, and calls no more `then`.
+  ~NotificationSender() { is_stopping_ = true; }
+
+  [[nodiscard]] const roles::NotificationOffer& offer() const { return offer_; }
+  // Makes one attempt, and calls `then` on the loop. Refuses a channel that the offer does not allow any more.
+  void send(const roles::QueuedNotification& notification, std::function<void(const Sent&)> then);
+
+ private:
+  [[nodiscard]] Sent attempt(const roles::QueuedNotification& notification) const;
+  [[nodiscard]] Sent push(const roles::QueuedNotification& notification) const;
+  [[nodiscard]] Sent email(const roles::QueuedNotification& notification) const;
+
+  boost::asio::io_context& loop_;
+  Config config_;
+  SecretBytes smtp_password_;  // ends with a zero
+  VapidKey key_;
+  roles::NotificationOffer offer_;
+  std::atomic<bool> is_stopping_ = false;
+  std::optional<WorkerPool> pool_;  // from the first notification on
+};
+
+}  // namespace caduceus
