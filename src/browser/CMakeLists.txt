@@ -63,6 +63,7 @@ wallet_unit(core chains
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
+    front_desk representation
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
     patient_locks patient_matching patient_recovery patient_slot_upkeep)
@@ -82,10 +83,11 @@ wallet_unit(linked member
   client/words/ columns refusals
   client/operation/ chart_report command output report
   client/consortium/ enrolling enrolment member member_backup
-  client/directory/ directory_cache directory_operation
+  client/directory/ directory_cache directory_operation front_desk_client
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input
+  client/patient/ desk_code own_entry
   client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup

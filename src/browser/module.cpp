@@ -6,6 +6,7 @@
 #include "browser/words.h"
 #include "browser/worker.h"
 #include "client/operation/command.h"
+#include "client/patient/desk_code.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -116,6 +117,7 @@ Result<Report> call(std::string_view name, ByteView input, SecretBytes passphras
   if (name == "words") return take_words(input), Report();
   if (name == "standing") return standing();
   if (name == "prepare") return load<sup::Genesis>(std::string(folder) + "/genesis", "a genesis").map([](const auto&) { return Report(); });
+  if (name == "peek") return untyped(peek_invitation(as_text(input), Speaker(language)));
   if (name == "start") return start(as_text(input), std::move(passphrase), language);
   if (name == "recover") return recover(input, std::move(passphrase), language);
   if (name == "open") return open(std::move(passphrase), language);

@@ -5,7 +5,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 caduceus_library(words
   HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
-          words/console_phrases.h
+          words/console_phrases.h words/front_desk_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
           words/directory_phrases.h
   SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
@@ -30,8 +30,8 @@ caduceus_library(network_client
   USES member_client med_node sup_node Boost::headers nlohmann_json::nlohmann_json)
 
 caduceus_library(directory_client
-  HEADERS directory/directory_cache.h directory/directory_operation.h
-  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp
+  HEADERS directory/directory_cache.h directory/directory_operation.h directory/front_desk_client.h
+  SOURCES directory/directory_cache.cpp directory/directory_operation.cpp directory/front_desk_client.cpp
   USES operation network_client)
 
 caduceus_library(scan_client
@@ -41,12 +41,14 @@ caduceus_library(scan_client
 
 caduceus_library(patient_client
   HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
+          patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/devices.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
+          patient/desk_code.cpp patient/own_entry.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
@@ -63,6 +65,7 @@ caduceus_library(doctor_client
           doctor/doctor_status.h doctor/doctor_writing.h doctor/emr_import.h doctor/fetched_records.h doctor/received_content.h
           doctor/case_lists.h doctor/doctor_chart.h doctor/known_patient.h doctor/readable_records.h doctor/record_statuses.h
           doctor/hospital_watch.h doctor/doctor_renewals.h doctor/ended_rights.h doctor/record_copies.h doctor/reason_input.h
+          doctor/grant_givers.h
   SOURCES doctor/access_tokens.cpp doctor/card_input.cpp doctor/doctor_ask.cpp doctor/doctor_backing.cpp doctor/doctor_delivery.cpp
           doctor/doctor_emergency.cpp doctor/doctor_fetch.cpp doctor/doctor_folder.cpp doctor/doctor_grants.cpp doctor/doctor_matching.cpp
           doctor/doctor_operations.cpp doctor/doctor_session.cpp doctor/doctor_status.cpp doctor/doctor_write.cpp doctor/doctor_writing.cpp
@@ -72,19 +75,20 @@ caduceus_library(doctor_client
           doctor/shown_records.cpp doctor/case_lists.cpp doctor/doctor_chart.cpp doctor/known_patient.cpp doctor/readable_records.cpp
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
           doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
+          doctor/grant_givers.cpp
   USES operation scan_client directory_client doctor_roles fhir nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h
-          hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h
+          hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
   SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
-          hospital/hospital_log.cpp hospital/invitation_lists.cpp
+          hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp

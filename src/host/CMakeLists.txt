@@ -118,6 +118,7 @@ caduceus_library(records
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
+          records/record_front_desk.h
           records/record_lookups.h records/directory_exchange.h records/record_notifications.h
           records/record_replicas.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
@@ -125,6 +126,7 @@ caduceus_library(records
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
+          records/record_front_desk.cpp
           records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/record_replicas.cpp

@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/ended_rights.h"
 #include "client/doctor/request_notifications.h"
+#include "client/doctor/grant_givers.h"
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
@@ -51,8 +52,9 @@ struct DoctorGrantRow {
   OneOf<"not_yet", "in_force", "expired", "used_up", "revoked"> state;
   std::string question;
   std::string sentence;
+  std::optional<RepresentativeName> given_by{};  // null: the hospital has named no representative
   CADUCEUS_KEYS(DoctorGrantRow, grant, patient, patient_name, hospital, records, titles, purpose, expires, uses, uses_left, state, question,
-                sentence);
+                sentence, given_by);
 };
 struct DoctorRequestRow {
   std::string question;
@@ -117,6 +119,8 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, Repor
                        to_hex(grant.content.question),
                        sentence_of(session.language(), view, policy, standing)};
     report.say(row.grant.substr(0, 8) + "  " + row.sentence);
+    row.given_by = known_giver(view, policy);
+    if (row.given_by) report.say("    " + session.say(Phrase::grant_given_by, {in_words(session.language(), *row.given_by)}));
     for (std::size_t i = 0; i < policy.records.items.size(); ++i) {
       row.records.push_back(to_text(policy.records.items[i]));
       row.titles.push_back(grant.content.titles.items.at(i).value);

@@ -172,6 +172,7 @@ Result<Reported<DoctorRound>> sync_round(DoctorSession& session) {
   // Rights end at other hospitals even while the one that keeps the mail is down.
   Result<std::size_t> collected = session.collect();
   if (collected) session.directory().keep_current(session.hospitals(), session.chains().sup(), session.self().hospital());
+  if (collected.value_or(0) > 0) session.rights_asked = {};  // a new grant is shown with who gave it
   const std::vector<std::string> troubles = ask_for_news(session, collected.has_value());
   TRY(const std::size_t letters, std::move(collected));
   session.hospitals().bind_key(session.self().hospital(), session.self().ppub, session.self().keys.signing, session.random());

@@ -1,6 +1,7 @@
 #include "client/doctor/ended_rights.h"
 
 #include "client/doctor/employment.h"
+#include "client/doctor/grant_givers.h"
 #include "client/doctor/readable_records.h"
 #include "client/doctor/received_content.h"
 #include "core/roles/doctor/doctor_deliveries.h"
@@ -80,6 +81,7 @@ void check_these(DoctorSession& session, const roles::HeldRights& rights, bool m
   auto done = has_news ? session.write(news) : Result<void>();
   // SUP's answer is refused as too old by a clock that has jumped ahead, and then nothing is deleted.
   if (done && is_dismissed.has_value() && (has_news || must_tidy)) done = tidy_copies(session);
+  if (done) done = ask_grant_givers(session);
   if (!done) troubles.push_back(session.say(done.error()));
 }
 

@@ -5,6 +5,7 @@
 #include "client/consortium/member.h"
 #include "client/hospital/hospital_directory.h"
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/representatives.h"
 #include "host/runtime/epoch_files.h"
 
 namespace caduceus {
@@ -115,6 +116,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_invitation_lists(of_node);
   add_pins(of_node);
   add_invitations(of_node);
+  add_representatives(of_node);
   add_record_search(of_node);
   add_identifier_systems(of_node);
   add_hospital_directory(of_node);

@@ -11,6 +11,7 @@
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/newcomer.h"
 #include "host/net/address.h"
@@ -117,6 +118,57 @@ Result<void> keep_name(const HospitalFolder& folder, const InNetwork& known, con
   if (told) return {};
   return step_without_node(folder, hospital, told.error(),
                            [&](roles::WriteSet& step) { return roles::name_patient(step, order, wall_clock()); });
+}
+
+// Whom a patient's code is for.
+struct InvitedPatient {
+  std::optional<Identity> registered;
+  roles::PatientName name;
+  std::optional<roles::Appointment> appointment;
+};
+
+Result<InvitedPatient> invited_patient(const std::optional<InNetwork>& known, const MemberSecrets& hospital, const InviteInput& input,
+                                       const Speaker& speaker) {
+  InvitedPatient invited{{}, input.person, {}};
+  if (known && !input.patient.empty()) {
+    RecordsClient node(known->network, hospital.credentials());
+    TRY(const roles::NamePatient entry, register_entry(node, hospital.known.identity, input.patient, speaker));
+    invited = {entry.patient, entry.name, {}};
+  }
+  TRY(invited.appointment, input.representative.appointment(invited.name.born.value, wall_clock(), speaker));
+  return invited;
+}
+
+// Tells the node what a patient's code is for. A plain invitation also works where the node cannot be told.
+Result<void> keep_code(const HospitalFolder& folder, const InNetwork& known, const MemberSecrets& hospital, roles::KeepDeskCode order) {
+  const Identity& self = hospital.known.identity;
+  const bool is_plain = order.patient == order.newcomer && !order.appointment;
+  RecordsClient node(known.network, hospital.credentials());
+  const Result<bool> reached = node.has_protocol_3(self);
+  if (!reached) {
+    const auto kept = step_without_node(folder, hospital, reached.error(),
+                                        [&](roles::WriteSet& step) { return roles::keep_desk_code(step, self, order, wall_clock()); });
+    return is_plain ? Result<void>() : kept;
+  }
+  if (*reached || !is_plain) TRY_VOID(call_front_desk(node, self, std::move(order)));
+  return {};
+}
+
+Result<void> register_invited(const HospitalFolder& folder, const InNetwork& known, const MemberSecrets& hospital, const InviteInput& input,
+                              roles::KeepDeskCode order, const Speaker& speaker) {
+  const roles::NamePatient entry{order.newcomer, input.person};
+  TRY_VOID(keep_code(folder, known, hospital, std::move(order)));
+  if (entry.name.known_as.value.empty()) return {};
+  const auto kept = keep_name(folder, known, hospital, entry);
+  return kept ? kept : speaker.fail(Phrase::invited_name_lost, {speaker.say(kept.error())});
+}
+
+void say_invited_patient(const InvitedPatient& invited, const Identity& hospital, const Speaker& speaker,
+                         Reported<MadeInvitation>& report) {
+  if (invited.registered)
+    report.say(speaker.say(Phrase::desk_code_returning, {one_line(invited.name.known_as.value), plain_name(*invited.registered)}));
+  if (!invited.appointment) return;
+  report.say(in_words(speaker.language(), report.output.representative.emplace(representative_output(*invited.appointment, hospital))));
 }
 
 // Adds the invitation to the unused ones, and warns of the newcomer's namesakes.
@@ -268,6 +320,12 @@ void InviteInput::declare(const Command& command) {
   const auto known_as = command.add_option("--known-as", person.known_as.value, "The patient's name, which only this hospital sees");
   command.add_option("--born", person.born.value, "The patient's date of birth, such as 1950-03-02, which only this hospital sees")
       .needs(known_as);
+  const auto registered = command
+                              .add_option("--patient", patient,
+                                          "The full id of a registered patient: the code gives their records here to the app that uses it")
+                              .excludes(known_as);
+  command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").needs(registered);
+  representative.declare(command);
   command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel").makes_file();
 }
 
@@ -279,6 +337,9 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
   if (!is_doctor && doctor.is_given()) return speaker.fail(Phrase::display_name_of_doctors);
   TRY_VOID(doctor.check(speaker));
+  if ((!patient.empty() || !representative.name.empty()) && (!is_patient || !folder.is_made()))
+    return speaker.fail(Phrase::desk_code_patients_only);
+  if (!patient.empty() && (reason.empty() || reason.size() > 256)) return speaker.fail(Phrase::desk_code_needs_reason);
   if (!is_patient && is_named) return speaker.fail(Phrase::invited_alone);
   if (!folder.is_made() && (out.empty() || is_named || doctor.is_given())) return speaker.fail(Phrase::invited_to_file);
   if (!out.empty() && std::filesystem::exists(out)) return speaker.fail(Phrase::file_is_there, {out.string()});
@@ -292,6 +353,7 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   const Identity& self = hospital.known.identity;
   TRY_VOID(input.check(folder, speaker));
   TRY(const auto known, find_network(folder, self));
+  TRY(const InvitedPatient invited, invited_patient(known, hospital, input, speaker));
   TRY(GivenToken found, get_token(known, hospital, input, speaker));
   Invitation& given = found.token;
   const bool is_doctor = input.role == "doctor";
@@ -305,13 +367,19 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   invitation.net = known->genesis.network();
   if (is_doctor) {
     TRY(invitation.licence, give_licence(folder.licences(), hospital, given.identity, input.days, speaker));
-  } else if (!input.person.known_as.value.empty()) {
-    const auto kept = keep_name(folder, *known, hospital, {given.identity, input.person});
-    if (!kept) return speaker.fail(Phrase::invited_name_lost, {speaker.say(kept.error())});
+  } else {
+    roles::KeepDeskCode code{roles::desk_code_key(invitation.secret),
+                             given.identity,
+                             invited.registered.value_or(given.identity),
+                             {input.reason},
+                             given.expires,
+                             invited.appointment};
+    TRY_VOID(register_invited(folder, *known, hospital, input, std::move(code), speaker));
   }
   const std::string text = invitation_text(invitation);
   if (!input.out.empty()) TRY_VOID(write_durably(input.out, as_bytes(text + "\n"), IfExists::fail));
   auto report = report_of(input, given.identity, given.expires, text, speaker);
+  say_invited_patient(invited, self, speaker, report);
   if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, speaker.language(), report.troubles);
   if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
     const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign

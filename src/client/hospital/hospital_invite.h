@@ -6,6 +6,7 @@
 #include "client/hospital/hospital_directory.h"
 #include "client/hospital/invitation_lists.h"
 #include "client/hospital/record_search.h"
+#include "client/hospital/representatives.h"
 #include "client/operation/operation.h"
 
 namespace caduceus {
@@ -15,6 +16,8 @@ struct InviteInput {
   std::string name;
   std::uint32_t version = 1;
   roles::PatientName person;  // a patient's, for the desk
+  std::string patient, reason;  // a registered patient instead, and how they were identified
+  RepresentativeInput representative;
   DoctorProfileInput doctor;
   std::uint64_t days = 365;
   std::string authority;
@@ -30,7 +33,8 @@ struct MadeInvitation {
   Time expires;
   Omittable<std::string> invitation, link;
   std::vector<NamesakeRow> namesakes;
-  CADUCEUS_KEYS(MadeInvitation, token, identity, expires, invitation, link, namesakes);
+  Omittable<RepresentativeOutput> representative{};
+  CADUCEUS_KEYS(MadeInvitation, token, identity, expires, invitation, link, namesakes, representative);
 };
 
 // Gets an enrolment token from the authority, or after the hand-over from the hospital's own node, which gives miners and

@@ -12,6 +12,7 @@
 #include "client/hospital/hospital_invite.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
@@ -120,16 +121,29 @@ struct HospitalPatientRow {
   std::optional<Time> last;
   std::optional<std::string> known_as;
   Omittable<std::string> born;
-  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born);
+  Omittable<RepresentativeOutput> representative{};
+  Omittable<std::string> replaced_by{};  // a former identity, which the audit log may still name
+  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born, representative, replaced_by);
 };
 struct HospitalPatients {
   std::vector<HospitalPatientRow> patients;
   CADUCEUS_KEYS(HospitalPatients, patients);
 };
 
+// A node of an earlier release has no such list.
+template <class Question, class Value = typename Question::Row::second_type>
+Result<std::map<Identity, Value>> list_by_patient(Desk& desk) {
+  TRY(const bool is_known, desk.records().has_protocol_3(desk.self()));
+  if (!is_known) return std::map<Identity, Value>();
+  TRY(const auto rows, ConsoleClient(desk).list(Question{}));
+  return std::map<Identity, Value>(rows.begin(), rows.end());
+}
+
 Result<Reported<HospitalPatients>> patients(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto records, all_records(desk));
   TRY(const NamesOfPatients names, all_patient_names(desk));
+  TRY(auto represented, list_by_patient<roles::ListRepresentations>(desk));
+  TRY(const auto replaced, list_by_patient<roles::ListReplacedPatients>(desk));
   Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;
   for (const KnownPatient& one : patients_in(records, names)) {
@@ -143,8 +157,15 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const NoInput& /*input*/
       row.known_as = name->second.known_as.value;
       if (!name->second.born.value.empty()) row.born = name->second.born.value;
     }
+    if (const auto acting = representative_output(represented[one.patient], wall_clock())) {
+      has += "  " + in_words(desk.language(), row.representative.emplace(*acting));
+    }
+    if (const auto successor = replaced.find(one.patient); successor != replaced.end()) {
+      row.replaced_by = to_string(successor->second);
+    } else {
+      rows.push_back({plain_name(one.patient), known_as, has});
+    }
     report.output.patients.push_back(std::move(row));
-    rows.push_back({plain_name(one.patient), known_as, has});
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(desk.say(Phrase::desk_no_patients));

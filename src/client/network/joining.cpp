@@ -137,9 +137,6 @@ Result<void> check_folder(const StartInvitation& invitation, const MemberFolder&
   TRY(const Member known, load_member(folder.known()));
   if (known.identity == invitation.newcomer) return {};
   const std::string where = folder.path().string();
-  if (known.identity.role == Role::patient && invitation.newcomer.role == Role::patient) {
-    return speaker.fail(Phrase::start_visit_instead, {where, invitation.hospital.name.value});
-  }
   return speaker.fail(Phrase::other_has_enrolled, {to_string(known.identity), where});
 }
 

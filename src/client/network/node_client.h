@@ -120,6 +120,8 @@ class RecordsClient {
   [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);
   // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
   [[nodiscard]] Result<bool> has_protocol_3(const Identity& hospital);
+  // Says, without asking, whether the hospital has shown that it does, and has not failed to answer since.
+  [[nodiscard]] bool is_reached(const Identity& hospital) const { return upgraded_.contains(hospital); }
 
   // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
   // is down, or of an earlier release, is told the next time.

@@ -5,6 +5,7 @@
 #include "client/operation/operation.h"
 #include "client/operation/report.h"
 #include "client/patient/devices.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_proposal.h"
 #include "client/patient/patient_sync.h"
@@ -31,7 +32,8 @@ struct GivenGrant {
   Time expires;
   std::uint32_t uses = 0;
   std::string sentence;
-  CADUCEUS_KEYS(GivenGrant, number, grant, question, doctor, hospital, records, purpose, expires, uses, sentence);
+  std::optional<RepresentativeName> given_by{};  // null: the patient
+  CADUCEUS_KEYS(GivenGrant, number, grant, question, doctor, hospital, records, purpose, expires, uses, sentence, given_by);
 };
 struct GivenConsent {
   Flattened<GivenGrant> first;
@@ -179,6 +181,7 @@ GivenGrant given_grant(const Wallet& wallet, const pat::HeldGrant& held, std::si
   const Policy& policy = held.policy;
   GivenGrant row{number,         to_hex(policy.id), {}, short_name(policy.doctor), short_name(policy.hospital), {}, policy.purpose.value,
                  policy.expires, policy.uses,       {}};
+  row.given_by = representative_name(own_representation(wallet.step()).giver_of(policy));
   if (held.question != pat::QuestionId{}) row.question = to_hex(held.question);
   for (const RecordPlace& place : policy.records.items) row.records.push_back(to_string(place));
   // An answer for all hospitals may have hundreds of titles.
@@ -195,6 +198,7 @@ GivenGrant given_grant(const Wallet& wallet, const pat::HeldGrant& held, std::si
 Result<Reported<GivenConsent>> grant(Wallet& wallet, const GrantInput& input) {
   if (input.question.empty() && input.doctor.empty() && input.card.empty()) return wallet.fail(Phrase::grant_to_whom);
   const Time now = wall_clock();
+  if (own_representation(wallet.step()).has_ended(now)) return wallet.refused(Phrase::not_granted, Reject::representation_ended);
   Reported<GivenConsent> report;
   TRY(const Decision decision, input.question.empty() ? unasked(wallet, input, now) : answer(wallet, input, now, report.troubles));
   const Identity& doctor = decision.terms.doctor;
@@ -240,7 +244,8 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
   TRY_VOID(wallet.commit(step));
 
   auto uses = uses_of_grants(step);
-  const Time now = wall_clock();
+  // Every grant ends with the representation.
+  const Time now = own_representation(step).has_ended(wall_clock()) ? Time(UINT64_MAX) : wall_clock();
   std::map<Identity, std::optional<bool>> dismissals;
   Reported<PatientGrants> report;
   std::vector<std::vector<std::string>> rows;
@@ -257,6 +262,8 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
       row.given.sentence =
           wallet.say(Phrase::grant_to_dismissed, {doctor_in_words(wallet, policy.doctor), wallet.display_name(policy.hospital)});
     rows.push_back({std::to_string(numbers[i]), standing_in_words(wallet.language(), held[i], used, now), row.given.sentence});
+    if (row.given.given_by)
+      rows.push_back({"", "", wallet.say(Phrase::grant_given_by, {in_words(wallet.language(), *row.given.given_by)})});
     report.output.grants.push_back(std::move(row));
   }
   report.say_in_columns(rows);

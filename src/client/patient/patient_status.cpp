@@ -2,6 +2,7 @@
 
 #include "client/directory/directory_operation.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_grants.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -92,6 +93,7 @@ WalletCounts count(const roles::WriteSet& step) {
   for (const pat::HeldGrant& grant : pat::grants_of(step)) {
     if (pat::standing_of(grant, uses[grant.policy.id], wall_clock()) == pat::GrantStanding::in_force) ++counts.grants;
   }
+  if (own_representation(step).has_ended(wall_clock())) counts.grants = 0;
   counts.questions = pat::open_questions(step).size();
   counts.unsent = pat::letters_to_send(step).size();
   return counts;
@@ -124,10 +126,11 @@ struct PatientStatusOutput {
   bool guarded_together = false;  // it takes several hospitals to open the keyslot
   Flattened<EmergencySetupOutput> setup{};
   bool enrol_again = false;
+  Flattened<OwnEntryOutput> entry{};
   std::optional<Time> as_of{};
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                enrol_again, as_of);
+                enrol_again, entry, as_of);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -170,6 +173,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::emergency_index), index_in_words(wallet, can_be_opened, missing))
       .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
+  report.output.entry = say_own_entry(wallet, report);
   report.output.setup = say_emergency_setup(wallet, report);
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);

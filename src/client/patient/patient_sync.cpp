@@ -7,6 +7,7 @@
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/notification_settings.h"
+#include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
@@ -202,6 +203,7 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, synced);
   compare_with_hospitals(wallet, asks_all, synced);
+  refresh_own_entries(wallet, asks_all, mail);
   TRY_VOID(mail);
   if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
   send_revocations(wallet, synced.troubles);

@@ -1,5 +1,7 @@
 // caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
 // that invites her, and the successor of one that has gone.
+#include "client/consortium/enrolling.h"
+#include "client/patient/desk_code.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/patient_operations.h"
@@ -93,6 +95,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   TRY_VOID(wallet.commit(begun));
   TRY(const Reply reply, agree<Reply>(wallet, hospital, *meet));
   if (begun.get(pat::visits, hospital)->state() == AgreementState::active) {
+    static_cast<void>(fetch_own_entry(wallet, hospital));  // sync() tries again
     return Visited{false, keep_backup_current(wallet)};  // the hospital has her newest card
   }
 
@@ -107,6 +110,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
   TRY_VOID(wallet.commit(active));
   share_changes(wallet);
+  static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};
 }
 
@@ -154,19 +158,24 @@ void add_visits(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::writes, "visit",
                             "Link to a hospital; if already linked, update your mailbox address there and have your records resent",
                             "patient visit --dir pat-a --hospital h2", visit));
+  add_desk_codes(table);
 }
 
 Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
                                             const Speaker& speaker) {
   const Identity& hospital = invitation.hospital;
-  TRY_VOID(join(invitation, folder, passphrase, speaker));
+  if (enrolment_in(MemberFolder(folder)) == Enrolment::none) TRY_VOID(check_unspent(invitation, speaker));
+  const auto owner = load_member(MemberFolder(folder).known());
+  const bool has_other_keys = owner && owner->identity.role == Role::patient && owner->identity != invitation.newcomer;
+  if (!has_other_keys) TRY_VOID(join(invitation, folder, passphrase, speaker));
   TRY(const auto wallet, Wallet::open(folder, std::move(passphrase), speaker.language()));
   if (!std::filesystem::exists(folder / "card")) TRY_VOID(wallet->make_card(hospital));
+  if (has_other_keys) TRY_VOID(present_desk_code(*wallet, invitation, pat::visited(wallet->step()).empty()));
   speaker.tell(Phrase::start_visits, {short_name(hospital)});
   TRY(const Visited visited, visit_hospital(*wallet, hospital));
   wallet->directory().keep_current(wallet->hospitals(), wallet->chains().sup(), hospital);
 
-  Reported<StartOutput> report({to_string(invitation.newcomer), short_name(hospital), folder.string(), (folder / "card").string()});
+  Reported<StartOutput> report({to_string(wallet->self().identity()), short_name(hospital), folder.string(), (folder / "card").string()});
   report.say(speaker.say(Phrase::start_done_patient, {short_name(hospital), folder.string()}));
   if (const std::string news = in_words(*wallet, visited.backup); !news.empty()) report.say(news);
   report.say(speaker.say(Phrase::start_next, {"patient", folder.string()}));

@@ -225,39 +225,37 @@
   X(some_not_imported, "{0} of {1} files could not be imported")
 
 // What is said about invitations, and the first start of a patient or a doctor.
-#define CADUCEUS_INVITATION_PHRASES(X)                                                                                                  \
-  /* What the desk sees when it invites. */                                                                                             \
-  X(invited_until, "{0} can enrol until {1} with this invitation:")                                                                     \
-  X(invited_by_file, "It is also in the file {0}.")                                                                                     \
-  X(invited_once, "It works once, and anyone who has it can enrol under this name: give it only to the person invited.")                \
-  X(invited_runs, "On the newcomer's own computer: caduceus {0} start INVITATION")                                                      \
-  X(invited_alone, "--known-as and --born apply only to patients")                                                                      \
-  X(invited_to_file,                                                                                                                    \
-    "this hospital has not joined a network yet, so it cannot store names: use --out to create a token for caduceus enrol")             \
-  X(invited_name_lost, "the name could not be saved, so nobody was invited: {0}")                                                       \
-  /* As whom the desk knows patients. */                                                                                                \
-  X(known_as_born, "{0}, born {1}")                                                                                                     \
-  X(known_as, "{0} is known here as {1}")                                                                                               \
-  X(the_patients_name, "the patient's name")                                                                                            \
-  /* The invitation that a newcomer gives. */                                                                                           \
-  X(the_invitation, "the invitation")                                                                                                   \
-  X(invitation_no_file, "there is no file {0}, and this is not the text of an invitation either")                                       \
-  X(invitation_is_token, "{0} is an enrolment token, which only gets keys (caduceus enrol): ask your hospital for an invitation")       \
-  X(invitation_for_doctor, "this invitation is for a doctor: use it with caduceus doctor start")                                        \
-  X(invitation_for_patient, "this invitation is for a patient: use it with caduceus patient start")                                     \
-  /* The start, step by step. */                                                                                                        \
-  X(start_new_passphrase, "choose a passphrase (it cannot be recovered if you forget it): ")                                            \
-  X(start_where, "choose a folder for your data with --dir")                                                                            \
-  X(start_enrols, "getting your keys …")                                                                                                \
-  X(start_asks, "getting the network's addresses from {0} …")                                                                           \
-  X(start_registers, "opening your account …")                                                                                          \
-  X(start_visits, "linking to {0} …")                                                                                                   \
-  X(start_done_patient, "Setup is complete: {0} is linked, and will send you your records. They are kept in {1}.")                      \
-  X(start_done_doctor, "Setup is complete: you work for {0} until {1}. Your folder is {2}.")                                            \
-  X(start_next, "Next, run: caduceus {0} serve --dir {1}")                                                                              \
-  /* What went wrong. */                                                                                                                \
-  X(start_visit_instead,                                                                                                                \
-    "you already have a wallet in {0}, and need no other invitation. To add {1}, run: caduceus patient visit --dir {0} --hospital {1}") \
-  X(start_hospital_silent, "{0} did not send the network's addresses. Try again later: setup will resume from here.\n{1}")              \
-  X(start_bad_genesis, "the hospital's network configuration")                                                                          \
+#define CADUCEUS_INVITATION_PHRASES(X)                                                                                            \
+  /* What the desk sees when it invites. */                                                                                       \
+  X(invited_until, "{0} can enrol until {1} with this invitation:")                                                               \
+  X(invited_by_file, "It is also in the file {0}.")                                                                               \
+  X(invited_once, "It works once, and anyone who has it can enrol under this name: give it only to the person invited.")          \
+  X(invited_runs, "On the newcomer's own computer: caduceus {0} start INVITATION")                                                \
+  X(invited_alone, "--known-as and --born apply only to patients")                                                                \
+  X(invited_to_file,                                                                                                              \
+    "this hospital has not joined a network yet, so it cannot store names: use --out to create a token for caduceus enrol")       \
+  X(invited_name_lost, "the name could not be saved, so nobody was invited: {0}")                                                 \
+  /* As whom the desk knows patients. */                                                                                          \
+  X(known_as_born, "{0}, born {1}")                                                                                               \
+  X(known_as, "{0} is known here as {1}")                                                                                         \
+  X(the_patients_name, "the patient's name")                                                                                      \
+  /* The invitation that a newcomer gives. */                                                                                     \
+  X(the_invitation, "the invitation")                                                                                             \
+  X(invitation_no_file, "there is no file {0}, and this is not the text of an invitation either")                                 \
+  X(invitation_is_token, "{0} is an enrolment token, which only gets keys (caduceus enrol): ask your hospital for an invitation") \
+  X(invitation_for_doctor, "this invitation is for a doctor: use it with caduceus doctor start")                                  \
+  X(invitation_for_patient, "this invitation is for a patient: use it with caduceus patient start")                               \
+  /* The start, step by step. */                                                                                                  \
+  X(start_new_passphrase, "choose a passphrase (it cannot be recovered if you forget it): ")                                      \
+  X(start_where, "choose a folder for your data with --dir")                                                                      \
+  X(start_enrols, "getting your keys …")                                                                                          \
+  X(start_asks, "getting the network's addresses from {0} …")                                                                     \
+  X(start_registers, "opening your account …")                                                                                    \
+  X(start_visits, "linking to {0} …")                                                                                             \
+  X(start_done_patient, "Setup is complete: {0} is linked, and will send you your records. They are kept in {1}.")                \
+  X(start_done_doctor, "Setup is complete: you work for {0} until {1}. Your folder is {2}.")                                      \
+  X(start_next, "Next, run: caduceus {0} serve --dir {1}")                                                                        \
+  /* What went wrong. */                                                                                                          \
+  X(start_hospital_silent, "{0} did not send the network's addresses. Try again later: setup will resume from here.\n{1}")        \
+  X(start_bad_genesis, "the hospital's network configuration")                                                                    \
   X(start_other_network, "ALARM: {0} is not in the network that your invitation names. Do not continue; contact its front desk")

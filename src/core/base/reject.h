@@ -139,6 +139,10 @@
   X(note_records, "a note on a record of another patient or author")                                              \
   X(name_replaced, "a patient's name whose keys were replaced")                                                   \
   X(readmission, "re-admission of someone who is not a patient, or has no records here")                          \
+  X(patient_unregistered, "a patient who is not in this hospital's register, or whose keys were replaced")        \
+  X(code_other_person, "a front desk's code for another person than the caller")                                  \
+  X(representation_none, "the end of a representation that was never recorded")                                   \
+  X(representation_ended, "the keys of somebody who no longer acts for the patient")                              \
   X(patient_name, "a name for someone who is not a patient, or an invalid date of birth")                         \
   X(record_not_on_chain, "no block of MED has this record")                                                       \
   X(keyslot_other, "not the keyslot that MED names")                                                              \

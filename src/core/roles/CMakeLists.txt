@@ -3,13 +3,16 @@ caduceus_library(roles
           notification_request.h
           replica.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
+          front_desk.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
+          front_desk.cpp representation.cpp
   USES med sup clinical)
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
+          hospital/hospital_desk_codes.h hospital/hospital_representatives.h
           hospital/hospital_directories.h
           hospital/hospital_notifications.h hospital/notification_addresses.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
@@ -17,6 +20,7 @@ caduceus_library(hospital_roles
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
+          hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp
           hospital/hospital_directories.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
@@ -47,7 +51,7 @@ caduceus_library(patient_roles
 caduceus_test(roles
   SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp sealed_backup_test.cpp tables_test.cpp doctor/doctor_cases_test.cpp
           doctor/doctor_deliveries_test.cpp doctor/doctor_test.cpp hospital/hospital_backing_test.cpp hospital/hospital_deliveries_test.cpp
-          hospital/hospital_directories_test.cpp
+          hospital/hospital_directories_test.cpp hospital/hospital_desk_codes_test.cpp
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp

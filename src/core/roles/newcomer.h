@@ -55,8 +55,20 @@ struct IssuedParts {
   static auto fields(auto& self, auto visit) { return visit(self.secrets, self.quorum, self.parts); }
 };
 
-using NewcomerRequest = std::variant<AskIssuers, AskKeys>;
-using NewcomerAnswer = std::variant<Refusal, IssuingNetwork, IssuedParts>;
+// AskCodePreview is answered before the hand-over, too: by a CodePreview (front_desk.h), encrypted under the code's key.
+struct AskCodePreview {
+  Bytes32 locator{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.locator); }
+};
+struct EncryptedPreview {
+  Blob<1, 4096> bytes;
+
+  static auto fields(auto& self, auto visit) { return visit(self.bytes); }
+};
+
+using NewcomerRequest = std::variant<AskIssuers, AskKeys, AskCodePreview>;
+using NewcomerAnswer = std::variant<Refusal, IssuingNetwork, IssuedParts, EncryptedPreview>;
 
 // KeepToken is the hospital's own. The token is on disk before a HolderAnswer has the Time at which it expires.
 struct KeepToken {

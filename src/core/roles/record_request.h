@@ -265,6 +265,12 @@ struct ConsoleAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// A FrontDeskRequest (front_desk.h), which says who may send it. Answered by a HolderAnswer with the encoded answer.
+struct AskFrontDesk {
+  Blob<1, 8192> message;
+  static auto fields(auto& self, auto visit) { return visit(self.message); }
+};
+
 // Binds the caller's name to one TLS key (docs/protocol.md R28). Answered by Done once that is on disk.
 struct BindKey {
   Blob<1, 4096> certificate;  // a member's own (core/door/x509.h), for the key of this connection
@@ -278,7 +284,7 @@ using RecordRequest =
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                  AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
-                 ManageChannels, AskNotified>;
+                 ManageChannels, AskNotified, AskFrontDesk>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.

@@ -1,6 +1,8 @@
 
 #include "host/records/enrolment_front.h"
 
+#include "core/crypto/aead.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/newcomer.h"
 #include "core/sup/custody.h"
 
@@ -242,19 +244,33 @@ void EnrolmentFront::on(const RecordCall& call, const roles::AdmitHospital& orde
 void EnrolmentFront::on_frame(PeerId peer, Bytes frame) {
   context_.transport().pause(peer);  // until it has its answer
   if (!networks_.take(context_.transport().network_of(peer), 1, context_.now())) return answer(peer, Refusal::of(Reject::hospital_busy));
-  if (!context_.chains().sup().state().get(sup::StateKey::custody())) return answer(peer, Refusal::of(Reject::custody_none));
   context_.work([this, frame = std::move(frame)](RecordContext::Worker& /*own*/) mutable { return read_newcomers(frame, context_.ppub()); },
                 [this, peer](Checked<roles::NewcomerRequest> request) {
+                  if (const auto* const peek = request ? std::get_if<roles::AskCodePreview>(&*request) : nullptr) return on(peer, *peek);
+                  if (!context_.chains().sup().state().get(sup::StateKey::custody()))
+                    return answer(peer, Refusal::of(Reject::custody_none));
                   if (!request) return answer(peer, Refusal::of(request.error()));
                   if (const auto* const ask = std::get_if<roles::AskKeys>(&*request)) return on(peer, *ask);
                   answer(peer, roles::IssuingNetwork{context_.net(), context_.genesis().authority});
                 });
 }
 
+void EnrolmentFront::on(PeerId peer, const roles::AskCodePreview& ask) {
+  const roles::WriteSet step = context_.step();
+  const auto code = step.get(roles::desk_codes, ask.locator);
+  if (!code) return answer(peer, Refusal::of(Reject::token_unknown));
+  const Bytes preview = encode(roles::preview_desk_code(step, context_.self(), *code, context_.now()));
+  answer(peer, roles::EncryptedPreview{{seal(code->key, {}, preview, context_.random())}});
+}
+
 void EnrolmentFront::on(PeerId peer, const roles::AskKeys& ask) {
   const Bytes32 name = token_name(ask.token);
   const auto token = roles::token_for(context_.step(), name, ask.registration.identity);
   if (!token) return answer(peer, Refusal::of(token.error()));
+  if (const auto code = roles::desk_code_of_newcomer(context_.step(), token->newcomer)) {
+    const auto usable = roles::check_desk_code(context_.step(), *code, token->newcomer, std::nullopt, context_.now());
+    if (!usable) return answer(peer, Refusal::of(usable.error()));
+  }
   const threshold::Admission admission = roles::admission_of(ask.registration, token->account);
   // A holder has one session for a subject, so a second request would spoil the first one.
   if (under_way_.contains(admission.subject()) || !tokens_.take(to_hex(name), 1, context_.now())) {

@@ -90,6 +90,7 @@ class EnrolmentFront {
   void on(const RecordCall& call, const roles::KeepToken& order);
   void on(const RecordCall& call, const roles::AdmitHospital& order);
   void on(PeerId peer, const roles::AskKeys& ask);
+  void on(PeerId peer, const roles::AskCodePreview& ask);
   // Has the admission committed, unless it is, and then asks the holders.
   void admit(const Shared& enrolling);
   void end(const Shared& enrolling, const roles::NewcomerAnswer& answer);

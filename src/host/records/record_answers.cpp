@@ -1,6 +1,7 @@
 #include "host/records/record_answers.h"
 
 #include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_representatives.h"
 #include "host/records/record_access.h"
 #include "host/records/record_visits.h"
 #include "host/runtime/stored_value.h"
@@ -198,6 +199,7 @@ RecordStreams::AccessCheck RecordAnswers::still_granted(const GrantRequest& requ
     if (context_.now() >= expires) return reject(Reject::grant_expired);
     const auto memory = context_.step().get(roles::grant_memories, key);
     if (memory && memory->revoked) return reject(Reject::grant_revoked);
+    if (roles::has_representation_ended(context_.step(), key.first, context_.now())) return reject(Reject::representation_ended);
     return check_still_licensed(context_, licence);
   };
 }

@@ -204,6 +204,11 @@ class RecordContext {
     call.turn = about;
     turns_.begin(about, [call = std::move(call), task = Shared(std::move(task))]() mutable { (*task)(std::move(call)); });
   }
+  // Ends a call's turn without an answer, so that the returned call can take another one.
+  [[nodiscard]] RecordCall end_turn(RecordCall call) {
+    turns_.end(std::exchange(call.turn, {}));
+    return call;
+  }
 
   // What a caller sent and was not answered is bounded, on all its connections and over the next ones: then nothing more is read from it.
   // Returns what it is charged with.

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_representatives.h"
 #include "host/net/callers.h"
 #include "host/runtime/stored_value.h"
 
@@ -228,7 +229,8 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
   const roles::WriteSet step = context_.step();
   auto to = party_of(notice);
   CHECK(to.has_value());  // Only doctors with an account, and patients who were here or left a keyslot, have notices.
-  if (step.get(roles::ended_agreements, notice.patient)) return Draft{number, *std::move(to), std::monostate{}};
+  if (step.get(roles::ended_agreements, notice.patient) || roles::has_representation_ended(step, notice.patient, context_.now()))
+    return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* record = std::get_if<roles::NewRecord>(&notice.what)) {
     auto held = step.get(roles::held_records, record->htxm);
     CHECK(held.has_value());

@@ -31,6 +31,8 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator || sender == hospital;
   } else if constexpr (is_among<T, AskRegister>) {
     return sender == administrator || sender == doctor;
+  } else if constexpr (is_among<T, AskFrontDesk>) {
+    return sender != hospital && sender != other;
   } else if constexpr (is_among<T, AskDirectories>) {
     return sender != other;
   } else if constexpr (is_among<T, Readmit>) {

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "core/roles/hospital/hospital_representatives.h"
 #include "host/records/record_renewals.h"
 #include "host/records/record_replicas.h"
 #include "host/records/record_senders.h"
@@ -205,6 +206,7 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
 
 void RecordServer::serve(RecordCall call, Decoded decoded) {
   roles::RecordRequest& request = decoded.request->request;
+  if (front_desk_.shuts_out(call.caller, request)) return context_->refuse(call, Reject::representation_ended);
   if (!has_room_for(request)) return context_->refuse(call, Reject::hospital_busy);
   if (!decoded.access) return dispatch(std::move(call), std::move(request));
   if (!*decoded.access) return context_->refuse(call, decoded.access->error());
@@ -233,7 +235,8 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskNotified& one) { notifications_.on(call, one); },
                  [&](const roles::ExchangeRows& one) { serve_replica(*context_, call, one, has_room()); },
 
-                 [&](roles::Meet& one) { visits_.on(std::move(call), std::move(one)); },
+                 [&](roles::AskFrontDesk& one) { front_desk_.on(call, std::move(one)); },
+                 [&](roles::Meet& one) { front_desk_.on(std::move(call), std::move(one)); },
                  [&](const roles::ConfirmMeeting& one) { visits_.on(std::move(call), one); },
                  [&](const roles::StoreKeyslot& one) { visits_.on(std::move(call), one); },
                  [&](const roles::RevokeGrant& one) { visits_.on(std::move(call), one); },
@@ -286,7 +289,8 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskDirectories& one) { directories_.on(call, one); },
 
                  [&](const roles::AskEnded& one) {
-                   context_->answer(call, roles::ended_rights(context_->step(), context_->self(), call.caller, one));
+                   const auto ended = roles::ended_rights(context_->step(), context_->self(), call.caller, one);
+                   context_->answer(call, roles::with_lapsed_grants(context_->step(), one, ended, context_->now()));
                  },
                  [&](const roles::OfferLicence& one) { serve_renewal(*context_, call, one); },
                  [&](const roles::AskRenewals& one) { serve_renewal(*context_, call, one); },

@@ -11,6 +11,7 @@
 #include "host/records/record_backings.h"
 #include "host/records/record_callers.h"
 #include "host/records/record_deliveries.h"
+#include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
 #include "host/records/record_notifications.h"
 #include "host/records/record_publisher.h"
@@ -90,6 +91,7 @@ class RecordServer final : public TransportEvents {
   RecordNotifications notifications_;
   RecordStreams streams_;
   RecordVisits visits_;
+  RecordFrontDesk front_desk_{*context_, endings_, visits_};
   RecordDeliveries deliveries_;
   RecordAnswers answers_;
   RecordHistory history_;

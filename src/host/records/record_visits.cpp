@@ -145,7 +145,11 @@ void RecordVisits::on(RecordCall call, roles::Readmit order) {
     if (is_done) return endings_.acknowledge(mine, step, roles::Done{});
     if (roles::is_ordered(step, order, context_.now())) return context_.answer(mine, roles::Done{});
     if (is_own && step.get(roles::wanted_records, order.patient) != order.before) return context_.refuse(mine, Reject::readmission);
-    write_notice(mine, order);
+    write_notice(mine, order, [this, mine, order](const roles::UploadedRecord& notice) {
+      roles::WriteSet ordered = context_.step();
+      roles::order_readmission(ordered, context_.self(), order, notice, context_.now());
+      context_.write(ordered, [this, mine] { context_.answer(mine, roles::Done{}); });
+    });
   });
 }
 
@@ -171,7 +175,8 @@ void RecordVisits::end_unknown_name(const RecordCall& call, const roles::Readmit
       });
 }
 
-void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& order) {
+void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& order,
+                                const std::function<void(const roles::UploadedRecord&)>& then) {
   // A worker writes the notice's bytes. They stay in doubt until the order names them, so that no crash leaves them to nobody.
   using Written = std::shared_ptr<RecordWriter>;
   context_.work(
@@ -182,19 +187,17 @@ void RecordVisits::write_notice(const RecordCall& call, const roles::Readmit& or
         TRY_VOID(or_busy(writer.append(as_bytes(text))));
         return std::make_shared<RecordWriter>(std::move(writer));
       },
-      [this, call, order](const Checked<Written>& written) {
+      [this, call, order, then](const Checked<Written>& written) {
         if (!written) return context_.refuse(call, written.error());
         const std::size_t size = roles::readmission_notice(context_.self(), order).size();
         const roles::UploadedRecord notice{(*written)->id(), (*written)->hash(), size};
         roles::WriteSet step = context_.step();
         roles::expect_bodies(step, {&notice, 1});
-        context_.write(step, [this, call, order, notice, writer = *written] {
+        context_.write(step, [this, call, then, notice, writer = *written] {
           context_.work([writer](RecordContext::Worker& /*own*/) { return or_busy(writer->commit()); },
-                        [this, call, order, notice](const Checked<void>& committed) {
+                        [this, call, then, notice](const Checked<void>& committed) {
                           if (!committed) return context_.refuse(call, committed.error());
-                          roles::WriteSet ordered = context_.step();
-                          roles::order_readmission(ordered, context_.self(), order, notice, context_.now());
-                          context_.write(ordered, [this, call] { context_.answer(call, roles::Done{}); });
+                          then(notice);
                         });
         });
       });

@@ -16,6 +16,8 @@ class RecordVisits {
   void on(RecordCall call, const roles::StoreKeyslot& store);
   void on(RecordCall call, const roles::RevokeGrant& revocation);
   void on(RecordCall call, roles::Readmit order);
+  // Stores the bytes of a re-admission's notice, for order_readmission(), or refuses the call.
+  void write_notice(const RecordCall& call, const roles::Readmit& order, const std::function<void(const roles::UploadedRecord&)>& then);
 
  private:
   // Refuses a visit. A patient whom R7 locks out is told where to go.
@@ -26,8 +28,6 @@ class RecordVisits {
   void bring_records(const RecordCall& call, const Reply& reply);
   // Keeps a confirmed visit with the records that come with it, in one step, and answers.
   void keep(const RecordCall& call, roles::Visit visit, roles::RecordResponse answer);
-  // Keeps an order to re-admit a patient once the notice to her is written.
-  void write_notice(const RecordCall& call, const roles::Readmit& order);
   // Ends a name that has never been here by its own order, so that a thief of its keys cannot come here with it.
   void end_unknown_name(const RecordCall& call, const roles::Readmit& order);
 

@@ -1,8 +1,11 @@
 #include "core/roles/hospital/console_service.h"
 
 #include "core/clinical/person.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_representatives.h"
 
 namespace caduceus::roles {
 namespace {
@@ -47,6 +50,7 @@ class ConsoleService {
 
   bool catch_up_for(const ConsoleQuestion& question) {
     if (std::holds_alternative<PendingInvitation>(question) || std::holds_alternative<ListInvitations>(question)) return true;
+    if (std::holds_alternative<ListRepresentations>(question) || std::holds_alternative<ListReplacedPatients>(question)) return true;
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
     if (const auto* const search = std::get_if<SearchLog>(&question)) return index_log(search->chain);
     if (std::holds_alternative<ListErasures>(question)) return true;
@@ -160,14 +164,24 @@ class ConsoleService {
     ConsolePage<PendingInvitation> page;
     for (const auto& [newcomer, expires] : read_page(step_, pending_invitations, {}, list.cursor, page.next)) {
       const bool is_used = newcomer.role == Role::patient ? step_.has_under(visits, encode(newcomer)) : chain_.has_account(newcomer);
-      if (is_used || now_ > expires + expired_stay) {
+      const auto code = desk_code_of_newcomer(step_, newcomer);
+      if (is_used || (code && (code->used_by || code->is_cancelled)) || now_ > expires + expired_stay) {
         step_.erase(pending_invitations, newcomer);
       } else {
-        page.rows.items.push_back({newcomer, expires, step_.get(names_of_patients, newcomer)});
+        page.rows.items.push_back({newcomer, expires, step_.get(names_of_patients, code ? code->patient : newcomer)});
       }
     }
     return page;
   }
+
+  template <class K, class V>
+  ConsolePage<std::pair<K, V>> page_of(const Table<K, V>& table, const ConsoleCursor& cursor) {
+    ConsolePage<std::pair<K, V>> page;
+    page.rows.items = read_page(step_, table, {}, cursor, page.next);
+    return page;
+  }
+  ConsolePage<ListRepresentations::Row> on(const ListRepresentations& list) { return page_of(representations, list.cursor); }
+  ConsolePage<ListReplacedPatients::Row> on(const ListReplacedPatients& list) { return page_of(replaced_patients, list.cursor); }
 
   ConsolePage<NamePatient> on(const ListNamesakes& list) {
     ConsolePage<NamePatient> page;
@@ -178,7 +192,7 @@ class ConsoleService {
       const auto known = step_.get(names_of_patients, patient);
       if (!known || known->born != list.name.born) continue;  // the date was corrected
       const std::string& other = known->known_as.value;
-      if (clinical::is_similar_name(other, wanted)) {
+      if (clinical::is_similar_name(other, wanted) && is_in_register(step_, patient)) {
         page.rows.items.push_back({patient, *known});
       }
     }

@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/record_request.h"
+#include "core/roles/representation.h"
 
 namespace caduceus::roles {
 
@@ -34,6 +35,23 @@ struct ListNamesakes {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.cursor); }
 };
 
+struct ListRepresentations {
+  using Row = std::pair<Identity, Representation>;
+
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+};
+
+// Asks for the identities whose records have moved, each with its successor.
+struct ListReplacedPatients {
+  using Row = std::pair<Identity, Identity>;
+
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+};
+
 // Answered by a u64 that changes with every emergency request, review and invitation.
 struct AskRevision {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
@@ -49,7 +67,7 @@ struct ListErasures {
 
 // A question that has a Row is answered by a ConsolePage of those.
 using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
-                                     ListNamesakes, AskRevision, ListErasures>;
+                                     ListNamesakes, AskRevision, ListErasures, ListRepresentations, ListReplacedPatients>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

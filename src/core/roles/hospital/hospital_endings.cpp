@@ -3,6 +3,7 @@
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
 #include "core/roles/hospital/hospital_sharing.h"
 
@@ -41,6 +42,7 @@ struct EndingRepeater {
 
   void operator()(const GrantRevoked& ending) const { end_grant(step, {ending.patient, ending.policy}); }
   void operator()(const NameReplaced& ending) const { replace_name(step, ending.before, ending.successor, now); }
+  void operator()(const RepresentationEnded& ending) const { end_representation(step, hospital.identity, ending.patient, ending.decided); }
   void operator()(const CodeCancelled& ending) const { drop_backup_below(step, ending.locator, ending.number); }
 
   void operator()(const AgreementReplaced& ending) const {

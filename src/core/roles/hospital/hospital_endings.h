@@ -38,7 +38,13 @@ struct CodeCancelled {
 
   static auto fields(auto& self, auto visit) { return visit(self.locator, self.number); }
 };
-using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled>;
+struct RepresentationEnded {
+  Identity patient;
+  Time decided;
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.decided); }
+};
+using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

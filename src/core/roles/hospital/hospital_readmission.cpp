@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/hospital_deliveries.h"
+#include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
@@ -283,6 +284,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     end_notifications(step, one);
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
+    pass_entry_on(step, one, patient, step.get(readmissions, one).value().reason.value != own_order, now);
     step.erase(readmissions, one);
     step.put(replaced_patients, one, patient);
     step.erase(replaced_patients, patient);

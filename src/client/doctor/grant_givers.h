@@ -1,0 +1,16 @@
+// Learns whether a representative gave a grant. The agent asks the hospital that stores the records, so a wallet cannot
+// leave it out or make it up (docs/protocol.md §4, "Representatives").
+#pragma once
+
+#include "client/directory/front_desk_client.h"
+#include "client/doctor/doctor_session.h"
+
+namespace caduceus {
+
+// Asks about a few unexpired grants that are new, or were last asked about an hour ago, at hospitals that have just
+// answered. Failure: the tables cannot be written.
+[[nodiscard]] Result<void> ask_grant_givers(DoctorSession& session);
+
+[[nodiscard]] std::optional<RepresentativeName> known_giver(const roles::WriteSet& view, const Policy& policy);
+
+}  // namespace caduceus

@@ -1,0 +1,95 @@
+#include "client/patient/own_entry.h"
+
+#include "core/base/shown_text.h"
+
+namespace caduceus {
+namespace {
+
+struct HeldEntry {
+  std::optional<roles::PatientName> name;
+  Time asked;
+  Time shown;  // when the statement was decided that the wallet held after that
+  bool was_answered = false;
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.asked, self.shown, self.was_answered); }
+};
+
+constexpr roles::Table<Identity, HeldEntry> held_entries{176};  // by hospital
+constexpr roles::Table<Byte, roles::SignedRepresentation> held_statement{177};  // one, under 0
+
+Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital) {
+  TRY(const bool is_known, wallet.hospitals().has_protocol_3(hospital));
+  if (!is_known) return roles::OwnEntry{};
+  const roles::AskOwnEntry ask{wallet.step().get(held_statement, Byte{0})};
+  TRY(roles::OwnEntry entry, ask_front_desk<roles::OwnEntry>(wallet.hospitals(), hospital, ask));
+  if (!entry.statement) return entry;
+  TRY(const roles::Party signer, wallet.party(hospital));
+  const auto verified = roles::verify(wallet.self().ppub, signer.key, wallet.self().identity(), *entry.statement, wall_clock());
+  if (!verified) return tl::unexpected(Failure::of(verified.error()));
+  return entry;
+}
+
+bool has_cause(const Failure& why, Reject reason) { return why.message.find(name(reason)) != std::string::npos; }
+
+bool is_entry_due(const roles::WriteSet& step, const Identity& hospital) {
+  constexpr std::uint64_t minute = 60'000;
+  const HeldEntry held = step.get(held_entries, hospital).value_or(HeldEntry{});
+  return held.shown != own_representation(step).decided || distance(held.asked, wall_clock()) >= (held.was_answered ? 10 * minute : minute);
+}
+
+}  // namespace
+
+Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital) {
+  const auto entry = verified_entry(wallet, hospital);
+  roles::WriteSet step = wallet.step();
+  if (entry && entry->statement && entry->statement->representation.decided > own_representation(step).decided) {
+    step.put(held_statement, Byte{0}, *entry->statement);
+  }
+  const auto known_as = entry ? entry->name : step.get(held_entries, hospital).value_or(HeldEntry{}).name;
+  step.put(held_entries, hospital, HeldEntry{known_as, wall_clock(), own_representation(step).decided, entry.has_value()});
+  TRY_VOID(wallet.commit(step));
+  return entry ? Result<void>() : tl::unexpected(entry.error());
+}
+
+void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mail) {
+  const bool is_news =
+      !mail && has_cause(mail.error(), Reject::representation_ended) && !own_representation(wallet.step()).has_ended(wall_clock());
+  const std::vector<Identity> hospitals = roles::patient::visited(wallet.step());
+  // The second pass shows the first hospitals what a later one has said.
+  for (const bool asks_all : {is_forced || is_news, false}) {
+    for (const Identity& hospital : hospitals) {
+      // The comparison of records has just reported a hospital that is down, which is not waited for twice.
+      if (!is_news && !wallet.hospitals().is_reached(hospital)) continue;
+      if (asks_all || is_entry_due(wallet.step(), hospital)) static_cast<void>(fetch_own_entry(wallet, hospital));
+    }
+  }
+}
+
+std::vector<roles::PatientName> registered_names(const roles::WriteSet& step) {
+  std::vector<roles::PatientName> names;
+  for (const bool has_date : {true, false}) {
+    step.for_each_under(held_entries, {}, [&](const Identity& /*hospital*/, const HeldEntry& entry) {
+      if (entry.name && entry.name->born.value.empty() != has_date) names.push_back(*entry.name);
+      return true;
+    });
+  }
+  return names;
+}
+
+roles::Representation own_representation(const roles::WriteSet& step) {
+  const auto statement = step.get(held_statement, Byte{0});
+  return statement ? statement->representation : roles::Representation{};
+}
+
+OwnEntryOutput say_own_entry(const Wallet& wallet, Report& report) {
+  OwnEntryOutput output{{}, {}, representative_output(own_representation(wallet.step()), wall_clock())};
+  if (const auto names = registered_names(wallet.step()); !names.empty()) {
+    output.name = one_line(names.front().known_as.value);
+    output.born = one_line(names.front().born.value);
+    report.say(wallet.say(Phrase::registered_name), output.name);
+  }
+  if (output.representative) report.say(in_words(wallet.language(), *output.representative));
+  return output;
+}
+
+}  // namespace caduceus

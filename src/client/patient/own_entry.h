@@ -1,0 +1,28 @@
+// Keeps what the patient's hospitals have in their registers: the name, and who acts for the patient (docs/protocol.md §4,
+// "Representatives"). Each device asks for itself, so none of it is replicated or backed up.
+#pragma once
+
+#include "client/directory/front_desk_client.h"
+#include "client/patient/wallet.h"
+
+namespace caduceus {
+
+// Shows a hospital the newest statement that the wallet holds, and takes its entry. A hospital of an earlier release has none.
+[[nodiscard]] Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital);
+// Does that at each linked hospital: every ten minutes, when the wallet has a newer statement, or now if `is_forced`.
+// `mail` is the outcome of reading the mailbox, whose host may have said that the representation has ended.
+void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mail);
+
+// Returns the names under which hospitals know the patient, those with a birth date first.
+[[nodiscard]] std::vector<roles::PatientName> registered_names(const roles::WriteSet& step);
+// Returns the newest decision that the wallet has verified, which has no holders if nobody acts for the patient.
+[[nodiscard]] roles::Representation own_representation(const roles::WriteSet& step);
+
+struct OwnEntryOutput {
+  std::string name, born;  // empty if no hospital has registered them
+  std::optional<RepresentativeOutput> representative;
+  CADUCEUS_KEYS(OwnEntryOutput, name, born, representative);
+};
+OwnEntryOutput say_own_entry(const Wallet& wallet, Report& report);
+
+}  // namespace caduceus

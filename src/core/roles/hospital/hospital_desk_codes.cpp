@@ -1,0 +1,149 @@
+#include "core/roles/hospital/hospital_desk_codes.h"
+
+#include "core/roles/hospital/hospital_directories.h"
+#include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_enrolment.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_representatives.h"
+
+namespace caduceus::roles {
+namespace {
+
+constexpr Table<Identity, Bytes32> codes_by_newcomer{173};
+constexpr Table<Identity, Bytes32> codes_by_patient{174};  // the newest one
+
+std::optional<DeskCode> indexed_code(const WriteSet& step, const Table<Identity, Bytes32>& index, const Identity& who) {
+  const auto locator = step.get(index, who);
+  return locator ? step.get(desk_codes, *locator) : std::nullopt;
+}
+
+// Locators are random, so the codes behind a new one are a random sample.
+void forget_old_codes(WriteSet& step, const Bytes32& first, Time now) {
+  constexpr std::size_t sample = 8;
+  std::vector<std::pair<Bytes32, DeskCode>> seen;
+  step.for_each_from(desk_codes, {}, first, [&](const Bytes32& locator, DeskCode code) {
+    seen.emplace_back(locator, std::move(code));
+    return seen.size() < sample;
+  });
+  for (const auto& [locator, code] : seen) {
+    if (code.expires + token_afterlife > now) continue;
+    step.erase(desk_codes, locator);
+    step.erase(codes_by_newcomer, code.newcomer);
+    if (step.get(codes_by_patient, code.patient) == locator) step.erase(codes_by_patient, code.patient);
+  }
+}
+
+std::optional<Appointment> appointment_in_force(const WriteSet& step, const Identity& patient, Time now) {
+  const auto held = step.get(representations, patient);
+  return held && !held->has_ended(now) ? held->appointment() : std::nullopt;
+}
+
+// Says whether R7 locks a wallet out that has this key agreement.
+bool is_locked_out(const WriteSet& step, const Identity& patient, const std::optional<Hello>& hello) {
+  const auto visit = active_visit_of(step, patient);
+  return visit && (!hello || !visit->agreement.receive(*hello) || step.get(ended_agreements, patient));
+}
+
+// Checks a wallet whose identity is not the one that the code was made for.
+Checked<void> check_other_user(const WriteSet& step, const DeskCode& code, const Identity& user, const std::optional<Hello>& hello) {
+  const auto own = step.get(names_of_patients, user), meant = step.get(names_of_patients, code.patient);
+  if (own && meant && !is_same_person(*own, *meant)) return reject(Reject::code_other_person);
+  return is_locked_out(step, user, hello) ? reject(Reject::agreement_pinned) : Checked<void>();
+}
+
+}  // namespace
+
+bool is_in_register(const WriteSet& step, const Identity& patient) {
+  return (step.get(names_of_patients, patient) || step.has_under(visits, encode(patient))) && !step.get(replaced_patients, patient);
+}
+
+Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const KeepDeskCode& order, Time now) {
+  const Bytes32 locator = desk_code_locator(order.key);
+  if (step.get(desk_codes, locator)) return {};
+  const DeskCode code{order.key.copy(), order.newcomer, order.patient, order.reason, order.expires};
+  if (code.is_returning() && !is_in_register(step, code.patient)) return reject(Reject::patient_unregistered);
+  if (code.is_returning() && (code.reason.value.empty() || code.reason.value == own_order)) return reject(Reject::readmission);
+  if (order.appointment) {
+    if (order.appointment->until.value_or(now + 1) <= now) return reject(Reject::representation_none);
+    // The newcomer's keys are the representative's from the start, so no grant can be dated to before that.
+    const auto& [who, until, ends_at_majority] = *order.appointment;
+    step.put(representations, code.newcomer, Representation{hospital, now, {{std::pair(Time(0), who)}}, until, ends_at_majority});
+  }
+  forget_old_codes(step, locator, now);
+  cancel_desk_code(step, code.patient);
+  step.put(desk_codes, locator, code);
+  step.put(codes_by_newcomer, code.newcomer, locator);
+  step.put(codes_by_patient, code.patient, locator);
+  return {};
+}
+
+void cancel_desk_code(WriteSet& step, const Identity& patient) {
+  auto code = indexed_code(step, codes_by_patient, patient);
+  if (!code || code->used_by) return;
+  code->is_cancelled = true;
+  step.put(desk_codes, desk_code_locator(code->key), *code);
+}
+
+std::optional<DeskCode> desk_code_of_newcomer(const WriteSet& step, const Identity& newcomer) {
+  return indexed_code(step, codes_by_newcomer, newcomer);
+}
+
+CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, const DeskCode& code, Time now) {
+  CodePreview preview;
+  if (const auto own = step.get(directories, hospital)) preview.hospital = own->directory.profile;
+  preview.user = desk_code_user(code.key, code.used_by.value_or(code.patient));
+  if (code.used_by || code.is_cancelled || code.expires <= now) {
+    preview.state = code.used_by ? CodeState::used : CodeState::expired;
+    return preview;
+  }
+  preview.name = step.get(names_of_patients, code.patient);
+  preview.is_returning = code.is_returning();
+  preview.appointment = appointment_in_force(step, code.newcomer, now);
+  if (!preview.appointment) preview.appointment = appointment_in_force(step, code.patient, now);
+  return preview;
+}
+
+Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
+                                                const std::optional<Hello>& hello, Time now) {
+  if (code.used_by == user) return std::nullopt;
+  if (code.used_by) return reject(Reject::token_used);
+  // A new patient who has enrolled in time may finish later.
+  const bool is_late = code.expires <= now && (code.is_returning() || user != code.newcomer);
+  if (is_late || code.is_cancelled) return reject(Reject::token_expired);
+  const bool is_renewed = user == code.patient && appointment_in_force(step, code.newcomer, now);
+  if (has_representation_ended(step, user, now) && !is_renewed) return reject(Reject::representation_ended);
+  if (user != code.patient) TRY_VOID(check_other_user(step, code, user, hello));
+  if (!code.is_returning() || !active_visit_of(step, code.patient)) return std::nullopt;
+  if (user == code.patient && !is_locked_out(step, user, hello)) return std::nullopt;
+  return Readmit{user, code.patient, {code.reason.value}};
+}
+
+void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, const Identity& user, Time now) {
+  if (code.used_by) return;
+  code.used_by = user;
+  step.put(desk_codes, desk_code_locator(code.key), code);
+  if (user != code.newcomer) {
+    // The code with which the user enrolled may have lapsed before the link was made.
+    if (!step.has_under(visits, encode(user))) step.erase(codes_by_newcomer, user);
+    if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);
+    step.erase(representations, code.newcomer);
+  }
+  // The entry of a linked patient moves with the records.
+  if (user == code.patient || active_visit_of(step, code.patient)) return;
+  pass_entry_on(step, code.patient, user, true, now);
+  if (const auto name = step.get(names_of_patients, code.patient)) step.erase(patients_by_birth, {name->born, code.patient});
+  step.erase(names_of_patients, code.patient);
+  step.erase(representations, code.patient);
+}
+
+void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
+  const auto name = step.get(names_of_patients, before), own = step.get(names_of_patients, successor);
+  if (name && (!own || own->born.value.empty())) {
+    step.put(names_of_patients, successor, *name);
+    step.put(patients_by_birth, {name->born, successor}, Byte{0});
+  }
+  pass_representation_on(step, before, successor, is_desks_order, now);
+  cancel_desk_code(step, before);
+}
+
+}  // namespace caduceus::roles

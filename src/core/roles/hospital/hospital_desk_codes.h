@@ -1,0 +1,52 @@
+// Keeps what a hospital's front desk made each code for, and decides what using it does (docs/protocol.md §4, "One code
+// at the front desk").
+#pragma once
+
+#include "core/roles/front_desk.h"
+#include "core/roles/record_request.h"
+#include "core/roles/tables.h"
+
+namespace caduceus::roles {
+
+struct DeskCode {
+  SecretKey key;
+  Identity newcomer;
+  Identity patient;
+  Text<0, 256> reason;
+  Time expires;
+  std::optional<Identity> used_by{};
+  bool is_cancelled = false;
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.key, self.newcomer, self.patient, self.reason, self.expires, self.used_by, self.is_cancelled);
+  }
+  [[nodiscard]] bool is_returning() const { return patient != newcomer; }
+};
+inline constexpr Table<Bytes32, DeskCode> desk_codes{172};  // by locator
+
+// Says whether the patient has a name or a link here, and has not been replaced.
+[[nodiscard]] bool is_in_register(const WriteSet& step, const Identity& patient);
+
+// Keeps a code in place of an unused one for the same patient, and forgets a few old ones.
+// Errors: Reject::patient_unregistered; readmission without a reason; representation_none for an appointment that is over.
+[[nodiscard]] Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const KeepDeskCode& order, Time now);
+// Cancels the unused code for this patient, if there is one.
+void cancel_desk_code(WriteSet& step, const Identity& patient);
+// Returns the code with which an empty app enrols under this identity.
+[[nodiscard]] std::optional<DeskCode> desk_code_of_newcomer(const WriteSet& step, const Identity& newcomer);
+
+[[nodiscard]] CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, const DeskCode& code, Time now);
+
+// Checks that the user may spend the code, and returns the re-admission that has to be ordered with it. `hello` is that
+// of the user's key agreement. Errors: Reject::token_used, token_expired; code_other_person; representation_ended;
+// agreement_pinned if the user needs a code for a registered patient.
+[[nodiscard]] Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
+                                                              const std::optional<Hello>& hello, Time now);
+// Marks the code as used, and gives the user the name and the representative that came with it. A repeat changes
+// nothing. REQUIRES: check_desk_code().
+void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, const Identity& user, Time now);
+
+// Gives a patient's new identity the register entry of the old one, whose name stays for the audit log.
+void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);
+
+}  // namespace caduceus::roles

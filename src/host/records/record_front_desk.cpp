@@ -1,0 +1,140 @@
+#include "host/records/record_front_desk.h"
+
+#include "core/roles/hospital/hospital_desk_codes.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/hospital_representatives.h"
+
+namespace caduceus {
+namespace {
+
+template <class... Requests>
+bool is_request_of(const roles::RecordRequest& request) {
+  return (std::holds_alternative<Requests>(request) || ...);
+}
+
+// These requests give nothing of the patient's. At majority the keys may also order their own replacement, and read
+// the audit log, which the patient takes along.
+bool is_open_to_former_representative(const roles::RecordRequest& request, bool is_of_age) {
+  using namespace roles;
+  if (is_request_of<AskFrontDesk, AskNetwork, AskDirectories, RevokeGrant, ReserveBackup, CancelCode>(request)) return true;
+  return is_of_age && is_request_of<Readmit, AskVaultHolder, AskAccesses>(request);
+}
+
+roles::HolderAnswer front_desk_answer(const auto& message) { return {{encode(message)}}; }
+
+}  // namespace
+
+bool RecordFrontDesk::shuts_out(const Identity& caller, const roles::RecordRequest& request) const {
+  if (caller.role != Role::patient) return false;
+  const auto held = context_.step().get(roles::representations, caller);
+  return held && held->has_ended(context_.now()) && !is_open_to_former_representative(request, held->ends_at_majority);
+}
+
+void RecordFrontDesk::on(const RecordCall& call, roles::AskFrontDesk request) {
+  context_.work(
+      [request = std::move(request)](RecordContext::Worker& /*own*/) { return decode<roles::FrontDeskRequest>(request.message.value); },
+      [this, call](const Checked<roles::FrontDeskRequest>& asked) {
+        if (!asked) return context_.refuse(call, asked.error());
+        std::visit([&](const auto& one) { this->serve(call, one); }, *asked);
+      });
+}
+
+void RecordFrontDesk::on(RecordCall call, roles::Meet meet) {
+  const auto code = roles::desk_code_of_newcomer(context_.step(), call.caller);
+  if (!code || code->used_by == call.caller) return visits_.on(std::move(call), std::move(meet));
+  spend(call, roles::desk_code_locator(code->key), meet.hello, [this, meet](const RecordCall& mine) { visits_.on(mine, meet); });
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::KeepDeskCode& order) {
+  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+  roles::WriteSet step = context_.step();
+  if (const auto kept = roles::keep_desk_code(step, context_.self(), order, context_.now()); !kept)
+    return context_.refuse(call, kept.error());
+  context_.write(step, [this, call] { context_.answer(call, front_desk_answer(roles::Done{})); });
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::UseDeskCode& use) {
+  if (call.caller.role != Role::patient) return context_.refuse(call, Reject::caller_other);
+  spend(call, roles::desk_code_locator(use.key), use.hello,
+        [this](const RecordCall& mine) { context_.answer(mine, front_desk_answer(roles::Done{})); });
+}
+
+void RecordFrontDesk::spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then) {
+  const auto code = context_.step().get(roles::desk_codes, locator);
+  if (!code) return context_.refuse(call, Reject::token_unknown);
+  context_.run_exclusive(call, about_patient(code->patient),
+                         [this, locator, hello, then](const RecordCall& mine) { spend_in_turn(mine, locator, hello, std::nullopt, then); });
+}
+
+void RecordFrontDesk::spend_in_turn(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello,
+                                    const std::optional<roles::UploadedRecord>& notice, const Then& then) {
+  roles::WriteSet step = context_.step();
+  auto code = step.get(roles::desk_codes, locator);
+  if (!code) return context_.refuse(call, Reject::token_unknown);
+  const auto order = roles::check_desk_code(step, *code, call.caller, hello, context_.now());
+  if (!order) return context_.refuse(call, order.error());
+  if (*order && !notice) {
+    return visits_.write_notice(call, **order, [this, call, locator, hello, then](const roles::UploadedRecord& written) {
+      spend_in_turn(call, locator, hello, written, then);
+    });
+  }
+  if (*order) roles::order_readmission(step, context_.self(), **order, *notice, context_.now());
+  roles::spend_desk_code(step, context_.self(), *std::move(code), call.caller, context_.now());
+  context_.write(step, [this, call, then] { then(context_.end_turn(call)); });
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::SetRepresentative& order) {
+  if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
+  roles::WriteSet step = context_.step();
+  const auto recorded = roles::set_representative(step, context_.self(), order, context_.now());
+  if (!recorded) return context_.refuse(call, recorded.error());
+  endings_.acknowledge(call, step, front_desk_answer(*recorded));
+}
+
+void RecordFrontDesk::serve(const RecordCall& call, const roles::AskOwnEntry& ask) {
+  if (call.caller.role != Role::patient) return context_.refuse(call, Reject::caller_other);
+  if (!ask.held) return answer_own_entry(call);
+  const auto signer = context_.key_of(ask.held->hospital);
+  if (!signer) return context_.refuse(call, signer.error());
+  context_.work([this, call, signer = *signer, held = *ask.held, now = context_.now()](
+                    RecordContext::Worker& /*own*/) { return roles::verify(context_.ppub(), signer, call.caller, held, now); },
+                [this, call, held = *ask.held](const Checked<void>& verified) {
+                  if (!verified) return context_.refuse(call, verified.error());
+                  roles::WriteSet step = context_.step();
+                  roles::adopt_representation(step, context_.self(), held);
+                  context_.write(step, [this, call] { answer_own_entry(call); });
+                });
+}
+
+void RecordFrontDesk::answer_own_entry(const RecordCall& call) {
+  const roles::WriteSet step = context_.step();
+  context_.work(
+      [this, call, known_as = step.get(roles::names_of_patients, call.caller),
+       held = step.get(roles::representations, call.caller)](RecordContext::Worker& own) {
+        roles::OwnEntry entry{known_as, std::nullopt};
+        if (held)
+          entry.statement = roles::sign_representation(context_.ppub(), context_.keys().keys.signing, call.caller, *held, own.random);
+        return entry;
+      },
+      [this, call](const roles::OwnEntry& entry) { context_.answer(call, front_desk_answer(entry)); });
+}
+
+// An unknown patient is refused as a forged grant is, and as slowly (R22).
+void RecordFrontDesk::serve(const RecordCall& call, const roles::AskGiver& ask) {
+  if (call.caller != ask.policy.doctor) return context_.refuse(call, Reject::caller_other);
+  const auto visit = context_.visit_of(ask.policy.patient);
+  GrantRequest unblinded;
+  unblinded.policy = ask.policy;
+  unblinded.alpha_cb = ask.alpha;
+  unblinded.t_b = G1::generator();
+  const ConsentClaim claim = ConsentClaim::of(visit ? (*visit)->agreement.t1() : G1::generator(), unblinded);
+  context_.work(
+      [claim, is_linked = visit.has_value()](RecordContext::Worker& own) { return are_consented({&claim, 1}, own.random) && is_linked; },
+      [this, call, policy = ask.policy](bool is_granted) {
+        if (!is_granted) return context_.refuse(call, Reject::grant_forged);
+        const auto held = context_.step().get(roles::representations, policy.patient);
+        context_.answer(call, front_desk_answer(held ? held->giver_of(policy) : std::nullopt));
+      });
+}
+
+}  // namespace caduceus
