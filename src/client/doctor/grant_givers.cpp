@@ -17,7 +17,7 @@ constexpr roles::Table<roles::GrantId, KnownGiver> known_givers{178};
 }  // namespace
 
 Result<void> ask_grant_givers(DoctorSession& session) {
-  constexpr std::uint64_t minute = 60'000;
+  constexpr std::uint64_t after_answer = 3'600'000, after_refusal = 300'000;  // ms
   constexpr std::size_t most_asked = 32;
   std::vector<std::pair<KnownGiver, Grant>> due;
   for (roles::ReceivedGrant& one : roles::received_grants(session.step())) {
@@ -32,7 +32,7 @@ Result<void> ask_grant_givers(DoctorSession& session) {
     if (step.writes().size() == most_asked || !session.hospitals().is_reached(policy.hospital)) continue;
     const auto who =
         ask_front_desk<std::optional<roles::Representative>>(session.hospitals(), policy.hospital, roles::AskGiver{policy, grant.alpha});
-    step.put(known_givers, policy.id, KnownGiver{session.now() + (who ? 60 : 5) * minute, who.value_or(known.who)});
+    step.put(known_givers, policy.id, KnownGiver{session.now() + (who ? after_answer : after_refusal), who.value_or(known.who)});
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
 }
