@@ -66,7 +66,7 @@ wallet_unit(core chains
     front_desk representation
   core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
-    patient_locks patient_matching patient_recovery patient_slot_upkeep)
+    patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/base/ json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_heading record_view
@@ -90,9 +90,13 @@ wallet_unit(linked patient
   client/patient/ desk_code own_entry
   client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
-    patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery wallet wallet_backup
+    patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
-  browser/ connection folder module system words)
+  browser/ connection folder module shut_out system words)
+wallet_unit(linked summary
+  host/fhir/ ips json_text references
+  client/patient/ patient_summary_document
+  browser/ fhir_definitions)
 
 if(CADUCEUS_TOGETHER)
   add_custom_command(OUTPUT wallet.wasm

@@ -17,6 +17,9 @@ struct Change {
   static auto fields(auto& self, auto visit) { return visit(self.key, self.value); }
 };
 
+// Returns what the keys of a folder's tables begin with: "t", or "n" and "o" in the next and the old folder.
+std::string tables_of(std::string_view folder) { return std::string(folder == browser::folder ? "t" : folder.substr(1, 1)); }
+
 class Folder {
  public:
   Folder() {
@@ -40,10 +43,27 @@ class Folder {
     all_.clear();
     rewrite();
   }
+  void erase(std::string_view folder) {
+    std::erase_if(all_, [&](const auto& one) { return one.first.starts_with(folder) || one.first.starts_with(tables_of(folder)); });
+    rewrite();
+  }
+  void switch_to_next() {
+    std::erase_if(all_, [](const auto& one) { return one.first.starts_with(browser::received); });
+    for (const auto& [from, to] : {std::pair(browser::folder, browser::old_folder), std::pair(browser::next_folder, browser::folder)}) {
+      rename(std::string(from), std::string(to));
+      rename(tables_of(from), tables_of(to));
+    }
+    rewrite();
+  }
 
  private:
   static constexpr std::size_t slack = 64U << 10U;  // bytes by which a small log may grow before it is written anew
 
+  void rename(const std::string& prefix, const std::string& to) {
+    for (auto at = all_.lower_bound(prefix); at != all_.end() && at->first.starts_with(prefix); at = all_.erase(at)) {
+      all_[to + at->first.substr(prefix.size())] = std::move(at->second);
+    }
+  }
   void apply(ByteView entry) {
     logged_ += entry.size();
     for (Reader reader(entry); reader.left() > 0;) {
@@ -79,18 +99,22 @@ Folder& the_folder() {
 // TableStore does what sealed tables ask of a store: it has one column, and is read forwards.
 class TableStore final : public store::Store {
  public:
+  explicit TableStore(std::string prefix) : prefix_(std::move(prefix)) {}
+
   Result<std::optional<Bytes>> get(store::Column /*column*/, ByteView key) const override {
     const Bytes* const found = the_folder().find(key_of(key));
     return found == nullptr ? std::nullopt : std::optional(*found);
   }
   Result<void> for_each_from(store::Column /*column*/, ByteView first, const store::Visit& visit) const override {
     const auto& all = the_folder().all();
-    for (auto at = all.lower_bound(key_of(first)); at != all.end() && visit(as_bytes(at->first).subspan(1), at->second);) ++at;
+    for (auto at = all.lower_bound(key_of(first)); at != all.end() && at->first.starts_with(prefix_); ++at) {
+      if (!visit(as_bytes(at->first).subspan(1), at->second)) break;
+    }
     return {};
   }
 
  private:
-  static std::string key_of(ByteView key) { return "t" + std::string(as_text(key)); }
+  [[nodiscard]] std::string key_of(ByteView key) const { return prefix_ + std::string(as_text(key)); }
 
   Result<void> write_batch(const store::Batch& batch) override {
     Writer entry;
@@ -106,15 +130,19 @@ class TableStore final : public store::Store {
   Result<void> for_each_back_from(store::Column, std::optional<ByteView>, const store::Visit&) const override { std::abort(); }
   Result<void> copy_to(const std::filesystem::path&) override { std::abort(); }
   Result<void> rewrite_without(store::Column, ByteView) override { std::abort(); }
+
+  std::string prefix_;
 };
 
 }  // namespace
 
 void browser::clear_folder() { the_folder().clear(); }
+void browser::erase_folder(std::string_view which) { the_folder().erase(which); }
+void browser::switch_to_next_folder() { the_folder().switch_to_next(); }
 
-Result<std::unique_ptr<store::Store>> store::open_rocks_store(const std::filesystem::path& /*folder*/,
+Result<std::unique_ptr<store::Store>> store::open_rocks_store(const std::filesystem::path& folder,
                                                               std::span<const std::string_view> /*columns*/) {
-  return std::make_unique<TableStore>();
+  return std::make_unique<TableStore>(tables_of(folder.native()));
 }
 
 // The page has the lock, and the browser gives the log to one worker at a time.

@@ -2,15 +2,20 @@
 // `caduceus patient serve` have, and the ways into a wallet.
 #include <nlohmann/json.hpp>
 
+#include "browser/fhir_definitions.h"
 #include "browser/folder.h"
+#include "browser/shut_out.h"
 #include "browser/words.h"
 #include "browser/worker.h"
 #include "client/operation/command.h"
 #include "client/patient/desk_code.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_summary.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
+#include "client/patient/wallet_backup.h"
+#include "core/roles/patient/patient_recovery.h"
 
 namespace caduceus::browser {
 namespace {
@@ -44,8 +49,10 @@ std::string begun_invitation() { return std::string(as_text(read_whole(invitatio
 bool has_keys() { return exists(MemberFolder(folder).keystore()); }
 
 Report standing() {
-  return {
+  Report report{
       {"invitation", "", begun_invitation()}, {"has_keys", "", has_keys()}, {"is_code_due", "", std::filesystem::exists(code_due_file)}};
+  if (wallet) add_shut_out_standing(*wallet, report);
+  return report;
 }
 
 Result<Report> open(SecretBytes passphrase, Language language) {
@@ -72,9 +79,23 @@ Result<Report> start(std::string_view text, SecretBytes passphrase, Language lan
 Result<Report> recover(ByteView text, SecretBytes passphrase, Language language) {
   const auto when_found = [&]() -> Result<SecretBytes> {
     clear_folder();  // has no keys, but perhaps a part of an earlier attempt
+    ask_about_lost_device();
     return SecretBytes(passphrase.expose());
   };
   TRY_VOID(recover_wallet(roles::read_recovery_text(text), folder, {language, tell, when_found}));
+  return open(std::move(passphrase), language);
+}
+
+// The input is the file's password, a zero byte, and the file.
+Result<Report> restore_from_file(ByteView input, SecretBytes passphrase, Language language) {
+  const std::size_t end = as_text(input).find('\0');
+  CHECK(end != std::string_view::npos && !has_keys());
+  clear_folder();
+  ask_about_lost_device();
+  const auto adapt = [](const std::filesystem::path& /*restored*/, roles::WriteSet& step) {
+    return roles::patient::recovery_of(step) ? Result<void>() : write_durably(code_due_file, {}, IfExists::replace);
+  };
+  TRY_VOID(unpack_backup(wallet_contents, input.subspan(end + 1), SecretBytes(input.first(end)), passphrase, folder, language, adapt));
   return open(std::move(passphrase), language);
 }
 
@@ -90,6 +111,22 @@ Result<Report> content(const std::string& what) {
     TRY_VOID(hand_over(found.bytes));
   }
   return Report{{"media_type", "", found.media_type}, {"file_name", "", found.file_name}};
+}
+
+Result<Report> backup_file(const SecretBytes& password) {
+  const std::string name = "caduceus-" + to_text(wall_clock()).substr(0, 10) + ".backup";
+  TRY_VOID(back_up(*wallet, *Files().made(name), &password));
+  auto given = content(name);
+  erase(*Files().made(name));
+  return given;
+}
+
+Result<Report> shut_out_step() {
+  std::vector<std::string> troubles = resume_shut_out(wallet);
+  wallet->on_progress(tell);
+  Report report = standing();
+  report.troubles = std::move(troubles);
+  return report;
 }
 
 Result<Report> operate(std::string_view name, const std::string& input) {
@@ -110,6 +147,7 @@ Result<Report> operate(std::string_view name, const std::string& input) {
   auto done = run(*wallet);
   remove_secret_uploads(command);
   wallet->med().leave();
+  if (name == "sync") note_whether_signed_out(done);
   return done;
 }
 
@@ -120,10 +158,18 @@ Result<Report> call(std::string_view name, ByteView input, SecretBytes passphras
   if (name == "peek") return untyped(peek_invitation(as_text(input), Speaker(language)));
   if (name == "start") return start(as_text(input), std::move(passphrase), language);
   if (name == "recover") return recover(input, std::move(passphrase), language);
+  if (name == "restore") return restore_from_file(input, std::move(passphrase), language);
   if (name == "open") return open(std::move(passphrase), language);
   CHECK(wallet);
   wallet->speak(language);
   if (name == "code-written") return erase(code_due_file), standing();
+  if (name == "what-ends") return what_ends(*wallet);
+  if (name == "shut-out") return begin_shut_out(), standing();
+  if (name == "shut-out-step") return shut_out_step();
+  if (name == "keep-devices") return keep_other_devices(), standing();
+  if (name == "shut-out-seen") return dismiss_shut_out(*wallet).map(standing);
+  if (name == "backup-file") return backup_file(SecretBytes(input));
+  if (name == "summary-file") return take_fhir_definitions(input), content(std::string(summary_document));
   if (name == "catch-up") return catch_up(*wallet).map(standing);
   if (name == "content") return content(std::string(as_text(input)));
   if (name != "upload") return operate(name, std::string(as_text(input)));

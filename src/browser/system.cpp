@@ -1,10 +1,9 @@
-// Gives the client randomness and a way to stop, and says what a browser's wallet leaves to the program on a computer.
+// Gives the client randomness and a way to stop.
 #include "host/runtime/system.h"
 
 #include <wasi/api.h>
 
 #include "browser/worker.h"
-#include "client/patient/patient_summary.h"
 
 namespace caduceus {
 
@@ -16,14 +15,6 @@ void halt(const std::string& why) {
 }
 
 void check_failed(const char* /*what*/, const char* file, int line) { halt(std::string(file) + ":" + std::to_string(line)); }
-
-// These need FHIR's schema, which is larger than the whole module.
-Result<RecordContent> summary_content(Wallet& /*wallet*/) {
-  return failure("the browser wallet cannot do this: use the program on a computer");
-}
-Result<void> write_document(Wallet& wallet, const roles::WriteSet&, const PatientSummary&, const std::filesystem::path&, Report&) {
-  return tl::unexpected(summary_content(wallet).error());
-}
 
 }  // namespace caduceus
 

@@ -14,6 +14,8 @@ void CADUCEUS_IMPORT(take)(Byte* into);
 std::size_t CADUCEUS_IMPORT(read_log)();
 // Posts a frame to the door. Returns the size of the answer; or a status of HTTP as a negative number; or 0 without any.
 int CADUCEUS_IMPORT(post)(const char* to, std::size_t to_size, const Byte* frame, std::size_t size, int milliseconds);
+// Says whether a text matches a regular expression. The browser has an engine, and libc++'s is large.
+bool CADUCEUS_IMPORT(matches)(const char* pattern, std::size_t pattern_size, const char* text, std::size_t text_size);
 
 enum class Gift : int {
   log_entry,  // is appended to the log, and flushed

@@ -61,7 +61,7 @@ await runAndReset(net, async () => {
   await until("the erased record's bytes are gone again", () => blobs() === blobsInBackup - 1);
   assert.match((await fetch(net, stolen)).err, /grant_forged/);
   for (const hospital of hospitals) await assert.rejects(net.of('pat-b', 'patient', 'visit', '--hospital', hospital), /name_replaced/);
-  await assert.rejects(writeNote(net, 'dr-lee', 'pat-b', 'for the thief'), /visit_unknown/);
+  await assert.rejects(writeNote(net, 'dr-lee', 'pat-b', 'for the thief'), /patient_moved/);
 
   // The new wallet links again by itself, and its record can be shared.
   const again = await until('the new wallet has the record under a new number', async () => {

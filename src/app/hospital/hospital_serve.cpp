@@ -11,6 +11,7 @@
 #include "app/hospital/notification_options.h"
 #include "app/node/serve.h"
 #include "app/terminal.h"
+#include "client/consortium/enrolling.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
@@ -149,6 +150,16 @@ std::vector<Shown> shown_of_node(const LanguageOption& words, const Identity& se
           {"anchor_height", words.say(Phrase::newest_final_mblock), med.anchor().height().value()}};
 }
 
+// REQUIRES: `hospital` outlives the records service.
+SuccessorTokens::Options successor_options(const std::string& authority, const MemberSecrets& hospital) {
+  const auto ask = [authority, &hospital]() -> Result<roles::SuccessorToken> {
+    TRY(AuthorityClient client, AuthorityClient::connect(authority, hospital.credentials()));
+    TRY(const Invitation given, client.ask(InvitationRequest{Role::patient, {}, 1}));
+    return roles::SuccessorToken{given.identity, given.secret.expose(), {authority}, given.server};
+  };
+  return {fingerprint(hospital.known.certificate.value), ask};
+}
+
 Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
   const HospitalFolder folder(options.directory);
@@ -200,6 +211,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   ShareFile shares(options.directory / "shares");
   NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key());
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
+  record_options.successors = successor_options(network.pkg, secrets);
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,

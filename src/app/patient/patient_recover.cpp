@@ -7,6 +7,7 @@
 #include "app/party_commands.h"
 #include "app/patient/patient_commands.h"
 #include "client/patient/recovery.h"
+#include "client/patient/replaced_keys.h"
 #include "client/patient/wallet_backup.h"
 #include "host/store/durable_file.h"
 
@@ -62,21 +63,36 @@ struct ReplaceOptions : RecoverOptions {
   }
 };
 
+// The new wallet, if there is one, knows where the hospitals are.
+Result<void> recover_old_wallet(const ReplaceOptions& options, const SecretBytes& passphrase, Wallet* wallet) {
+  TRY(const SecretBytes typed, options.read_code());
+  roles::RecoveryText text = roles::read_recovery_text(typed.expose());
+  text.addresses.insert(text.addresses.end(), options.at.begin(), options.at.end());
+  const Network network = wallet != nullptr ? wallet->chains().network() : Network();
+  for (const auto& [name, ports] : network.hospitals) text.addresses.push_back(ports.records);
+  const Recoverer who{language_of(options.language), [](const std::string& how_far) { std::cerr << how_far << '\n'; },
+                      [&] { return Result<SecretBytes>(SecretBytes(passphrase.expose())); }};
+  TRY_VOID(recover_wallet(text, options.old, who));
+  return {};
+}
+
 Result<void> replace(const ReplaceOptions& options) {
-  TRY(const auto wallet, options.open());
-  const auto passphrase = [&] { return Result<SecretBytes>(SecretBytes(wallet->passphrase().expose())); };
-  if (!std::filesystem::exists(MemberFolder(options.old).keystore())) {
-    TRY(const SecretBytes typed, options.read_code());
-    roles::RecoveryText text = roles::read_recovery_text(typed.expose());
-    text.addresses.insert(text.addresses.end(), options.at.begin(), options.at.end());
-    const Network network = wallet->chains().network();
-    for (const auto& [name, ports] : network.hospitals) text.addresses.push_back(ports.records);
-    TRY_VOID(
-        recover_wallet(text, options.old, {wallet->language(), [&](const std::string& how_far) { wallet->tell(how_far); }, passphrase}));
+  const bool has_old = std::filesystem::exists(MemberFolder(options.old).keystore()), has_new = !needs_enrolment(options.directory);
+  TRY(const SecretBytes passphrase,
+      has_old || has_new ? options.read_passphrase()
+                         : options.passphrase.read(options.say(Phrase::new_keys_passphrase), options.say(Phrase::the_same_again)));
+  std::unique_ptr<Wallet> wallet;
+  if (has_new) {
+    TRY(wallet, options.open(SecretBytes(passphrase.expose())));
   }
+  if (!has_old) TRY_VOID(recover_old_wallet(options, passphrase, wallet.get()));
   std::error_code unknown;
-  if (std::filesystem::equivalent(options.old, options.directory, unknown)) return wallet->fail(Phrase::replace_needs_new);
-  TRY(const auto old, Wallet::open(options.old, *passphrase(), wallet->language()));
+  if (std::filesystem::equivalent(options.old, options.directory, unknown)) return options.fail(Phrase::replace_needs_new);
+  TRY(const auto old, Wallet::open(options.old, SecretBytes(passphrase.expose()), language_of(options.language)));
+  if (!has_new) {
+    TRY_VOID(old->said(enrol_successor(*old, options.directory)));
+    TRY(wallet, options.open(SecretBytes(passphrase.expose())));
+  }
   TRY(const Report report, replace_keys(*old, *wallet));
   return show_report(options.json, report);
 }

@@ -186,11 +186,12 @@ Result<void> restore(const BackupContents& contents, const Backup& backup, const
 }  // namespace
 
 Result<BackedUp> write_backup(const BackupSource& source, const SecretBytes& passphrase, const std::filesystem::path& out,
-                              IfExists if_exists, Time now, Rng& rng, Language language) {
+                              IfExists if_exists, Time now, Rng& rng, Language language, const SecretBytes* of_file) {
   const std::filesystem::path place = std::filesystem::absolute(out).lexically_normal();
   TRY_VOID(check_place(place, source.folder, if_exists, language));
-  TRY(const Backup backup, gather(source));
-  const Bytes sealed = seal_backup(backup, passphrase, Argon2Cost{}, rng);
+  TRY(Backup backup, gather(source));
+  if (of_file != nullptr) TRY_VOID(seal_keystores_anew(backup, passphrase, *of_file, rng, language));
+  const Bytes sealed = seal_backup(backup, of_file != nullptr ? *of_file : passphrase, Argon2Cost{}, rng);
   TRY_VOID(write_durably(place, sealed, if_exists));
   const std::string text = place.string();
   const BackupNote note{{{text.begin(), text.end()}}, now, {source.agreements}};

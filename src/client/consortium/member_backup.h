@@ -38,9 +38,10 @@ struct BackedUp {
 
 // Writes the backup, and remembers its place. Takes about twice the memory of what the tables have. Errors: a file that
 // is there and is not to be replaced; a place in a folder that does not exist, or inside the member's folder, but for
-// `received`, from which a page saves it elsewhere.
+// `received`, from which a page saves it elsewhere. With `of_file`, the backup opens with that instead of the passphrase.
 [[nodiscard]] Result<BackedUp> write_backup(const BackupSource& source, const SecretBytes& passphrase, const std::filesystem::path& out,
-                                            IfExists if_exists, Time now, Rng& rng, Language language);
+                                            IfExists if_exists, Time now, Rng& rng, Language language,
+                                            const SecretBytes* of_file = nullptr);
 
 // Changes the restored tables before the folder is in use. The folder has all its files but the last one.
 using AfterRestore = std::function<Result<void>(const std::filesystem::path& folder, roles::WriteSet& step)>;

@@ -143,6 +143,17 @@ Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet
   return question.id;
 }
 
+// The patient is asked once: a message that the mailbox host does not take now goes with the next sync.
+Result<void> post_request(DoctorSession& session, const Identity& patient, const roles::QuestionId& id, Report& report) {
+  std::set<Identity> moved;
+  if (const auto sent = session.post(&moved); !sent) report.troubles.push_back(session.say(sent.error()));
+  if (!moved.contains(patient)) return {};
+  roles::WriteSet change = session.step();
+  change.erase(roles::doctor_questions, id);
+  TRY_VOID(session.write(change));
+  return session.refused(Phrase::the_request, Reject::patient_moved);
+}
+
 Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input) {
   TRY_VOID(check_question(session, input));
   TRY(const roles::Card card, input.patient.read(session));
@@ -163,8 +174,7 @@ Result<Reported<SentRequest>> ask(DoctorSession& session, const AskInput& input)
   const auto id = write_request(session, change, input, card, hospital, colleague);
   if (!id) return session.refused(Phrase::the_card, id.error());
   TRY_VOID(session.write(change));
-  // She is asked once: a letter that her relay does not take now goes with the next sync.
-  if (const auto sent = session.post(); !sent) report.troubles.push_back(session.say(sent.error()));
+  TRY_VOID(post_request(session, patient, *id, report));
   report.output = {to_hex(*id), to_string(patient), {}};
   report.say(session.say(Phrase::asked), report.output.question).say(session.say(Phrase::patient), report.output.patient);
   if (colleague) {

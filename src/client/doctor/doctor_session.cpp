@@ -102,7 +102,16 @@ Result<MemberAccount> DoctorSession::account_of(const Identity& identity) {
   return accounts_.emplace(identity, account).first->second;
 }
 
-Result<void> DoctorSession::post() {
+namespace {
+
+bool says_patient_moved(const Result<roles::RecordResponse>& response) {
+  const auto* const refusal = response ? std::get_if<Refusal>(&*response) : nullptr;
+  return refusal != nullptr && refusal->reason.value == name(Reject::patient_moved);
+}
+
+}  // namespace
+
+Result<void> DoctorSession::post(std::set<Identity>* moved) {
   std::string trouble;
   std::set<Identity> silent;  // a relay that did not answer is not waited for again
   for (const auto& [number, letter] : roles::doctor_letters(step())) {
@@ -111,7 +120,8 @@ Result<void> DoctorSession::post() {
     if (!done) silent.insert(letter.relay);
     if (!done || !std::holds_alternative<roles::Done>(*done)) {
       trouble += (trouble.empty() ? "" : "; ") + say(done ? RecordsClient::unexpected(letter.relay, *done).value() : done.error());
-      continue;
+      if (!says_patient_moved(done)) continue;
+      if (moved != nullptr) moved->insert(letter.envelope.to);
     }
     roles::WriteSet sent = step();
     sent.erase(roles::doctor_outbox, number);

@@ -12,6 +12,7 @@
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus {
 namespace {
@@ -45,6 +46,10 @@ const ConcernWords* concern_words(pat::AccessConcern concern) {
 template <class Id>
 Bytes bytes_of(const Id& id) {
   return {id.begin(), id.end()};
+}
+
+Bytes right_used_by(const pat::Access& access) {
+  return access.grant ? bytes_of(*access.grant) : access.htxu ? bytes_of(*access.htxu) : Bytes();
 }
 
 std::string reason_in_words(Language language, std::uint16_t code) {
@@ -223,6 +228,10 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
 }  // namespace
 
 Askers::Askers(const roles::WriteSet& step) {
+  for (const pat::EarlierAccess& one : pat::earlier_accesses_of(step)) {
+    const pat::Access& access = one.access;
+    all_.try_emplace({access.hospital, access.time, access.doctor, right_used_by(access)}, Asker{one.is_signed, one.employer});
+  }
   for (const pat::ReportedAccess& one : pat::unlogged_reports(step)) {
     const auto doctor = step.get(pat::correspondents, one.doctor);
     if (doctor) all_.try_emplace({one.hospital, one.report.time, one.doctor, bytes_of(one.report.grant)}, Asker{true, doctor->relay});
@@ -239,8 +248,7 @@ Askers::Askers(const roles::WriteSet& step) {
 }
 
 Asker Askers::of(const pat::Access& access) const {
-  const Bytes right = access.grant ? bytes_of(*access.grant) : access.htxu ? bytes_of(*access.htxu) : Bytes();
-  const auto found = all_.find({access.hospital, access.time, access.doctor, right});
+  const auto found = all_.find({access.hospital, access.time, access.doctor, right_used_by(access)});
   if ((access.is_in_log || access.grant) && found != all_.end()) return found->second;
   return {access.is_on_sup, access.hospital};
 }
@@ -268,6 +276,10 @@ void add_accesses(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "accesses",
                             "See who opened your records, when and why; the hospitals' audit logs are checked against SUP",
                             "patient accesses --dir pat-a", accesses));
+}
+
+Result<void> read_access_log(Wallet& wallet, const Identity& hospital) {
+  return keepers(wallet).contains(hospital) ? read_log(wallet, hospital) : Result<void>();
 }
 
 std::vector<std::string> read_access_logs(Wallet& wallet) {

@@ -41,18 +41,21 @@ Result<Reported<EmergencyChoicesOutput>> choose_lookup(Wallet& wallet, const Fin
 
 }  // namespace
 
-Result<void> tell_choices(Wallet& wallet) {
+Result<void> tell_choices_to(Wallet& wallet, const Identity& hospital) {
   const pat::PatientSelf& self = wallet.self();
   const roles::EmergencyChoices choices = pat::setup_of(wallet.step()).choices;
+  TRY(roles::Card card, wallet.card());
+  const Signature signature = sign(self.ppub, self.keys.signing, roles::SetChoices::purpose, encode(choices), wallet.rng());
+  const auto done =
+      wallet.hospitals().ask<roles::Done>(hospital, roles::about_vault(roles::SetChoices{std::move(card), choices, signature}));
+  roles::WriteSet step = wallet.step();
+  pat::choices_were_sent(step, hospital, done.has_value(), wall_clock());
+  return wallet.commit(step);
+}
+
+Result<void> tell_choices(Wallet& wallet) {
   for (const Identity& hospital : wallet.chains().hospitals()) {
-    if (!pat::are_choices_due(wallet.step(), hospital, wall_clock())) continue;
-    TRY(roles::Card card, wallet.card());
-    const Signature signature = sign(self.ppub, self.keys.signing, roles::SetChoices::purpose, encode(choices), wallet.rng());
-    const auto done =
-        wallet.hospitals().ask<roles::Done>(hospital, roles::about_vault(roles::SetChoices{std::move(card), choices, signature}));
-    roles::WriteSet step = wallet.step();
-    pat::choices_were_sent(step, hospital, done.has_value(), wall_clock());
-    TRY_VOID(wallet.commit(step));
+    if (pat::are_choices_due(wallet.step(), hospital, wall_clock())) TRY_VOID(tell_choices_to(wallet, hospital));
   }
   return {};
 }

@@ -60,12 +60,6 @@ struct RecoveredWalletOutput {
 [[nodiscard]] Result<Reported<RecoveredWalletOutput>> recover_wallet(const roles::RecoveryText& text, const std::filesystem::path& folder,
                                                                      const Recoverer& who);
 
-// Takes a patient's records from keys that somebody else may have to those of a new wallet (docs/protocol.md §4,
-// "Re-admission"). What was granted by the old keys ends.
-// Has each hospital of the old wallet re-admit her under the name of the new one. A hospital that does not is a trouble,
-// and the same call goes on there. Errors: both wallets are one patient's, or of two networks.
-[[nodiscard]] Result<Report> replace_keys(Wallet& old, Wallet& wallet);
-
 // Takes only the emergency choices out of a newer backup, and so learns of a cancelled card while another device is still
 // writing the index for the new one.
 [[nodiscard]] Result<void> catch_up_on_choices(Wallet& wallet);

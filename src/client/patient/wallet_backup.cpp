@@ -94,8 +94,8 @@ std::vector<PinnedAgreement> pinned_agreements(const roles::WriteSet& step) {
   return all;
 }
 
-Result<BackedUp> back_up(Wallet& wallet, const std::filesystem::path& out) {
-  return write_backup(source_of(wallet), wallet.passphrase(), out, IfExists::fail, wall_clock(), wallet.rng(), wallet.language());
+Result<BackedUp> back_up(Wallet& wallet, const std::filesystem::path& out, const SecretBytes* password) {
+  return write_backup(source_of(wallet), wallet.passphrase(), out, IfExists::fail, wall_clock(), wallet.rng(), wallet.language(), password);
 }
 
 BackupNews keep_backup_current(Wallet& wallet) {

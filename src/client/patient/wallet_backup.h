@@ -19,8 +19,8 @@ struct PinnedAgreement {
 // Returns her agreements with hospitals and doctors.
 [[nodiscard]] std::vector<PinnedAgreement> pinned_agreements(const roles::WriteSet& step);
 
-// Writes a new file. Errors: as write_backup().
-[[nodiscard]] Result<BackedUp> back_up(Wallet& wallet, const std::filesystem::path& out);
+// Writes a new file, under this password or else the wallet's passphrase. Errors: as write_backup().
+[[nodiscard]] Result<BackedUp> back_up(Wallet& wallet, const std::filesystem::path& out, const SecretBytes* password = nullptr);
 // Restores a wallet into a folder in which nobody has enrolled. Errors: as restore_backup().
 [[nodiscard]] Result<BackedUp> restore_wallet(const std::filesystem::path& from, const SecretBytes& passphrase,
                                               const std::filesystem::path& folder, Language language);

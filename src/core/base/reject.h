@@ -137,6 +137,8 @@
   X(agreement_unknown, "no agreement with this peer yet")                                                         \
   X(request_unknown, "no such request")                                                                           \
   X(note_records, "a note on a record of another patient or author")                                              \
+  X(patient_moved, "the patient has replaced their keys, and has a new card")                                     \
+  X(successor_limit, "too many new identities were requested today")                                              \
   X(name_replaced, "a patient's name whose keys were replaced")                                                   \
   X(readmission, "re-admission of someone who is not a patient, or has no records here")                          \
   X(patient_unregistered, "a patient who is not in this hospital's register, or whose keys were replaced")        \

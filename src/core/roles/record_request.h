@@ -13,6 +13,7 @@
 #include "core/roles/newcomer_request.h"
 #include "core/roles/notification_request.h"
 #include "core/roles/replica.h"
+#include "core/roles/succession_request.h"
 #include "core/roles/upkeep_request.h"
 #include "core/sup/state_entries.h"
 
@@ -284,7 +285,7 @@ using RecordRequest =
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                  AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
-                 ManageChannels, AskNotified, AskFrontDesk>;
+                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -404,7 +405,7 @@ struct RecordList {
 using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
                                     sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
                                     PatientNames, NetworkFiles, HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register,
-                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage, ChannelList, Notified>;
+                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage, ChannelList, Notified, SuccessorToken>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

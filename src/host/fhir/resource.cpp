@@ -6,9 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "host/fhir/json_text.h"
-
-// schema.S
-extern "C" const char caduceus_fhir_tables[], caduceus_fhir_tables_end[];
+#include "host/fhir/validate.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -20,7 +18,7 @@ struct Tables {
   json versions;
 
   Tables() {
-    json all = json::parse(caduceus_fhir_tables, caduceus_fhir_tables_end);
+    json all = definition_tables();
     for (const auto& [type, paths] : all.at("patients").items()) {
       patients[type] = {paths.at("about").get<std::vector<std::string>>(), paths.at("beside").get<std::vector<std::string>>()};
     }

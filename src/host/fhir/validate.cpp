@@ -21,7 +21,7 @@
 #include "host/fhir/resource.h"
 
 // schema.S
-extern "C" const char caduceus_fhir_schema[], caduceus_fhir_schema_end[];
+extern "C" const char caduceus_fhir_schema[], caduceus_fhir_schema_end[], caduceus_fhir_tables[], caduceus_fhir_tables_end[];
 
 namespace caduceus::fhir {
 namespace {
@@ -304,6 +304,8 @@ Examined examine_resource(std::string_view text) {
   std::ranges::stable_partition(examined.issues, [](const Issue& issue) { return !issue.is_minor; });
   return examined;
 }
+
+json definition_tables() { return json::parse(caduceus_fhir_tables, caduceus_fhir_tables_end); }
 
 bool is_resource_type(std::string_view name) { return r4().types.contains(name); }
 

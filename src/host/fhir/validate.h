@@ -31,6 +31,9 @@ struct Examined {
 // written wrongly, and a text longer than R4 allows.
 [[nodiscard]] Examined examine_resource(std::string_view text);
 
+// Returns the tables that tools/fhir_schema.mjs makes of R4's definitions.
+[[nodiscard]] nlohmann::json definition_tables();
+
 // Whether R4 has such a type of resources.
 [[nodiscard]] bool is_resource_type(std::string_view name);
 

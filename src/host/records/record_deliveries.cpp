@@ -160,7 +160,7 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   if (checked) checked = roles::check_new(context_.step(), context_.self(), delivery.group.group);
   if (checked) checked = roles::check_notes(context_.step(), delivery);
   if (checked && context_.chains().is_spent(call.caller, slot)) checked = reject(Reject::slot_used);
-  if (checked && context_.step().get(roles::replaced_patients, delivery.patient)) checked = reject(Reject::visit_unknown);
+  if (checked && context_.step().get(roles::replaced_patients, delivery.patient)) checked = reject(Reject::patient_moved);
   if (!checked) return context_.refuse(call, checked.error());
   const auto visit = context_.visit_of(delivery.patient);
   if (!visit) return context_.refuse(call, visit.error());

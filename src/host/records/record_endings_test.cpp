@@ -103,9 +103,9 @@ TEST_F(RecordEndingsTest, RecordsFollowTwoReplacementsOfTheKeysOverARestore) {
   }
   restore();
   EXPECT_EQ(reading(granted_), name_of(Reject::grant_forged));
-  EXPECT_EQ(refusal(stolen, roles::AskOwn{{1, 1}, {}}), name_of(Reject::visit_unknown));
-  EXPECT_EQ(refusal(stolen, roles::TellAgain{}), name_of(Reject::visit_unknown));
-  EXPECT_TRUE(get<roles::MailList>(stolen, roles::AskLetters{{hashes_}}).envelopes.items.empty());
+  EXPECT_EQ(refusal(stolen, roles::AskOwn{{1, 1}, {}}), name_of(Reject::name_replaced));
+  EXPECT_EQ(refusal(stolen, roles::Collect{}), name_of(Reject::name_replaced));
+  EXPECT_EQ(refusal(stolen, roles::AskLetters{{hashes_}}), name_of(Reject::name_replaced));
   visit();
   EXPECT_EQ(get<roles::History>(patient(), roles::AskHistory{}).records.items.size(), 2U);
 }

@@ -16,7 +16,7 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,
-                                ExchangeRows>) {
+                                ExchangeRows, AskSuccessor>) {
     return sender == patient;
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
                                 AskRenewals, AskNotified, SignAgain>) {

@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/hospital_succession.h"
 #include "host/records/record_renewals.h"
 #include "host/records/record_replicas.h"
 #include "host/records/record_senders.h"
@@ -67,6 +68,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       handovers_(*context_),
       publisher_(*context_, options.publish_every),
       front_(*context_, hospitals_),
+      successors_(*context_, options.successors),
       backups_(*context_, endings_, options.elsewhere, [this] { return has_room(); }),
       shares_(*context_, options.shares) {}
 
@@ -206,6 +208,8 @@ void RecordServer::authorise(RecordCall call, const Connected& caller, const std
 
 void RecordServer::serve(RecordCall call, Decoded decoded) {
   roles::RecordRequest& request = decoded.request->request;
+  const auto is_current = roles::check_not_replaced(context_->step(), call.caller, request, context_->now());
+  if (!is_current) return context_->refuse(call, is_current.error());
   if (front_desk_.shuts_out(call.caller, request)) return context_->refuse(call, Reject::representation_ended);
   if (!has_room_for(request)) return context_->refuse(call, Reject::hospital_busy);
   if (!decoded.access) return dispatch(std::move(call), std::move(request));
@@ -274,6 +278,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::AskToHandOver& one) { handovers_.on(std::move(call), one); },
                  [&](roles::HandOver& one) { deliveries_.on(std::move(call), std::move(one)); },
 
+                 [&](const roles::AskSuccessor& one) { successors_.on(call, one); },
                  [&](roles::AskIssuer& one) { front_.on(std::move(call), std::move(one)); },
 
                  [&](roles::AskVaultHolder& one) { vault_.on(std::move(call), std::move(one)); },

@@ -18,6 +18,7 @@
 #include "host/records/record_vault.h"
 #include "host/records/record_visits.h"
 #include "host/records/share_keeper.h"
+#include "host/records/successor_tokens.h"
 #include "host/runtime/flow_control.h"
 #include "host/runtime/member_peers.h"
 
@@ -31,6 +32,7 @@ class RecordServer final : public TransportEvents {
     std::vector<std::string> elsewhere{};  // where the other hospitals' records ports listen
     ShareStore* shares = nullptr;  // without it the hospital takes no share of the master secrets
     NotificationSender* notifications = nullptr;  // without it the hospital offers none
+    SuccessorTokens::Options successors{};
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as
@@ -102,6 +104,7 @@ class RecordServer final : public TransportEvents {
   RecordHandovers handovers_;
   RecordPublisher publisher_;
   EnrolmentFront front_;
+  SuccessorTokens successors_;
   BackupKeeper backups_;
   ShareKeeper shares_;
 };

@@ -45,6 +45,8 @@ export function instantiate(module: WebAssembly.Module, log: Log, tell: (progres
     take: (into: number) => view(into).set(ready.shift()!),
     give: (what: number, at: number, size: number) => gifts[what]!(view(at, size)),
     read_log: () => offer(log.read()),
+    matches: (pattern: number, patternSize: number, text: number, size: number) =>
+      new RegExp(decoder.decode(view(pattern, patternSize))).test(decoder.decode(view(text, size))),
     post(to: number, toSize: number, frame: number, size: number, patience: number) {
       const came = post(decoder.decode(view(to, toSize)), view(frame, size).slice(), patience);
       return typeof came === "number" ? -came : offer(came);

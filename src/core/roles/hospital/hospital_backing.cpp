@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_readmission.h"
 
 namespace caduceus::roles {
 namespace {
@@ -61,9 +62,18 @@ Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const Dispu
                            const std::optional<sup::DisputeRecord>& dispute, const std::optional<sup::EmergencyRecord>& emergency,
                            const Identity& account) {
   if (!dispute || !emergency || emergency->terms.hospital != hospital) return reject(Reject::request_unknown);
-  if (dispute->terms.account != account) return reject(Reject::caller_other);
+  auto held = step.get(held_disputes, said.dispute);
+  // A patient who has replaced their keys says where the answer is to go now.
+  if (held && held->said.patient != said.patient && present_name(step, held->said.patient) == said.patient) {
+    held->said.patient = said.patient;
+    held->said.reply_to = said.reply_to;
+    step.put(held_disputes, said.dispute, *held);
+    return {};
+  }
+  const bool is_repeated = held && held->said.patient == said.patient;
+  if (!is_repeated && dispute->terms.account != account) return reject(Reject::caller_other);
   if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
-  if (step.get(held_disputes, said.dispute)) return {};
+  if (held) return {};
   step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
   return {};
 }

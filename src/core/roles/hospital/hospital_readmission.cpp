@@ -186,7 +186,8 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
   held.place = {next_batch(step, order.before), 1};
   held.terms = {desk(), hospital, notice.hash, now};
   held.body = notice.body;
-  held.title = {"Re-admission at the desk / 服务台重新接诊"};
+  held.title = {order.reason.value == own_order ? "Other devices were signed out / 其他设备已停用"
+                                                : "Re-admission at the desk / 服务台重新接诊"};
   held.media_type = {"text/plain"};
   held.size = notice.size;
   held.factor = std::move(new_factors(visit->agreement.factors(), held.place.batch, 1).front());
@@ -207,11 +208,12 @@ bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now) {
   return order && order->until > now;
 }
 
+bool is_shut_out(const WriteSet& step, const Identity& patient, Time now) {
+  return step.get(replaced_patients, patient) && !awaits_new_visit(step, patient, now) && others_before(step, patient, now).empty();
+}
+
 Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now) {
-  const Identity& patient = meet.card.patient.identity;
-  // The front desk may give the records back to a name that was replaced.
-  const bool is_replaced = step.get(replaced_patients, patient) && !awaits_new_visit(step, patient, now);
-  if (is_replaced && others_before(step, patient, now).empty()) return reject(Reject::name_replaced);
+  if (is_shut_out(step, meet.card.patient.identity, now)) return reject(Reject::name_replaced);
   const auto is_first = is_first_meeting(step, meet);
   if (is_first || is_first.error() != Reject::agreement_pinned) return is_first;
   const auto order = order_for(step, meet.card.patient.identity);

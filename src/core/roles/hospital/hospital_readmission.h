@@ -55,6 +55,9 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
 // Says whether her wallet is to begin its visit anew, as at a hospital that does not know her.
 [[nodiscard]] bool awaits_new_visit(const WriteSet& step, const Identity& patient, Time now);
 
+// Says whether a name was replaced, and the front desk has not ordered that it gets its records back.
+[[nodiscard]] bool is_shut_out(const WriteSet& step, const Identity& patient, Time now);
+
 // Does what is_first_meeting() does, but takes the Hello of a re-admitted patient although another one is pinned.
 // Errors: Reject::name_replaced, and as is_first_meeting().
 [[nodiscard]] Checked<bool> is_next_meeting(const WriteSet& step, const Meet& meet, Time now);

@@ -6,6 +6,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/lookup.h"
+#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -175,6 +176,10 @@ std::vector<Access> accesses_of(const WriteSet& step) {
     const bool is_plain_opening = one.emergency == EmergencyKind::open && one.concern == AccessConcern::none;
     if (is_plain_opening && !openings.emplace(*one.htxu, one.doctor).second) continue;
     add(std::move(one));
+  }
+  for (EarlierAccess& one : earlier_accesses_of(step)) {
+    if (one.access.htxu) in_log.insert(*one.access.htxu);
+    add(std::move(one.access));
   }
   for (const ReportedAccess& one : unlogged_reports(step)) add(access_of(step, one));
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {

@@ -3,6 +3,7 @@
 
 #include "core/roles/lookup.h"
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -167,11 +168,16 @@ void scan_again(WriteSet& step) { step.erase(scanned_up_to, only); }
 std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height height) {
   const std::vector<RecordToken> tokens = tokens_of(step);
   const auto told = told_requests(step);
+  std::set<TransactionHash> earlier;  // under keys that were replaced since
+  for (const EarlierAccess& one : earlier_accesses_of(step)) {
+    if (one.access.is_on_sup && one.access.htxu) earlier.insert(*one.access.htxu);
+  }
   std::size_t count = 0;
   for (const auto& [htxu, record] : emergencies) {
     const auto request = told.find(htxu);
     FoundEmergency found{record, {marked_records(record.terms, tokens)}};
-    if (found.records.items.empty() && (request == told.end() || !is_the_same(request->second, record.terms))) continue;
+    const bool is_told = earlier.contains(htxu) || (request != told.end() && is_the_same(request->second, record.terms));
+    if (found.records.items.empty() && !is_told) continue;
     step.put(found_emergencies, htxu, found);
     ++count;
   }

@@ -1,0 +1,45 @@
+#include "core/roles/hospital/hospital_succession.h"
+
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_readmission.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct SuccessorCount {
+  std::uint64_t day = 0;  // since 1970
+  std::uint32_t tokens = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.day, self.tokens); }
+};
+constexpr Table<Identity, SuccessorCount> successor_counts{162};  // by patient; the total is under the hospital
+
+std::uint32_t successors_today(const WriteSet& step, const Identity& of, Time now) {
+  const auto counted = step.get(successor_counts, of);
+  return counted && counted->day == now.value() / day_length ? counted->tokens : 0;
+}
+
+}  // namespace
+
+Checked<void> check_successor_limit(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now) {
+  if (successors_today(step, patient, now) >= daily_successors_of_patient) return reject(Reject::successor_limit);
+  if (successors_today(step, hospital, now) >= daily_successors_of_hospital) return reject(Reject::successor_limit);
+  return {};
+}
+
+void count_successor(WriteSet& step, const Identity& hospital, const Identity& patient, const Identity& successor, Time now) {
+  const auto next = [&](const Identity& of) { return SuccessorCount{now.value() / day_length, successors_today(step, of, now) + 1}; };
+  step.put(successor_counts, successor, next(patient));
+  step.put(successor_counts, patient, next(patient));
+  step.put(successor_counts, hospital, next(hospital));
+}
+
+Checked<void> check_not_replaced(const WriteSet& step, const Identity& caller, const RecordRequest& request, Time now) {
+  const auto* const deposit = std::get_if<Deposit>(&request);
+  if (deposit != nullptr && caller.role == Role::doctor && is_shut_out(step, deposit->envelope.to, now))
+    return reject(Reject::patient_moved);
+  if (caller.role != Role::patient || std::holds_alternative<Readmit>(request)) return {};
+  return is_shut_out(step, caller, now) ? reject(Reject::name_replaced) : Checked<void>();
+}
+
+}  // namespace caduceus::roles

@@ -1,0 +1,66 @@
+#include "core/roles/hospital/hospital_succession.h"
+
+#include <gtest/gtest.h>
+
+#include "core/roles/hospital/hospital_emergency.h"
+#include "core/roles/hospital/hospital_readmission.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct HospitalSuccessionTest : testing::Test {
+  static Identity numbered(std::uint32_t number) { return {Role::patient, {"p" + std::to_string(number)}, 1}; }
+  template <std::size_t... Index>
+  static std::vector<RecordRequest> one_of_each(std::index_sequence<Index...> /*kinds*/) {
+    std::vector<RecordRequest> all;
+    (all.emplace_back(std::in_place_index<Index>), ...);
+    return all;
+  }
+
+  MemoryTables tables;
+  WriteSet step{tables};
+  const Identity hospital{Role::hospital, {"h1"}, 1}, before = numbered(0), after = numbered(1);
+  const Time now{1'800'000'000'000};
+};
+
+TEST_F(HospitalSuccessionTest, AChainOfSuccessorsSharesOneDailyLimit) {
+  for (std::uint32_t i = 0; i < daily_successors_of_patient; ++i) {
+    EXPECT_TRUE(check_successor_limit(step, hospital, numbered(i), now));
+    count_successor(step, hospital, numbered(i), numbered(i + 1), now);
+  }
+  const Identity last = numbered(daily_successors_of_patient);
+  EXPECT_EQ(check_successor_limit(step, hospital, last, now), reject(Reject::successor_limit));
+  EXPECT_TRUE(check_successor_limit(step, hospital, last, now + day_length));
+  EXPECT_TRUE(check_successor_limit(step, hospital, numbered(99), now));
+}
+
+TEST_F(HospitalSuccessionTest, AllPatientsTogetherHaveALimit) {
+  for (std::uint32_t i = 1; i <= daily_successors_of_hospital; ++i) count_successor(step, hospital, numbered(i), numbered(1000 + i), now);
+  EXPECT_EQ(check_successor_limit(step, hospital, before, now), reject(Reject::successor_limit));
+}
+
+TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrder) {
+  replace_name(step, before, after, now);
+  for (const RecordRequest& request : one_of_each(std::make_index_sequence<std::variant_size_v<RecordRequest>>())) {
+    EXPECT_EQ(check_not_replaced(step, before, request, now).has_value(), std::holds_alternative<Readmit>(request)) << request.index();
+    EXPECT_TRUE(check_not_replaced(step, after, request, now));
+  }
+}
+
+TEST_F(HospitalSuccessionTest, TheFrontDeskCanLetAReplacedNameBackIn) {
+  replace_name(step, before, after, now);
+  step.put(readmissions, after, Readmission{before, {"passport shown"}, now + readmission_life, {}});
+  EXPECT_TRUE(check_not_replaced(step, before, Collect{}, now));
+  EXPECT_EQ(check_not_replaced(step, before, Collect{}, now + readmission_life), reject(Reject::name_replaced));
+}
+
+TEST_F(HospitalSuccessionTest, ADoctorIsToldThatNobodyReadsTheMailbox) {
+  replace_name(step, before, after, now);
+  Deposit deposit;
+  deposit.envelope.to = before;
+  EXPECT_EQ(check_not_replaced(step, {Role::doctor, {"lee"}, 1}, deposit, now), reject(Reject::patient_moved));
+  EXPECT_TRUE(check_not_replaced(step, hospital, deposit, now)) << "a hospital would send it again for ever";
+}
+
+}  // namespace
+}  // namespace caduceus::roles
