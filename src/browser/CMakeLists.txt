@@ -64,13 +64,13 @@ wallet_unit(core chains
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
     front_desk representation
-  core/roles/patient/ patient patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
+  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/base/ json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_heading record_view
-    proposal resources result_entries terminology topics value versions)
+    base64 mentions plain_names search proposal resources result_entries terminology topics value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)
@@ -81,14 +81,14 @@ wallet_unit(linked member
   host/runtime/ epoch_files sealed_tables wall_clock
   host/store/ keystore_file store
   client/words/ columns refusals
-  client/operation/ chart_report command output report
+  client/operation/ chart_report command output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation front_desk_client
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input
   client/patient/ desk_code own_entry
-  client/patient/ access_report emergency_choices emergency_index emergency_setup own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
+  client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings

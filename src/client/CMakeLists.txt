@@ -13,7 +13,8 @@ caduceus_library(words
 
 caduceus_library(operation
   HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h operation/start_output.h
-  SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp
+          operation/results_report.h
+  SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
 
 caduceus_library(member_client
@@ -47,7 +48,7 @@ caduceus_library(patient_client
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
-          patient/patient_dispute.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
+          patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp

@@ -53,8 +53,9 @@ struct ChartLine {
   std::string date;
   std::string when;
   std::vector<EarlierEntry> earlier;
+  std::string plain_name;  // what patients call a common test; otherwise empty
   CADUCEUS_KEYS(ChartLine, id, record, hospital, place, title, text, headline, name, type, codes, status, certainty, criticality, flag,
-                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier);
+                tone, value, unit, range, labels, warnings, doses, facts, notes, date, when, earlier, plain_name);
 };
 
 struct ChartPatient {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/plain_names.h"
 
 namespace caduceus {
 namespace {
@@ -21,7 +22,7 @@ FactPairs fact_pairs(const clinical::Facts& facts) {
   return all;
 }
 
-ChartLine entry_line(ShownEntry shown, const clinical::Source& source, const std::string& date) {
+ChartLine entry_line(const clinical::Formatter& format, ShownEntry shown, const clinical::Source& source, const std::string& date) {
   const Entry& entry = *shown.entry;
   ChartLine line;
   line.record = source.name;
@@ -31,6 +32,7 @@ ChartLine entry_line(ShownEntry shown, const clinical::Source& source, const std
   line.text = std::move(shown.text);
   line.headline = std::move(shown.headline);
   line.name = std::move(shown.name);
+  line.plain_name = format.say(plain_name(entry));
   line.type = entry.type;
   for (const clinical::Code& code : entry.codes) line.codes.push_back({code.system, code.code});
   line.status = entry.status;
@@ -54,7 +56,7 @@ ChartLine entry_line(ShownEntry shown, const clinical::Source& source, const std
 ChartLine chart_line(const ChartPresenter& presenter, const clinical::Line& line, ChartExtent extent) {
   const clinical::Chart& chart = presenter.chart();
   const Entry& entry = chart.entries[line.entry];
-  ChartLine made = entry_line(presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
+  ChartLine made = entry_line(presenter.format(), presenter.shown(line), chart.sources[entry.source], presenter.date_of(entry));
   if (is_endable(entry)) made.id = handle_of(chart, entry);
   // Beside "stopped", the bare date of an order would read as that of its end.
   const bool is_ended_order = entry.type == "MedicationRequest" && entry.status != clinical::Status::current;
@@ -149,7 +151,7 @@ ShownEntry remarked(const clinical::Formatter& format, const Entry& entry, const
 }
 
 ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
-  ViewEntry made{entry_line(remarked(format, entry, remarks), source, entry.time), {}, {}};
+  ViewEntry made{entry_line(format, remarked(format, entry, remarks), source, entry.time), {}, {}};
   for (const Entry& part : entry.parts) made.parts.push_back(view_entry(format, part, source, remarks));
   for (const clinical::Attachment& file : entry.attachments)
     made.attachments.push_back({file.title, file.media_type, file.data == nullptr ? "" : file.data->raw()});

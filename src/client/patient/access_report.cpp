@@ -13,6 +13,7 @@
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_succession.h"
+#include "core/roles/patient/patient_news.h"
 
 namespace caduceus {
 namespace {
@@ -150,15 +151,24 @@ struct PatientDisputeRow {
   std::string dispute, htxu, hospital, words;
   std::optional<std::string> reply;
   bool answered = false;
-  CADUCEUS_KEYS(PatientDisputeRow, dispute, htxu, hospital, words, reply, answered);
+  bool is_reply_new = false;
+  CADUCEUS_KEYS(PatientDisputeRow, dispute, htxu, hospital, words, reply, answered, is_reply_new);
+};
+
+struct PatientEmergencyRow {
+  std::optional<std::string> htxu;  // by which the whole is disputed; null if SUP has none of it
+  bool is_seen = false;
+  std::vector<PatientAccessRow> accesses{};  // the oldest first
+  CADUCEUS_KEYS(PatientEmergencyRow, htxu, is_seen, accesses);
 };
 
 struct PatientAccessesOutput {
   std::vector<PatientAccessRow> accesses;
   std::vector<PatientDisputeRow> disputes;
+  std::vector<PatientEmergencyRow> emergencies;  // all of them, the newest first
   bool complete = false;
   Omittable<std::optional<Time>> as_of;  // only offline
-  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, complete, as_of);
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of);
 };
 
 PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
@@ -191,6 +201,19 @@ PatientAccessRow access_row(Language language, const WriteSet& step, const pat::
   return row;
 }
 
+std::vector<PatientEmergencyRow> emergency_rows(Language language, const WriteSet& step, const Askers& askers,
+                                                std::span<const pat::Access> all) {
+  std::vector<PatientEmergencyRow> rows;
+  for (const pat::EmergencyGroup& group : pat::emergency_groups(all)) {
+    PatientEmergencyRow& row = rows.emplace_back();
+    if (const auto request = group.main_request()) row.htxu = to_hex(*request);
+    row.is_seen = group.is_seen(step);
+    for (const pat::Access& access : group.accesses) row.accesses.push_back(access_row(language, step, access, askers.of(access)));
+  }
+  std::ranges::reverse(rows);
+  return rows;
+}
+
 Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesInput& input) {
   std::vector<std::string> troubles;
   if (!input.is_offline) troubles = read_access_logs(wallet);
@@ -199,11 +222,12 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   const WriteSet step = wallet.step();
   const Askers askers(step);
   std::vector<pat::Access> shown = pat::accesses_of(step);
+  Reported<PatientAccessesOutput> report;
+  report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
   if (input.newest) {
     std::ranges::reverse(shown);
     shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
   }
-  Reported<PatientAccessesOutput> report;
   report.output.complete = is_complete;
   for (const pat::Access& access : shown) {
     const PatientAccessRow& row = report.output.accesses.emplace_back(access_row(wallet.language(), step, access, askers.of(access)));
@@ -212,8 +236,9 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   for (const pat::HeldDispute& dispute : pat::disputes_of(step)) {
     const std::string htxu = to_hex(dispute.transaction.terms.htxu);
     const auto reply = dispute.reply ? std::optional(dispute.reply->value) : std::nullopt;
-    report.output.disputes.push_back(
-        {to_hex(dispute.hash()), htxu, short_name(dispute.hospital), dispute.words.value, reply, dispute.is_answered});
+    report.output.disputes.push_back({to_hex(dispute.hash()), htxu, short_name(dispute.hospital), dispute.words.value, reply,
+                                      dispute.is_answered,
+                                      reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say(Phrase::answered, {one_line(*reply)}));
   }
   if (input.is_offline) {

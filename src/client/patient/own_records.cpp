@@ -5,13 +5,17 @@
 
 #include "client/operation/chart_report.h"
 #include "client/patient/patient_operations.h"
+#include "client/patient/patient_summary.h"
 #include "client/patient/patient_sync.h"
 #include "client/patient/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/clinical/plain_names.h"
 #include "core/clinical/record_heading.h"
+#include "core/clinical/search.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_records.h"
 #include "host/fhir/visits.h"
 
@@ -23,12 +27,20 @@ namespace pat = roles::patient;
 struct RecordsInput : ListInput {
   bool verify = false;
   std::optional<std::uint64_t> newest;
+  std::string search;
+  std::vector<std::string> only;
+  bool is_new = false, describe = false;
 
   void declare(const Command& command) {
     const Option offline = ListInput::declare(command);
     command.add_flag("--verify", verify, "Fail if the records' status cannot be checked on MED").excludes(offline);
     command.add_option("--newest", newest, "Show at most this many, newest first").positive();
+    command.add_option("--search", search, "Only the records that contain all of these words");
+    command.add_option("--only", only, "Only these records, such as h1:1.1,h2:1.2").delimiter(',');
+    command.add_flag("--new", is_new, "Only recent records that you have not marked as seen");
+    command.add_flag("--describe", describe, "Also say what each record contains");
   }
+  [[nodiscard]] bool reads_all() const { return describe || !search.empty(); }
 };
 
 struct PatientRecordRow {
@@ -45,14 +57,18 @@ struct PatientRecordRow {
   bool withdrawn = false;
   OneOf<"current", "corrected", "withdrawn", "unknown"> status;
   bool excluded = false, indexed = false;
+  bool is_new = false;
+  std::string contents{};  // with --describe or --search
+  std::vector<std::string> excerpts{};  // where the search found its words
   CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, written, state, height,
-                replaced_by, withdrawn, status, excluded, indexed);
+                replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts);
 };
 
 struct PatientRecordsOutput {
   std::vector<PatientRecordRow> records;
   std::optional<Time> as_of;
-  CADUCEUS_KEYS(PatientRecordsOutput, records, as_of);
+  std::size_t not_searched = 0;  // records that do not match, but could not be searched whole
+  CADUCEUS_KEYS(PatientRecordsOutput, records, as_of, not_searched);
 };
 
 // Null of what is no FHIR, or too long to lie in the wallet.
@@ -63,19 +79,34 @@ std::optional<std::string> kind_of(const roles::WriteSet& step, const pat::HeldR
   return kind.empty() ? std::nullopt : std::optional(kind);
 }
 
-// Only a record that is no visit is parsed: an import makes up its title, and it is short.
-std::string heading_of(const roles::WriteSet& step, const pat::HeldRecord& record, bool is_parsed, Language language) {
+// Reads a record for its row's heading and contents, and searches it. A visit is long, and is parsed only on request.
+void describe_row(const Wallet& wallet, const pat::HeldRecord& record, const LongRecords& long_records, bool reads_all,
+                  PatientRecordRow& row, clinical::RecordSearch& search) {
+  const clinical::Formatter format(wallet.language());
+  const bool is_read = reads_all || (row.kind && row.kind != "Encounter" && row.kind != "Composition");
+  const bool has_entries = row.media_type.starts_with("application/fhir+json");
+  const bool has_text = is_read && (has_entries || row.media_type.starts_with("text/"));
+  const std::string text = has_text ? held_text(wallet.step(), long_records, record.htxm()) : "";
+  const clinical::Resources resources(has_entries ? std::string_view(text) : "");
+  auto entries = entries_of(resources, format, seconds_at(wall_clock()));
+  use_plain_names(format, entries);
   clinical::Source source;
-  source.title = title_after_day(record.notice);
-  const auto bytes = is_parsed ? step.get(pat::record_bytes, record.htxm()) : std::nullopt;
-  const clinical::Formatter format(language);
-  if (!bytes) return record_heading(format, source, {}).title;
-  return record_heading(format, source, entries_of(clinical::Resources(as_text(bytes->value)), format, seconds_at(wall_clock()))).title;
+  source.title = plain_title(format, title_after_day(record.notice));
+  clinical::RecordHeading heading = record_heading(format, source, entries);
+  row.heading = std::move(heading.title);
+  if (reads_all) row.contents = std::move(heading.contents);
+  if (search.is_match()) return;
+  search.add_heading(clinical::joined(
+      {row.date, row.title, row.heading, wallet.display_name(record.name().hospital), wallet.display_name(record.notice.terms.doctor)},
+      " "));
+  for (const clinical::Entry& entry : entries) search.add_entry(format, entry);
+  if (text.empty() && !record.erased) search.skip();
+  if (!text.empty() && !resources.is_fhir()) search.add_file(row.media_type, text);
+  row.excerpts = search.excerpts();
 }
 
 PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& record, const Corrections& corrections,
-                            roles::RecordState state, bool is_excluded, Language language) {
-  const auto kind = kind_of(step, record);
+                            roles::RecordState state, bool is_excluded) {
   const auto indexed = step.get(pat::indexed_records, record.htxm());
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
@@ -84,8 +115,8 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .htxm = to_hex(record.htxm()),
           .title = notice.title.value,
           .date = day_of(notice),
-          .heading = heading_of(step, record, kind && kind != "Encounter" && kind != "Composition", language),
-          .kind = kind,
+          .heading = {},
+          .kind = kind_of(step, record),
           .media_type = notice.media_type.value,
           .size = notice.size,
           .doctor = short_name(notice.terms.doctor),
@@ -117,34 +148,65 @@ Result<void> look_on_med(Wallet& wallet, const RecordsInput& input, std::vector<
   return {};
 }
 
-Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInput& input) {
-  Freshness freshness = look_first(wallet, input.is_offline);
-  TRY_VOID(look_on_med(wallet, input, freshness.troubles));
-  const roles::WriteSet step = wallet.step();
-  std::vector<pat::HeldRecord> shown = pat::records_of(step);
-  if (input.newest) {
-    put_newest_first(shown);
-    shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
+void say_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& shown, const Corrections& corrections,
+                 Reported<PatientRecordsOutput>& report, bool describes) {
+  std::map<std::string, const PatientRecordRow*> listed;
+  for (const PatientRecordRow& row : report.output.records) listed[row.htxm] = &row;
+  std::vector<std::vector<std::string>> rows;
+  for (const pat::HeldRecord& record : shown) {
+    const auto found = listed.find(to_hex(record.htxm()));
+    if (found == listed.end()) continue;
+    const PatientRecordRow& row = *found->second;
+    rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
+    if (describes) rows.back().back() = one_line(clinical::Formatter(wallet.language()).clauses({row.heading, row.contents}));
+    for (const std::string& excerpt : row.excerpts) rows.push_back({"", "", "", "", "  " + excerpt});
   }
-  const Corrections corrections = corrections_of(step);
-  Reported<PatientRecordsOutput> report;
+  report.say_in_columns(rows);
+  if (rows.empty()) report.say(wallet.say(shown.empty() ? Phrase::no_records_yet : Phrase::nothing_here));
+  if (report.output.not_searched > 0) report.say(wallet.say(Phrase::chart_not_searched, {std::to_string(report.output.not_searched)}));
+}
+
+PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& all, const RecordsInput& input,
+                                      const Corrections& corrections, const LongRecords& long_records) {
+  const roles::WriteSet step = wallet.step();
   const roles::Revisions revisions = pat::revisions_of(step);
   const std::set<TransactionHash> excluded = pat::excluded_records(step);
-  for (const pat::HeldRecord& record : shown) {
-    report.output.records.push_back(record_row(step, record, corrections, revisions.status_of(record.notice.terms).state,
-                                               excluded.contains(record.htxm()), wallet.language()));
+  const std::set<std::string> only(input.only.begin(), input.only.end());
+  PatientRecordsOutput found;
+  for (const pat::HeldRecord& record : all) {
+    if (found.records.size() == input.newest) break;
+    if (!only.empty() && !only.contains(to_string(record.name()))) continue;
+    const roles::RecordState state = revisions.status_of(record.notice.terms).state;
+    const bool is_new = !has_ended(state) && pat::is_new_record(step, record, wall_clock());
+    if (input.is_new && !is_new) continue;
+    PatientRecordRow row = record_row(step, record, corrections, state, excluded.contains(record.htxm()));
+    row.is_new = is_new;
+    clinical::RecordSearch search(input.search);
+    describe_row(wallet, record, long_records, input.reads_all(), row, search);
+    if (search.is_match()) {
+      found.records.push_back(std::move(row));
+    } else if (search.has_skipped()) {
+      ++found.not_searched;
+    }
   }
+  return found;
+}
 
-  // People read a whole list to its end, where the newest stands.
+Result<Reported<PatientRecordsOutput>> records(Wallet& wallet, const RecordsInput& input) {
+  if (input.search.size() > 256) return wallet.fail(Phrase::text_too_long, {"--search", "256"});
+  Freshness freshness = look_first(wallet, input.is_offline);
+  TRY_VOID(look_on_med(wallet, input, freshness.troubles));
+  const LongRecords long_records = input.reads_all() && !input.is_offline ? fetch_long_records(wallet, freshness.troubles) : LongRecords();
+  std::vector<pat::HeldRecord> all = pat::records_of(wallet.step());
+  if (input.newest) put_newest_first(all);
+  const Corrections corrections = corrections_of(wallet.step());
+  Reported report(matching_records(wallet, all, input, corrections, long_records));
+  // People read a whole list to its end, so the newest comes last.
   if (!input.newest) {
-    put_newest_first(shown);
-    std::ranges::reverse(shown);
+    put_newest_first(all);
+    std::ranges::reverse(all);
   }
-  std::vector<std::vector<std::string>> rows;
-  rows.reserve(shown.size());
-  for (const pat::HeldRecord& record : shown) rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
-  report.say_in_columns(rows);
-  if (rows.empty()) report.say(wallet.say(Phrase::no_records_yet));
+  say_records(wallet, all, corrections, report, input.describe);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }

@@ -3,7 +3,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
-#include "core/roles/patient/patient_accesses.h"
+#include "core/roles/patient/patient_news.h"
 
 namespace caduceus {
 namespace {
@@ -76,10 +76,16 @@ Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDis
   namespace pat = roles::patient;
   const roles::WriteSet step = wallet.step();
   const auto emergency = step.get(pat::found_emergencies, dispute.transaction.terms.htxu);
-  if (!emergency || emergency->records.items.empty()) return {};
+  if (!emergency) return {};
+  std::set<pat::RecordName> names(emergency->records.items.begin(), emergency->records.items.end());
+  for (const pat::EmergencyGroup& group : pat::emergency_groups(pat::accesses_of(step))) {
+    if (group.main_request() == dispute.transaction.terms.htxu) names.merge(group.records());
+  }
+  if (names.empty()) return {};
   roles::DisputedRecords disputed;
   disputed.dispute = dispute.hash();
-  for (const pat::RecordName& name : emergency->records.items) {
+  for (const pat::RecordName& name : names) {
+    if (disputed.records.items.size() == most_records_at_once) break;
     const auto record = pat::record_at(step, name);
     disputed.records.items.push_back({name.hospital, name.place, record ? record->notice.title : Text<0, 256>{}});
   }

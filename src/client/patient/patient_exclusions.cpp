@@ -109,7 +109,9 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
 std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& target, std::vector<std::string>& troubles) {
   const LongRecords long_records = fetch_long_records(wallet, troubles);
   roles::WriteSet step = wallet.step();  // which is dropped
-  const auto chart = [&] { return summary_of(step, long_records, wallet.language(), wall_clock(), pat::excluded_records(step)).chart; };
+  const auto chart = [&] {
+    return for_choosing(step, summary_of(step, long_records, wallet.language(), wall_clock(), pat::excluded_records(step))).chart;
+  };
   const clinical::Chart before = chart();
   pat::choose_exclusion(step, target.hospital, target.subject, true, wall_clock());
   return effects_of_leaving_out(before, chart());

@@ -10,6 +10,7 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_notifications(table);
   add_devices(table);
   add_records(table);
+  add_marks(table);
   add_reading(table);
   add_receipts(table);
   add_summary(table);

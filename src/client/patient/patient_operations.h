@@ -15,6 +15,7 @@ void add_sync(std::vector<Operation<Wallet>>& table);
 void add_notifications(std::vector<Operation<Wallet>>& table);
 void add_devices(std::vector<Operation<Wallet>>& table);
 void add_records(std::vector<Operation<Wallet>>& table);
+void add_marks(std::vector<Operation<Wallet>>& table);
 void add_reading(std::vector<Operation<Wallet>>& table);
 void add_receipts(std::vector<Operation<Wallet>>& table);
 void add_summary(std::vector<Operation<Wallet>>& table);

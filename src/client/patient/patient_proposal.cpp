@@ -16,10 +16,13 @@ namespace pat = roles::patient;
 
 struct ProposalInput : ListInput {
   std::string question;
+  bool is_all = false;
 
   void declare(const Command& command) {
     ListInput::declare(command);
-    command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
+    const Option asked =
+        command.add_option("--question,question", question, "The request's id, or its number in caduceus patient requests");
+    command.add_flag("--all", is_all, "Without a request: show what each of your records contains").excludes(asked);
   }
 };
 struct RecordProposal {
@@ -60,8 +63,9 @@ std::set<std::size_t> withheld_sources(const roles::WriteSet& step, const Patien
   return all;
 }
 
-std::string proposal_note(Language language, const ProposedRecord& row, bool was_withheld) {
+std::string proposal_note(Language language, const ProposedRecord& row, const clinical::Texts& hidden, bool was_withheld) {
   if (was_withheld) return say(language, Phrase::proposal_withheld);
+  if (!hidden.empty()) return say(language, Phrase::proposal_mentions, {clinical::Formatter(language).list(hidden)});
   if (row.sensitive) return say(language, Phrase::proposal_sensitive);
   if (row.unread) return say(language, Phrase::proposal_unread);
   return row.proposed && !row.fits ? say(language, Phrase::proposal_update) : "";
@@ -95,11 +99,25 @@ std::vector<std::string> lacking_updates(const std::vector<ProposedRecord>& offe
   return {lacking.begin(), lacking.end()};
 }
 
+// Returns the allergies, alerts and medicines in force that the doctor asked for, and that no chosen record has.
+clinical::Texts omitted_dangers(const std::vector<ProposedRecord>& offered, const std::set<std::string>& chosen) {
+  std::set<std::string> wanted, shared;
+  for (const ProposedRecord& one : offered) {
+    if (one.fits) wanted.insert(one.dangers.begin(), one.dangers.end());
+    if (chosen.contains(one.record)) shared.insert(one.dangers.begin(), one.dangers.end());
+  }
+  std::erase_if(wanted, [&](const std::string& name) { return shared.contains(name); });
+  return {wanted.begin(), wanted.end()};
+}
+
 Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& input) {
-  if (input.question.empty()) return wallet.fail(Phrase::which_request);
+  if (input.question.empty() && !input.is_all) return wallet.fail(Phrase::which_request);
   Reported<RecordProposal> report;
   report.troubles = look_first(wallet, input.is_offline).troubles;
-  TRY(const pat::HeldQuestion request, find_open_question(wallet, input.question, Phrase::question));
+  std::optional<pat::HeldQuestion> request;
+  if (!input.is_all) {
+    TRY(request, find_open_question(wallet, input.question, Phrase::question));
+  }
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
   report.output.records = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
   for (const ProposedRecord& one : report.output.records) {
@@ -108,26 +126,27 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
       if (!line.empty()) report.say("    " + one_line(line));
     }
   }
-  report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
+  if (request) report.say(wallet.say(Phrase::how_to_accept, {trimmed_id(input.question)}));
   return report;
 }
 
 }  // namespace
 
-std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat::HeldQuestion& request, LongRecords long_records,
-                                         Language language, Time now) {
-  const PatientSummary summary = summary_of(step, std::move(long_records), language, now);
-  const auto& scoped = request.scoped.value;
-  std::set<std::size_t> sensitive = sensitive_sources(step, summary), withheld = withheld_sources(step, summary, request.doctor);
+std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const std::optional<pat::HeldQuestion>& request,
+                                         LongRecords long_records, Language language, Time now) {
+  const PatientSummary summary = for_choosing(step, summary_of(step, std::move(long_records), language, now));
+  const auto* const scoped = request && request->scoped.value ? &*request->scoped.value : nullptr;
+  std::set<std::size_t> sensitive = sensitive_sources(step, summary), withheld;
+  if (request) withheld = withheld_sources(step, summary, request->doctor);
   std::erase_if(withheld, [&](std::size_t source) { return sensitive.contains(source); });
   sensitive.insert(withheld.begin(), withheld.end());
-  auto proposals = propose(summary.chart, scoped ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive);
+  auto proposals = propose(summary.chart, scoped != nullptr ? clinical_scope(scoped->scope) : clinical::Scope{0}, sensitive);
   const auto entries = entries_by_source(summary.chart);
   std::vector<ProposedRecord> all;
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const clinical::Source& source = summary.chart.sources[i];
     const pat::RecordName record = summary.records[i].name();
-    if (!source.feeds_chart() || (!scoped && record.hospital != request.question.hospital)) continue;
+    if (!source.feeds_chart() || (request && scoped == nullptr && record.hospital != request->question.hospital)) continue;
     clinical::SourceProposal& one = proposals[i];
     const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
     ProposedRecord row{source.name,
@@ -141,8 +160,11 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const pat:
                        is_unread,
                        {},
                        {}};
-    row.note = clinical::joined(
-        {proposal_note(language, row, withheld.contains(i)), one.has_text ? say(language, Phrase::proposal_has_text) : ""}, " ");
+    row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
+                                 one.has_text ? say(language, Phrase::proposal_has_text) : ""},
+                                " ");
+    for (const clinical::Topic topic : clinical::topics_in(one.topics))
+      row.topics.emplace_back(clinical::topic_keys.at(static_cast<std::size_t>(topic)));
     row.problems = std::move(one.problems);
     row.dangers = std::move(one.dangers);
     for (const std::size_t update : one.updated_by) row.updated_by.push_back(summary.chart.sources[update].name);
@@ -156,7 +178,7 @@ Result<std::vector<pat::RecordName>> chosen_records(Wallet& wallet, const pat::H
   TRY(const auto unwanted, records_named(wallet, request, choice.without));
   const bool takes_proposal = choice.records.empty();
   std::vector<ProposedRecord> offered;
-  if (request.scoped.value && (takes_proposal || !choice.may_lack_updates)) {
+  if (request.scoped.value) {
     LongRecords long_records = fetch_long_records(wallet, troubles);
     offered = proposal_for(wallet.step(), request, std::move(long_records), wallet.language(), wall_clock());
   }
@@ -177,6 +199,8 @@ Result<std::vector<pat::RecordName>> chosen_records(Wallet& wallet, const pat::H
     if (takes_proposal && one.unread && !names.contains(one.record))
       troubles.push_back(wallet.say(Phrase::unread_not_shared, {one.record}));
   }
+  const std::string omitted = clinical::Formatter(wallet.language()).list(omitted_dangers(offered, names));
+  if (!omitted.empty()) troubles.push_back(wallet.say(Phrase::dangers_not_shared, {one_line(omitted)}));
   return chosen;
 }
 

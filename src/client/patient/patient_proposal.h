@@ -19,14 +19,16 @@ struct ProposedRecord {
   std::string note;  // why it is or is not proposed, where that is not obvious
   std::vector<std::string> updated_by;
   std::vector<std::string> problems{}, dangers{};
+  std::vector<std::string> topics{};  // as in clinical::topic_keys
   CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
-                dangers);
+                dangers, topics);
 };
 
 // Lists the current records that may answer the request, the newest first. A request for one hospital has no topics, so
-// nothing is proposed for it.
-[[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const roles::patient::HeldQuestion& request,
-                                                       LongRecords long_records, Language language, Time now);
+// nothing is proposed for it. Without a request, all are listed and none is proposed.
+[[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step,
+                                                       const std::optional<roles::patient::HeldQuestion>& request, LongRecords long_records,
+                                                       Language language, Time now);
 
 // Each text names records, with commas between them.
 struct RecordChoice {

@@ -10,6 +10,7 @@
 #include "client/patient/wallet_backup.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
+#include "core/roles/patient/patient_news.h"
 
 namespace caduceus {
 namespace {
@@ -125,12 +126,13 @@ struct PatientStatusOutput {
   std::vector<std::string> warnings;
   bool guarded_together = false;  // it takes several hospitals to open the keyslot
   Flattened<EmergencySetupOutput> setup{};
+  std::string own_name{};  // as the patient typed it
   bool enrol_again = false;
   Flattened<OwnEntryOutput> entry{};
   std::optional<Time> as_of{};
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
-                enrol_again, entry, as_of);
+                own_name, enrol_again, entry, as_of);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -174,6 +176,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
       .say(wallet.say(Phrase::last_backup), in_words(wallet, backup, recovery.has_all))
       .say(wallet.say(Phrase::recovery_left), in_words(wallet, recovery));
   report.output.entry = say_own_entry(wallet, report);
+  if (const auto typed = step.get(pat::own_names, Byte{0})) report.output.own_name = typed->value;
   report.output.setup = say_emergency_setup(wallet, report);
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);

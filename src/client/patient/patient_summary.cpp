@@ -3,10 +3,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "client/operation/chart_report.h"
+#include "client/operation/results_report.h"
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "core/base/shown_text.h"
+#include "core/clinical/mentions.h"
+#include "core/clinical/plain_names.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 
@@ -34,6 +37,20 @@ struct ShowInput : ListInput {
   }
 };
 
+struct OwnResultsInput : ListInput {
+  std::string test;
+
+  void declare(const Command& command) {
+    ListInput::declare(command);
+    command.add_option("--test", test, "Only tests whose name contains this text");
+  }
+};
+
+struct OwnResults {
+  Flattened<ChartResults> results;
+  std::optional<Time> as_of;
+  CADUCEUS_KEYS(OwnResults, results, as_of);
+};
 struct OwnChart {
   Flattened<ChartSummary> chart;
   std::optional<Time> as_of;
@@ -86,6 +103,16 @@ Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
   return report;
 }
 
+Result<Reported<OwnResults>> own_results(Wallet& wallet, const OwnResultsInput& input) {
+  Freshness freshness = look_first(wallet, input.is_offline);
+  LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, freshness.troubles);
+  const PatientSummary found = summary_of(wallet.step(), std::move(long_records), wallet.language(), wall_clock(), {}, &wallet);
+  Reported<OwnResults> report;
+  report.output.results = say_results(clinical::ChartPresenter(found.chart), input.test, report);
+  report.output.as_of = say_freshness(wallet, freshness, report);
+  return report;
+}
+
 Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   TRY(const pat::HeldRecord record, find_record(wallet, input.record));
@@ -115,7 +142,10 @@ LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& trouble
 }
 
 std::string PatientSummary::json_of(const roles::WriteSet& step, std::size_t source) const {
-  const TransactionHash htxm = records[source].htxm();
+  return held_text(step, long_records, records[source].htxm());
+}
+
+std::string held_text(const roles::WriteSet& step, const LongRecords& long_records, const TransactionHash& htxm) {
   if (const auto found = long_records.find(htxm); found != long_records.end()) return found->second;
   const auto bytes = step.get(pat::record_bytes, htxm);
   return bytes ? std::string(as_text(bytes->value)) : std::string();
@@ -139,9 +169,31 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
   return summary;
 }
 
+PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary) {
+  clinical::Chart& chart = summary.chart;
+  const clinical::Formatter format(chart.language);
+  std::set<std::size_t> with_letters;
+  for (const clinical::Entry& entry : chart.entries) {
+    if (entry.has_unread_text) with_letters.insert(entry.source);
+  }
+  for (std::size_t i = 0; i < chart.sources.size(); ++i) {
+    clinical::Source& source = chart.sources[i];
+    source.title = plain_title(format, source.title);
+    if (summary.records[i].notice.media_type.value.starts_with("text/")) source.letters = one_line(summary.json_of(step, i));
+    if (!with_letters.contains(i)) continue;
+    const clinical::Resources resources(summary.json_of(step, i));
+    for (const clinical::Entry& entry : entries_of(resources, format, chart.now)) source.letters += attached_text(entry);
+    source.letters = one_line(source.letters);
+  }
+  use_plain_names(format, chart.entries);
+  return summary;
+}
+
 void add_summary(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "summary", "Summarise your records: alerts, allergies, medicines, problems and results",
                             "patient summary --dir pat-a", summary));
+  table.push_back(operation(Effect::reads, "results", "List your results and vital signs over time, with their ranges",
+                            "patient results --dir pat-a --test weight", own_results));
   table.push_back(operation(Effect::reads, "show", "Show one FHIR record as readable text, with its status",
                             "patient show --dir pat-a --record h1:1.2", show));
 }

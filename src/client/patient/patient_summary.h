@@ -16,6 +16,8 @@ namespace caduceus {
 using LongRecords = std::map<TransactionHash, std::string>;
 // Fetches those that hold from their hospitals. One that does not come is counted as missing by the chart.
 [[nodiscard]] LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& troubles);
+// Returns a record's bytes. Empty if they are not here.
+[[nodiscard]] std::string held_text(const roles::WriteSet& step, const LongRecords& long_records, const TransactionHash& htxm);
 
 struct PatientSummary {
   std::vector<roles::patient::HeldRecord> records;  // the chart's sources, in their order
@@ -27,6 +29,9 @@ struct PatientSummary {
 // What was erased, corrected or withdrawn does not feed the chart. Without `names` its texts have short names.
 [[nodiscard]] PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records, Language language, Time now,
                                         const std::set<TransactionHash>& hidden = {}, const Session* names = nullptr);
+
+// Prepares a summary for choosing what to share or hide: it gets plain names, and the text of its letters.
+[[nodiscard]] PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary);
 
 // Writes HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network, and says what in it no
 // program reads. REQUIRES: the summary was made of the same step.

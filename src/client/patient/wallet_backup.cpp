@@ -8,6 +8,7 @@
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/patient_locks.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_records.h"
 #include "core/roles/patient/patient_recovery.h"
 
@@ -18,7 +19,7 @@ namespace pat = roles::patient;
 using roles::TableId;
 
 constexpr TableId first_table = 60;  // a patient's (core/roles/patient/patient_*.h)
-constexpr TableId last_table = pat::emergency_setups.id;
+constexpr TableId last_table = pat::own_names.id;
 constexpr TableId last_kept_unread = 89;
 // The tables that commands read. An entry of another one, up to last_kept_unread, does no harm.
 constexpr std::tuple wallet_tables{pat::outbox,
@@ -38,6 +39,10 @@ constexpr std::tuple wallet_tables{pat::outbox,
                                    pat::scanned_up_to,
                                    pat::disputes,
                                    pat::disputes_by_hash,
+                                   pat::seen_records,
+                                   pat::seen_emergencies,
+                                   pat::seen_answers,
+                                   pat::own_names,
                                    pat::vaults,
                                    pat::indexed_records,
                                    pat::next_entry,

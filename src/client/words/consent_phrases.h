@@ -16,6 +16,11 @@
   X(how_to_accept, "share the records marked [x]: caduceus patient grant {0}; change the choice with --add or --without")                                      \
   X(proposal_has_text, "It also has a letter or note: open it to see what that says.")                                                                         \
   X(proposal_sensitive, "Sensitive: shared only if you choose it.")                                                                                            \
+  X(proposal_mentions, "Sensitive: it mentions {0}, which you have kept private.")                                                                             \
+  X(dangers_not_shared, "The doctor will not see these allergies, alerts or medicines, which could make treatment unsafe: {0}.")                               \
+  X(nothing_to_mark, "name what you have seen with --records, --emergencies or --answers")                                                                     \
+  X(unknown_to_mark, "{0} is not one of your records, emergency accesses or answers")                                                                          \
+  X(marked_as_seen, "Marked as seen: {0}.")                                                                                                                    \
   X(proposal_withheld, "You did not share it with this doctor last time.")                                                                                     \
   X(proposal_unread, "Its contents could not be read: please decide yourself.")                                                                                \
   X(proposal_update, "Updates another suggested record.")                                                                                                      \

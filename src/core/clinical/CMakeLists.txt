@@ -2,10 +2,10 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(clinical
-  HEADERS base64.h record_heading.h search.h
+  HEADERS base64.h mentions.h plain_names.h record_heading.h search.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h person.h presentation.h record_status.h resources.h terminology.h value.h
           proposal.h topics.h versions.h
-  SOURCES base64.cpp record_heading.cpp search.cpp
+  SOURCES base64.cpp mentions.cpp plain_names.cpp record_heading.cpp search.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp
           proposal.cpp topics.cpp
@@ -17,6 +17,6 @@ set_source_files_properties(value.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Rele
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
-          proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
+          plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
   USES clinical
   DEFINES CADUCEUS_CLINICAL="${CMAKE_SOURCE_DIR}/test/clinical")

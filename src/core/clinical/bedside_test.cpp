@@ -128,7 +128,7 @@ TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
   EXPECT_THAT(effects_of_leaving_out(whole, chart_from({stop})), IsEmpty());
   const Written aspirin = medicine("Statement", "Aspirin", "'status':'active','dosage':[{'text':'daily since the stroke'}]");
   EXPECT_THAT(effects_of_leaving_out(chart_from({aspirin, stop}), chart_from({aspirin})),
-              Contains("Doctors could still read of this in other records: Stroke."));
+              Contains("Doctors could still read of this in other records: Stroke (h1:1)."));
 }
 
 }  // namespace

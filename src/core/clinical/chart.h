@@ -37,6 +37,7 @@ struct Source {
   Texts keywords{};               // what the emergency index says of it
   std::string hospital_name{};  // for people; without it, texts cite `name`
   bool is_own = false;  // the chart's reader wrote it, and knows its text
+  std::string letters{};  // the text of its files, where a caller has read them to look for mentions
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the record holds, and has to be read by itself.

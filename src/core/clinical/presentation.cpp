@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/mentions.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -80,6 +81,21 @@ Texts names_only_in(const Chart& one, const Chart& other, Section section) {
     if (!is_there(line.entry) && std::ranges::none_of(line.merged, is_there)) names.push_back(without_tag(one.entries[line.entry].name));
   }
   return names;
+}
+
+// Returns "Stroke (2020-03-01 Discharge letter)" for each of the names that a record mentions.
+Texts mentions_in(const Formatter& format, const Chart& chart, const Texts& names) {
+  const Texts words = words_by_source(chart);
+  Texts all;
+  for (const std::string& name : names) {
+    Texts records;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      const Source& source = chart.sources[i];
+      if (has_words(words[i], lower_case(name))) records.push_back(joined({source.date, first_of({source.title, source.name})}, " "));
+    }
+    if (!records.empty()) all.push_back(format.say("{0} ({1})"_t, {name, format.clauses(records)}));
+  }
+  return all;
 }
 
 // Says what a later entry has made of an earlier one. Empty if both read the same.
@@ -347,11 +363,12 @@ Texts effects_of_leaving_out(const Chart& whole, const Chart& part) {
   }
   if (const Texts lost = only_in(whole, part); !lost.empty())
     all.push_back(format.say("The summary for doctors would lack: {0}."_t, {format.clauses(lost)}));
-  std::string words;
-  for (const Entry& entry : part.entries) words.append(lower_case(words_in(entry))).append(" ");
-  Texts named = names_only_in(whole, part, Section::problems);
-  std::erase_if(named, [&](const std::string& name) { return words.find(lower_case(name)) == std::string::npos; });
-  if (!named.empty()) all.push_back(format.say("Doctors could still read of this in other records: {0}."_t, {format.list(named)}));
+  const Texts hidden = names_only_in(whole, part, Section::problems);
+  if (const Texts named = mentions_in(format, part, hidden); !named.empty())
+    all.push_back(format.say("Doctors could still read of this in other records: {0}."_t, {format.list(named)}));
+  const auto is_unsearched = [](const Source& one) { return one.is_left_out() && one.content == Content::document && one.letters.empty(); };
+  if (!hidden.empty() && std::ranges::any_of(part.sources, is_unsearched))
+    all.push_back(format.say("PDFs and pictures were not searched, and may mention it."_t));
   return all;
 }
 

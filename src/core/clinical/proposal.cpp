@@ -4,28 +4,11 @@
 #include <map>
 #include <utility>
 
+#include "core/clinical/mentions.h"
 #include "core/clinical/presentation.h"
 
 namespace caduceus::clinical {
 namespace {
-
-Topic topic_of(const Entry& entry) {
-  switch (entry.kind) {
-    case Kind::alert:
-    case Kind::directive:
-    case Kind::implant:
-    case Kind::pregnancy: return Topic::alerts;
-    case Kind::allergy: return Topic::allergies;
-    case Kind::medicine: return Topic::medicines;
-    case Kind::problem: return Topic::problems;
-    case Kind::result: return Topic::results;
-    case Kind::vital_sign: return Topic::vitals;
-    case Kind::procedure: return Topic::procedures;
-    case Kind::immunization: return Topic::immunizations;
-    case Kind::document: return Topic::documents;
-    default: return Topic::other;
-  }
-}
 
 // Says whether an entry describes a state that lasts, and not an event.
 bool is_lasting(const Entry& entry) { return entry.kind <= Kind::problem; }
@@ -86,6 +69,8 @@ class Proposer {
     all_[index].fits = entries.empty() ? wants(is_file ? Topic::documents : Topic::other) && overlaps(day, day)
                                        : std::ranges::any_of(entries, [&](std::size_t i) { return fits(at(i)); });
     all_[index].contents = contents_of(entries);
+    if (entries.empty()) all_[index].topics = bit_of(is_file ? Topic::documents : Topic::other);
+    for (const std::size_t i : entries) all_[index].topics |= bit_of(topic_of(at(i)));
   }
 
   // Names every diagnosis and medicine, since the patient may not want to share one, and the first few of the rest.
@@ -98,7 +83,8 @@ class Proposer {
       Texts names;
       for (const std::size_t i : entries) {
         if (topic_of(at(i)) != topic || !seen.insert(at(i).name).second || (!is_lasting(at(i)) && names.size() >= few)) continue;
-        names.push_back(at(i).labels.empty() ? at(i).name : at(i).name + " (" + format.list(at(i).labels) + ")");
+        const std::string name = without_tag(at(i).name);
+        names.push_back(at(i).labels.empty() ? name : name + " (" + format.list(at(i).labels) + ")");
       }
       if (seen.size() > names.size())
         names.push_back(format.say("and "_t) + std::to_string(seen.size() - names.size()) + format.say(" more"_t));
@@ -109,16 +95,15 @@ class Proposer {
 
   void name_disclosures() {
     std::map<std::string, std::string> problems;  // their names, by the same in lower case
-    std::vector<std::string> words(all_.size());
+    const Texts words = words_by_source(chart_);
     for (const Entry& entry : chart_.entries) {
       if (entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless)
         problems.emplace(lower_case(without_tag(entry.name)), without_tag(entry.name));
-      words[entry.source] += lower_case(words_in(entry)) + " ";
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
     }
     for (std::size_t source = 0; source < all_.size(); ++source) {
       for (const auto& [key, name] : problems) {
-        if (words[source].find(key) != std::string::npos) all_[source].problems.push_back(name);
+        if (has_words(words[source], key)) all_[source].problems.push_back(name);
       }
     }
     for (const Section section : {Section::alerts, Section::implants, Section::allergies, Section::medicines}) {
@@ -152,8 +137,11 @@ class Proposer {
     for (const std::size_t source : sensitive) mark(source);
     const std::set<std::string> hidden = hidden_problems();
     for (std::size_t source = 0; source < all_.size(); ++source) {
-      if (std::ranges::any_of(all_[source].problems, [&](const std::string& name) { return hidden.contains(lower_case(name)); }))
-        mark(source);
+      SourceProposal& one = all_[source];
+      if (one.is_sensitive) continue;
+      one.hidden_problems = one.problems;
+      std::erase_if(one.hidden_problems, [&](const std::string& name) { return !hidden.contains(lower_case(name)); });
+      if (!one.hidden_problems.empty()) mark(source);
     }
     for (const Entry& entry : chart_.entries) {
       const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };

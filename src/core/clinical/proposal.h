@@ -18,6 +18,8 @@ struct SourceProposal {
   Texts problems;  // that it would disclose, as an entry or as the reason for one
   Texts dangers;  // the allergies, alerts and medicines in it that are in force
   bool has_text = false;  // a letter or note, which `contents` does not cover
+  Topics topics = 0;
+  Texts hidden_problems{};  // that it mentions, if that is why it is sensitive
 };
 
 // Returns one for each of the chart's sources. `sensitive` has indexes of sources.

@@ -87,6 +87,20 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
 
+TEST(proposal, a_hidden_condition_is_found_as_whole_words_and_in_letters) {
+  const auto taken_for = [](const std::string& why) { return medicine("Statement", "Zinc", "'dosage':[{'text':'" + why + "'}]"); };
+  Chart chart = chart_from({bundle({condition("'code':{'text':'HIV'}"), condition("'code':{'text':'抑郁症'}")}),
+                            taken_for("for hives or shivering"), taken_for("因HIV感染"), taken_for("用于抑郁症治疗"), sodium_on("2020")});
+  chart.sources[4].letters = "Shivers. Known to be HIV-positive.";
+  const auto all = propose(chart, {}, {0});
+  EXPECT_THAT(all[0].hidden_problems, IsEmpty());
+  EXPECT_FALSE(all[1].is_sensitive);
+  EXPECT_THAT(all[2].hidden_problems, ElementsAre("HIV"));
+  EXPECT_THAT(all[3].hidden_problems, ElementsAre("抑郁症"));
+  EXPECT_TRUE(all[4].is_sensitive);
+  EXPECT_EQ(all[4].topics, bit_of(Topic::results));
+}
+
 TEST(proposal, any_label_but_a_harmless_one_is_sensitive) {
   for (const char* const members : {"'meta':{'security':[{'code':'N'},{'code':'HIV'}]}", "'securityLabel':[{'text':'private'}]",
                                     "'confidentiality':'V'", "'contained':[{'meta':{'\\u0073ecurity':[{'code':'R'}]}}]"}) {

@@ -4,7 +4,9 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
+#include "core/clinical/plain_names.h"
 #include "core/clinical/presentation.h"
+#include "core/clinical/topics.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -12,6 +14,16 @@ namespace {
 bool is_utf8_text(std::string_view bytes) {
   while (!bytes.empty() && bytes.front() != '\0' && character_size(bytes) > 0) bytes.remove_prefix(character_size(bytes));
   return bytes.empty();
+}
+
+// Returns what people call an entry in either language, though its record may not: "Weight", "vaccinations".
+std::string everyday_words(const Entry& entry) {
+  std::string words = entry.kind == Kind::immunization ? " vaccines" : "";
+  for (const Language language : {Language::english, Language::chinese}) {
+    words.append(" ").append(plain_name(entry).in(language));
+    if (entry.kind < Kind::other) words.append(" ").append(topic_name(Formatter(language), topic_of(entry)));
+  }
+  return words;
 }
 
 }  // namespace
@@ -61,7 +73,7 @@ void RecordSearch::add_file(std::string_view media_type, std::string_view bytes)
 void RecordSearch::add_entry(const Formatter& format, const Entry& entry) {
   if (entry.kind >= Kind::billing) return;
   const std::string text = shown_entry(format, entry).text;
-  if (take(text + " " + words_in(entry).substr(entry.type.size()))) add_excerpt(text);
+  if (take(text + " " + words_in(entry).substr(entry.type.size()) + everyday_words(entry))) add_excerpt(text);
   for (const std::string& note : entry.notes) add_sentences(note);
   for (const Entry& part : entry.parts) add_entry(format, part);
   for (const Attachment& file : entry.attachments) {

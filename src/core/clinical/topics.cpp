@@ -1,6 +1,7 @@
 #include "core/clinical/topics.h"
 
 #include "core/clinical/dates.h"
+#include "core/clinical/entry.h"
 
 namespace caduceus::clinical {
 
@@ -10,6 +11,24 @@ bool Scope::is_valid() const {
     return date.empty() || (start && date.size() % 3 == 1 && day_at(*start).starts_with(date));
   };
   return topics != 0 && topics <= all_topics && is_limit(from) && is_limit(to) && from.substr(0, to.size()) <= to;
+}
+
+Topic topic_of(const Entry& entry) {
+  switch (entry.kind) {
+    case Kind::alert:
+    case Kind::directive:
+    case Kind::implant:
+    case Kind::pregnancy: return Topic::alerts;
+    case Kind::allergy: return Topic::allergies;
+    case Kind::medicine: return Topic::medicines;
+    case Kind::problem: return Topic::problems;
+    case Kind::result: return Topic::results;
+    case Kind::vital_sign: return Topic::vitals;
+    case Kind::procedure: return Topic::procedures;
+    case Kind::immunization: return Topic::immunizations;
+    case Kind::document: return Topic::documents;
+    default: return Topic::other;
+  }
 }
 
 std::vector<Topic> topics_in(Topics topics) {

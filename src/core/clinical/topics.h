@@ -24,6 +24,8 @@ struct Scope {
   [[nodiscard]] bool is_valid() const;
 };
 
+struct Entry;
+[[nodiscard]] Topic topic_of(const Entry& entry);
 [[nodiscard]] std::vector<Topic> topics_in(Topics topics);
 [[nodiscard]] std::string topic_name(const Formatter& format, Topic topic);
 // Returns "allergies, medicines (from 2020)".

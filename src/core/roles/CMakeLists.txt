@@ -37,12 +37,12 @@ caduceus_library(doctor_roles
   USES roles)
 
 caduceus_library(patient_roles
-  HEADERS patient/patient.h patient/patient_succession.h
+  HEADERS patient/patient.h patient/patient_succession.h patient/patient_news.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
-  SOURCES patient/patient.cpp patient/patient_succession.cpp
+  SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
           patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
@@ -59,7 +59,7 @@ caduceus_test(roles
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp
-          patient/patient_letters_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
+          patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks

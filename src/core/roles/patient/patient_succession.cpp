@@ -4,6 +4,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_locks.h"
 
 namespace caduceus::roles::patient {
@@ -88,6 +89,8 @@ EarlierAccess as_earlier(const WriteSet& old, const Access& access, const Identi
 
 void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std::span<const EarlierAccess> accesses) {
   carry_accesses(step, before, accesses);
+  for (const SeenTable& seen : {seen_records, seen_emergencies, seen_answers}) carry_rows(step, old, seen);
+  carry_rows(step, old, own_names);
   carry_disputes(step, old);
   carry_orphaned_records(step, old);
   carry_rows(step, old, held_exclusions);

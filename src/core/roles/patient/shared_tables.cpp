@@ -5,6 +5,7 @@
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_notifications.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/patient_succession.h"
@@ -52,6 +53,7 @@ constexpr SharedTable shared(Table<K, V> table) {
 }
 
 constexpr std::array all_shared_tables{
+    shared(seen_records), shared(seen_emergencies), shared(seen_answers), shared(own_names),
     shared(visits),   shared(correspondents),   shared(doctors),         shared(questions), shared(grants),      shared(reported_accesses),
     shared(disputes), shared(disputes_by_hash), shared(held_exclusions), shared(devices),   shared(newest_code), shared(email_choices), shared(earlier_accesses),
 };

@@ -1,0 +1,51 @@
+// Reports each test and vital sign of a chart with all of its values, to doctors and patients alike.
+#pragma once
+
+#include "client/operation/chart_report.h"
+
+namespace caduceus {
+
+struct ResultMeasure {
+  std::string part;
+  double amount = 0;
+  std::string unit;
+  std::optional<double> low;
+  std::optional<double> high;
+  std::string comparator;
+  CADUCEUS_KEYS(ResultMeasure, part, amount, unit, low, high, comparator);
+};
+struct ResultValue {
+  std::string record;
+  std::string hospital;
+  std::string date;
+  std::string when;
+  std::optional<std::int64_t> seconds;  // since 1970; null if the result does not state its time
+  std::string value;
+  std::string range;
+  FlagName flag;
+  std::vector<std::string> labels;
+  std::vector<std::string> remarks;  // warnings and notes
+  std::vector<ResultMeasure> measures;  // empty if it cannot be drawn
+  CADUCEUS_KEYS(ResultValue, record, hospital, date, when, seconds, value, range, flag, labels, remarks, measures);
+};
+struct ResultSeries {
+  std::string id;
+  std::string name;
+  bool is_vital_sign = false;
+  std::vector<std::string> warnings;
+  ResultValue latest;  // the last that has a value
+  std::vector<ResultValue> values;  // the newest first
+  std::vector<std::string> other_names{};  // that other values were recorded under
+  std::string search_words{};  // all of its names and codes
+  std::string plain_name{};  // for patients; the same as `name` if there is none
+  CADUCEUS_KEYS(ResultSeries, id, name, is_vital_sign, warnings, latest, values, other_names, search_words, plain_name);
+};
+struct ChartResults {
+  std::vector<ResultSeries> series;
+  CADUCEUS_KEYS(ChartResults, series);
+};
+
+// Adds the tests that have `test` in a name as lines for people, and returns them.
+[[nodiscard]] ChartResults say_results(const clinical::ChartPresenter& presenter, std::string_view test, Report& report);
+
+}  // namespace caduceus

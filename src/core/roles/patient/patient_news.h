@@ -1,0 +1,32 @@
+// Decides what is new to the patient, and which accesses make up one emergency (docs/protocol.md §7, "Review").
+#pragma once
+
+#include "core/roles/patient/patient_access_list.h"
+
+namespace caduceus::roles::patient {
+
+using SeenTable = Table<TransactionHash, bool>;
+inline constexpr SeenTable seen_records{220};      // by htxM
+inline constexpr SeenTable seen_emergencies{221};  // by htxU
+inline constexpr SeenTable seen_answers{222};      // by the htxU that was disputed
+inline constexpr Table<Byte, Text<0, 256>> own_names{223};  // one, under 0: for printing, if no hospital registered a name
+
+// A record stops being new after this long, so that a wallet without marks does not call its whole history new. An
+// emergency never does.
+inline constexpr std::uint64_t record_news_period = std::uint64_t{90} * 86'400'000;  // ms
+[[nodiscard]] bool is_new_record(const WriteSet& step, const HeldRecord& record, Time now);
+
+// One doctor's lookups, unlocks and reads within 24 hours of the first.
+struct EmergencyGroup {
+  std::vector<Access> accesses;  // the oldest first; never empty
+
+  // Returns the request by which the whole is disputed: the first unlock that SUP has, or else any that it has.
+  [[nodiscard]] std::optional<TransactionHash> main_request() const;
+  [[nodiscard]] std::set<RecordName> records() const;
+  // Says whether the patient has seen every access, or has disputed the emergency since.
+  [[nodiscard]] bool is_seen(const WriteSet& step) const;
+};
+// Returns the oldest first. REQUIRES: the accesses are in the order of their times.
+[[nodiscard]] std::vector<EmergencyGroup> emergency_groups(std::span<const Access> accesses);
+
+}  // namespace caduceus::roles::patient
