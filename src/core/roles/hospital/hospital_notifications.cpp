@@ -2,6 +2,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/hospital_representatives.h"
 
 namespace caduceus::roles {
 namespace {
@@ -229,6 +230,7 @@ void raise_notification(WriteSet& step, const Identity& depositor, const Identit
   const bool is_request = kind == NotificationKind::request;
   if (kind > NotificationKind::answer || depositor.role != (is_request ? Role::doctor : Role::hospital)) return;
   if (!step.get(notified_patients, patient)) return;
+  if (has_representation_ended(step, patient, now)) return end_notifications(step, patient);
   PatientChannels channels(step, patient);
   channels.raise(kind, now);
   if (is_request) channels.add_requester(depositor);
