@@ -22,7 +22,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Consent", "requests proposal grant deny grants revoke"},
     {"patient", "Access history", "accesses dispute"},
     {"patient", "Notifications", "notifications notify"},
-    {"patient", "Emergency access", "emergency biometrics publish exclude include exclusions set-name"},
+    {"patient", "Emergency access", "emergency biometrics publish exclude include exclusions name"},
     {"patient", "Backup and recovery", "devices recovery recover backup restore change-passphrase replace-keys"},
     {"doctor", "Getting started", "start serve status sync directory init"},
     {"doctor", "Patients and consent", "patients meet ask grants fetch"},

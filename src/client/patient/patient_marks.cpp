@@ -1,4 +1,4 @@
-// caduceus patient seen, set-name: what patients note for themselves. Only their own devices can read it.
+// caduceus patient seen, name: what patients note for themselves. Only their own devices can read it.
 #include "client/patient/patient_operations.h"
 #include "core/base/shown_text.h"
 #include "core/roles/patient/patient_news.h"
@@ -80,8 +80,8 @@ Result<Reported<TypedOwnName>> set_own_name(Wallet& wallet, const OwnNameInput& 
 void add_marks(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::writes, "seen", "Mark new records, emergency accesses or answers as seen",
                             "patient seen --dir pat-a --records h1:1.2", mark_as_seen));
-  table.push_back(operation(Effect::writes, "set-name", "Set the name on your emergency card, if no hospital has registered one",
-                            "patient set-name --dir pat-a --name 'Rosa Lindqvist'", set_own_name));
+  table.push_back(operation(Effect::writes, "name", "Set the name on your emergency card, if no hospital has registered one",
+                            "patient name --dir pat-a --name 'Rosa Lindqvist'", set_own_name));
 }
 
 }  // namespace caduceus
