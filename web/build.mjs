@@ -127,6 +127,7 @@ async function buildWallet(module, values) {
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
   files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
   files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, WALLET_TEXTS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
+  files.set("push.js", await workerOf("push", {}));
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
   files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh);
   for (const language of ["en", "zh"]) WALLET_TEXTS[language].forEach((name, i) => files.set(name, texts[language][i]));

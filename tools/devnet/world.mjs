@@ -39,6 +39,8 @@ export class CommandFailed extends Error {
 }
 
 export class Devnet {
+  serveOptions = {}; // by hospital: more options for its next start
+
   // `keepsAuthority`: up() stops short of the hand-over, which is left to the caller.
   // `isLegacy`: the configuration of release 0.1.0. The authority stays, and hospitals ask for no PIN and publish no names.
   // `isCopied`: up() fills a new folder from BUILD/test-networks, unless one of the two options above is set.
@@ -238,7 +240,7 @@ export class Devnet {
   }
   // A hospital or a miner.
   async start(name, more = {}) {
-    const how = hospitals.includes(name) ? ['hospital', 'serve'] : ['miner', 'serve', '--cpu-share', await this.minersShare()];
+    const how = hospitals.includes(name) ? ['hospital', 'serve', ...(this.serveOptions[name] ?? [])] : ['miner', 'serve', '--cpu-share', await this.minersShare()];
     return this.daemon(name).start(this.program, [...how, '--dir', this.path(name), '--json', ...this.words], more);
   }
   // In percent of a core: what two miners need for a block at the easiest target in about a second, on a processor without SHA

@@ -1,4 +1,5 @@
 // What a page asks the program for. Every answer is of the person whose folder the program has open.
+import type { Subscriber } from "./patient/push_subscription.ts";
 import { say } from "./words/common.ts";
 import { language } from "./words/language.ts";
 
@@ -52,6 +53,7 @@ export interface Program {
   call(name: string, json: string): Promise<Answer<object>>;
   file(what: string): Promise<File>;
   upload(file: File): Promise<string>;
+  subscriber?(): Subscriber; // the shown person
   unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled
 }
 

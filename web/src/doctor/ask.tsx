@@ -170,6 +170,11 @@ export function Requests({ patient }: { patient: string }) {
   return <List name="requests" of={all} step={3} keyOf={(one) => one.question} each={(one) => <RequestCard of={one} />} />;
 }
 
+// Says whether the patient was notified of an open request.
+export function Notified({ of: { notification } }: { of: DoctorRequestRow }) {
+  return notification && <p role="status">{say(`notified_${notification}`)}</p>;
+}
+
 function RequestCard({ of }: { of: DoctorRequestRow | ReferralRow }) {
   if ("colleague" in of) {
     return (
@@ -183,6 +188,7 @@ function RequestCard({ of }: { of: DoctorRequestRow | ReferralRow }) {
     <Card tone={of.state === "waits" ? undefined : "warning"} title={say(of.state)}>
       <RequestLine of={of} />
       {of.passed_by && <p>{tell("passed_by", { doctor: doctorName(of.passed_by) })}</p>}
+      <Notified of={of} />
       {of.gap && <p>{of.gap}</p>}
       {of.words && <blockquote dir="auto">{of.words}</blockquote>}
     </Card>

@@ -5,7 +5,7 @@ import { addressOf, type Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
-import { Requests } from "./ask.tsx";
+import { Notified, Requests } from "./ask.tsx";
 import { CardButtons } from "./card.tsx";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
@@ -39,7 +39,8 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
   const unread = current.filter(isUnread);
   const open = current.filter((one) => one.state === "in_force");
   const gaps = questions.filter((one) => current.some((grant) => grant.question === one.question)).map((one) => one.gap);
-  const isWaiting = questions.some((one) => one.state === "waits" && one.until > Date.now());
+  const [waiting] = questions.filter((one) => one.state === "waits" && one.until > Date.now()).sort((a, b) => b.asked - a.asked);
+  const isWaiting = !!waiting;
   if (!isKnown)
     return (
       <Notice title={say("not_met")}>
@@ -79,6 +80,7 @@ function ConsentNews({ patient, isFirstTab }: { patient: string; isFirstTab: boo
         </div>
       )}
       {isFirstTab && isWaiting && current.length > 0 && <p class="quiet">{say("no_answer_yet")}</p>}
+      {isFirstTab && waiting && <Notified of={waiting} />}
       {isFirstTab && passedOn && <Notice>{passedOn.sentence}</Notice>}
       {isFirstTab && lacksName && current.length === 0 && <NameForm patient={patient} />}
     </>

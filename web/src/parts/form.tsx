@@ -94,7 +94,7 @@ function useField({ label, hint, required }: FieldInput) {
 interface TextInput extends FieldInput {
   value: string;
   onValue: (value: string) => void;
-  type?: "text" | "search" | "number" | "date" | "password";
+  type?: "text" | "search" | "number" | "date" | "password" | "email";
   rows?: number; // of a text of several lines
   min?: number | string;
   max?: number | string;

@@ -6,6 +6,10 @@ export const { say, tell, table } = wordsOf({
     "One request covers all of the patient's hospitals. The patient chooses what to share, and you are not told what was left out.",
     "一次请求即可涵盖患者的所有医院。共享哪些病历由患者决定，未共享的内容不会告知您。",
   ],
+  notified_waiting: ["The patient has not been notified yet.", "尚未通知到患者。"],
+  notified_sent: ["A notification was sent to the patient.", "已向患者发送通知。"],
+  notified_failed: ["The notification could not be delivered. Tell the patient yourself.", "通知未能送达，请您自行告知患者。"],
+  notified_off: ["The patient gets no notifications. Tell them yourself.", "患者未开启通知，请您自行告知。"],
   need: ["What do you need?", "需要哪些内容？"],
   summary: ["The summary", "摘要"],
   summary_hint: [

@@ -1,0 +1,147 @@
+// In Chromium, a patient turns notifications on, and the service worker shows what the hospital pushes.
+//   node notification_settings_test.mjs BUILD [SCREENSHOTS]
+import assert from 'node:assert/strict';
+import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { PushService } from '../../tools/push_service.mjs';
+import { startMailServer } from './notifications/mail_server.mjs';
+import { Person } from './pages/person.mjs';
+import { doctor } from './pages/town.mjs';
+import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+
+const net = new TownWithWallets(forTest('notification-settings'));
+const [push, mail] = [await PushService.start(), await startMailServer()];
+const wrong = [];
+const subscriptions = new Map(); // by the registration's scope
+let isServiceReachable = false;
+let phone;
+let tab;
+
+// Chromium subscribes only at Google's service, so the local one takes the place of that step.
+async function useLocalPushService() {
+  await phone.exposeFunction('localPush', (action, scope, key) => {
+    if (action === 'subscribe') {
+      if (!isServiceReachable) throw new Error('push service error');
+      subscriptions.set(scope, push.subscribe(Buffer.from(key).toString('hex')));
+    }
+    if (action === 'unsubscribe') subscriptions.delete(scope);
+    const one = subscriptions.get(scope);
+    return one ? { endpoint: one.endpoint, p256dh: [...one.p256dh], auth: [...one.auth], serverKey: [...one.serverKey] } : null;
+  });
+  await phone.addInitScript(() => {
+    if (!globalThis.ServiceWorkerRegistration) return;
+    Object.defineProperty(ServiceWorkerRegistration.prototype, 'pushManager', {
+      get() {
+        const ask = async (action, key = []) => {
+          if (!this.active) throw new Error('no active service worker');
+          const one = await globalThis.localPush(action, this.scope, [...key]);
+          if (!one) return null;
+          const getKey = (name) => new Uint8Array(one[name]).buffer;
+          return {
+            endpoint: one.endpoint,
+            getKey,
+            options: { applicationServerKey: getKey('serverKey') },
+            unsubscribe: () => ask('unsubscribe'),
+          };
+        };
+        return { subscribe: (options) => ask('subscribe', options.applicationServerKey), getSubscription: () => ask('get') };
+      },
+    });
+  });
+}
+
+async function sees(text) {
+  await tab.sees(text);
+  await tab.look();
+  if (process.argv[3]) await tab.page.screenshot({ path: `${process.argv[3]}/${text}.png`, fullPage: true });
+}
+
+// Hands the next push to the browser, and waits until it shows a notification with this title.
+async function shows(scope, title) {
+  const message = await until('a push', () => subscriptions.get(scope).messages.shift());
+  const tools = await phone.newCDPSession(tab.page);
+  const known = [];
+  tools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => known.push(...registrations));
+  await tools.send('ServiceWorker.enable');
+  const { registrationId } = await until('the registration', () => known.find((one) => one.scopeURL === scope && !one.isDeleted));
+  const shown = [];
+  tools.on('BackgroundService.backgroundServiceEventReceived', (event) => shown.push(event.backgroundServiceEvent));
+  await tools.send('BackgroundService.setRecording', { service: 'notifications', shouldRecord: true });
+  await tools.send('BackgroundService.startObserving', { service: 'notifications' });
+  await tools.send('ServiceWorker.deliverPushMessage', { origin: net.origin, registrationId, data: JSON.stringify(message) });
+  const isWanted = (one) => one.serviceWorkerRegistrationId === registrationId && one.eventMetadata.some(({ value }) => value === title);
+  assert.equal((await until(title, () => shown.find(isWanted))).eventName, 'Notification displayed');
+}
+
+async function openSettings() {
+  await tab.to('Account');
+  await tab.follow('Notifications');
+}
+
+async function turnOn() {
+  await openSettings();
+  await phone.grantPermissions([]);
+  await tab.press('Turn on notifications');
+  await sees('Notifications are blocked');
+  await phone.grantPermissions(['notifications']);
+  await tab.press('Turn on notifications');
+  await sees('could not reach its notification service');
+  isServiceReachable = true;
+  await tab.press('Turn on notifications');
+  await tab.sees('Notifications are on for this device');
+  await tab.fill('E-mail address', 'someone@home.example');
+  await tab.press('Send me a code');
+  await tab.fill('6-digit code', '000000');
+  await tab.press('Confirm address');
+  await sees('That is not the code');
+  await tab.fill('6-digit code', await mail.codeFor('someone@home.example'));
+  await tab.press('Confirm address');
+  await sees('Notifications go to');
+}
+
+async function whileClosed() {
+  const [scope] = subscriptions.keys();
+  await tab.page.goto(`${net.origin}/icon.svg`);
+  const { patient } = await net.ask(tab.card, 'treatment');
+  await shows(scope, 'A request is waiting for you');
+  await until('the e-mail', () => mail.messages.at(-1).headers.Subject === 'A request is waiting for you');
+  const link = net.linkOf(doctor);
+  const asker = new Person(await phone.newPage(), wrong, new URL(link).origin);
+  await asker.page.goto(link);
+  await asker.page.getByRole('navigation').first().waitFor();
+  await asker.go('patients', patient);
+  await asker.sees('A notification was sent to the patient');
+  await asker.page.close();
+}
+
+// The browser holds a subscription under another key, as it does after the mailbox has moved.
+async function subscribesAgain() {
+  const [[scope, old]] = subscriptions;
+  subscriptions.set(scope, { ...old, serverKey: Buffer.alloc(65) });
+  await tab.reopen();
+  await tab.lastCall('notify');
+  await openSettings();
+  await tab.press('Turn off on other devices (1)');
+  await tab.seesNoMore('Turn off on other devices');
+  await tab.press('Send me a test');
+  await shows(scope, 'Notifications are working');
+  assert.deepEqual(old.messages, []);
+}
+
+net.serveOptions.h1 = ['--notify-from', 'records@hospital.example', '--push-services', push.origin, '--smtp', mail.url];
+await runAndReset(net, async () => {
+  await net.settle();
+  phone = await openPhone(net);
+  try {
+    await useLocalPushService();
+    tab = await Tab.enrol(net, phone, wrong);
+    for (const step of [turnOn, whileClosed, subscribesAgain]) {
+      await step();
+      console.log(`ok      ${step.name}`);
+    }
+    assert.deepEqual([...wrong, ...push.faults], []);
+  } finally {
+    await phone.close();
+    net.proxy.closeAllConnections();
+  }
+});
+mail.stop();
