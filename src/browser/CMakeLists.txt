@@ -64,8 +64,9 @@ wallet_unit(core chains
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
     front_desk representation
-  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
+    record_origin  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
+    patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/base/ json_limits
@@ -90,6 +91,7 @@ wallet_unit(linked patient
   client/patient/ desk_code own_entry
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
+    error_reports own_documents
     patient_status patient_summary patient_sync patient_visit record_content record_history recovered_wallet recovery replaced_keys wallet wallet_backup
     patient_proposal notification_settings
   browser/ connection folder module shut_out system words)

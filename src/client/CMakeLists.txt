@@ -6,13 +6,13 @@ caduceus_library(words
   HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h words/front_desk_phrases.h
-          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/scan_phrases.h
+          words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/submission_phrases.h words/scan_phrases.h
           words/directory_phrases.h
   SOURCES words/columns.cpp words/catalogue.cpp words/phrases.cpp words/refusal_words.cpp words/refusals.cpp
   USES base nlohmann_json::nlohmann_json)
 
 caduceus_library(operation
-  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/output.h operation/report.h operation/start_output.h
+  HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/origin_output.h operation/output.h operation/report.h operation/start_output.h
           operation/results_report.h
   SOURCES operation/chart_report.cpp operation/command.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
   USES words clinical nlohmann_json::nlohmann_json)
@@ -45,10 +45,11 @@ caduceus_library(patient_client
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/devices.h
+          patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
-          patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
+          patient/error_reports.cpp patient/own_documents.cpp          patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
@@ -90,6 +91,7 @@ caduceus_library(hospital_client
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
+          hospital/error_work_list.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp

@@ -50,8 +50,15 @@ std::string place_of_record(const ReadableRecord& record) {
   return record.place ? record.hospital.name.value + ":" + to_text(*record.place) : std::string();
 }
 
-std::optional<Identity> writer_of(const AgentView& view, const ReadableRecord& record) {
-  return record.is_own ? view.doctor : record.writer;
+// A service signer is no practitioner: the author is the patient, or the hospital.
+std::optional<FhirJson> author_of(const AgentView& view, const ReadableRecord& record) {
+  if (record.is_own) return party_reference(view.doctor);
+  if (!record.writer) return std::nullopt;
+  if (record.origin() == roles::RecordOrigin::doctor) return party_reference(*record.writer);
+  const bool is_patient = record.origin() == roles::RecordOrigin::patient;
+  FhirJson author = is_patient ? reference_to("Patient", patient_id(record.patient)) : party_reference(record.hospital);
+  author["display"] = author_in_words(Language::english, record.origin());
+  return author;
 }
 
 FhirJson attachment_of(const AgentView& view, const ReadableRecord& record) {
@@ -120,7 +127,10 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
   if (record.status != RecordStatus::unknown) made["docStatus"] = record.status == RecordStatus::withdrawn ? "entered-in-error" : "final";
   made["subject"] = reference_to("Patient", patient);
   made["date"] = instant_of(record.since);
-  if (const auto writer = writer_of(view, record)) made["author"] = list_of(party_reference(*writer));
+  if (const auto author = author_of(view, record)) made["author"] = list_of(*author);
+  if (record.origin() == roles::RecordOrigin::patient) {
+    made["securityLabel"] = list_of(concept_of(coding_of("http://terminology.hl7.org/CodeSystem/v3-ObservationValue", "PATRPT")));
+  }
   made["custodian"] = party_reference(record.hospital);
   if (!record.replaces.empty()) {
     made["relatesTo"] = list_of({{"code", "replaces"}, {"target", reference_to("DocumentReference", record.replaces)}});
@@ -133,7 +143,7 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
 }
 
 std::optional<ServedResource> provenance(const AgentView& view, const ReadableRecord& record) {
-  const auto writer = writer_of(view, record);
+  const auto writer = author_of(view, record);
   if (!writer || !record.htxm) return std::nullopt;
   FhirJson proof = FhirJson::array();
   proof.push_back(part_of_proof("record", "valueString", to_hex(*record.htxm)));
@@ -144,12 +154,11 @@ std::optional<ServedResource> provenance(const AgentView& view, const ReadableRe
     if (chain) proof.push_back(part_of_proof("height", "valueString", std::to_string(chain->height.value())));
     proof.push_back(part_of_proof("anchored", "valueBoolean", chain && chain->is_final));
   }
-  const auto agent = [](std::string_view role, const Identity& who) -> FhirJson {
-    return {{"type", concept_of(coding_of("http://terminology.hl7.org/CodeSystem/provenance-participant-type", role))},
-            {"who", party_reference(who)}};
+  const auto agent = [](std::string_view role, const FhirJson& who) -> FhirJson {
+    return {{"type", concept_of(coding_of("http://terminology.hl7.org/CodeSystem/provenance-participant-type", role))}, {"who", who}};
   };
   FhirJson agents = list_of(agent("author", *writer));
-  agents.push_back(agent("custodian", record.hospital));
+  agents.push_back(agent("custodian", party_reference(record.hospital)));
   FhirJson made{{"resourceType", "Provenance"},
                 {"id", record.id},
                 {"extension", list_of({{"url", "caduceus:proof"}, {"extension", std::move(proof)}})},

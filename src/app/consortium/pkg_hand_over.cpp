@@ -6,6 +6,7 @@
 #include "app/consortium/authority.h"
 #include "app/terminal.h"
 #include "client/network/custody_reader.h"
+#include "core/roles/record_origin.h"
 #include "core/sup/custody.h"
 #include "host/runtime/system.h"
 
@@ -100,7 +101,7 @@ class HandOverRun {
     return found;
   }
 
-  // Nobody can open an account for the authority's keys afterwards. A miner needs none.
+  // Nobody can open an account for the authority's keys afterwards. Miners and service signers need none.
   Result<void> check_accounts(const std::vector<Identity>& lacking) {
     constexpr std::size_t most_named = 10;
     for (const Seat& seat : seats()) {
@@ -110,7 +111,7 @@ class HandOverRun {
     std::size_t count = 0;
     std::vector<std::string> names;
     for (const Identity& one : lacking) {
-      if (one.role == Role::miner || ++count > most_named) continue;
+      if (one.role == Role::miner || roles::origin_of(one) != roles::RecordOrigin::doctor || ++count > most_named) continue;
       names.push_back(one.role == Role::patient_med ? options_.say(Phrase::hand_over_a_patient) : one.name.value);
     }
     if (count == 0 || options_.is_forced) return {};

@@ -13,6 +13,7 @@
 #include "app/terminal.h"
 #include "client/consortium/enrolling.h"
 #include "client/hospital/hospital_folder.h"
+#include "client/hospital/hospital_invite.h"
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/hospital_backing.h"
@@ -212,6 +213,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key());
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);
+  record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,

@@ -4,6 +4,8 @@
 #include "app/commands.h"
 #include "app/terminal.h"
 #include "client/network/receipt_file.h"
+#include "client/operation/origin_output.h"
+#include "core/roles/record_origin.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -42,6 +44,9 @@ class ReceiptWords {
     switch (part) {
       case ReceiptPart::record: return say(Phrase::receipt_record_holds);
       case ReceiptPart::proof:
+        if (const auto origin = author_in_words(language_of(options_.language), roles::origin_of(receipt.terms.doctor)); !origin.empty()) {
+          return say(Phrase::receipt_service_holds, {origin, receipt.terms.hospital.name.value});
+        }
         return say(Phrase::receipt_proof_holds, {receipt.terms.doctor.name.value, receipt.terms.hospital.name.value});
       case ReceiptPart::block: return say(Phrase::receipt_block_holds, {height, to_text(receipt.block.time)});
       case ReceiptPart::above:
@@ -102,6 +107,7 @@ void add_steps(const LanguageOption& options, const ReceiptWords& words, const m
 void add_facts(const sup::Genesis& genesis, const med::Receipt& receipt, Report& report) {
   report.add({"record", "", to_hex(hash_of(receipt.terms))});
   report.add({"doctor", "", to_string(receipt.terms.doctor)});
+  report.add({"origin", "", RecordOriginName(roles::origin_of(receipt.terms.doctor)).text()});
   report.add({"hospital", "", to_string(receipt.terms.hospital)});
   report.add({"written", "", receipt.terms.written});
   report.add({"height", "", receipt.block.height.value()});

@@ -188,6 +188,21 @@ Result<threshold::MemberKeys> FrontClient::keys(const SecretKey& token, const ro
   }
 }
 
+Result<AggregateKey> enrol_for_signing(const EnrolmentToken& token, const roles::IssuingNetwork& network) {
+  TRY(Client client, Client::connect({.address = token.address.value, .self = std::nullopt, .server = token.server}, patience));
+  const Pending pending = make_keys(token.identity, network.authority);
+  if (subject_of(client.server_certificate()) == Subject(token.hospital)) {
+    TRY(auto issued, FrontClient(std::move(client), token.hospital).keys(token.secret, network, pending.registration));
+    return std::move(issued.keys.aggregate);
+  }
+  TRY(Bytes certificate, certificate_request(pending.tls.bytes()));
+  EnrolmentRequest request{token.secret.copy(), pending.registration.request, {std::move(certificate)}};
+  TRY(const Enrolled enrolled, AuthorityClient(std::move(client)).ask(std::move(request)));
+  auto keys = accept_keys(network.authority.parameters, pending.registration, enrolled.keys);
+  if (!keys) return tl::unexpected(Failure::of(keys.error()));
+  return std::move(keys->aggregate);
+}
+
 std::string admission_fingerprint(const Bytes32& seal) { return in_groups(to_hex(ByteView(seal).first(16))); }
 
 Enrolment enrolment_in(const MemberFolder& folder) {

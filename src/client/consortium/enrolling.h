@@ -63,6 +63,10 @@ class FrontClient {
   Identity front_;
 };
 
+// Enrols the token's identity, and keeps nothing but its key for aggregate signatures. No account is opened.
+// Errors: an authority or hospital that does not answer, refuses, or issues wrong keys.
+[[nodiscard]] Result<AggregateKey> enrol_for_signing(const EnrolmentToken& token, const roles::IssuingNetwork& network);
+
 // Returns what a new hospital's operator reads out to the members: 128 bits of its admission's seal, in groups.
 [[nodiscard]] std::string admission_fingerprint(const Bytes32& seal);
 

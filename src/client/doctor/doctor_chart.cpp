@@ -36,6 +36,7 @@ clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir =
   source.keywords = record.keywords;
   source.hospital_name = record.hospital_name;
   source.is_own = record.is_own;
+  source.origin = record.origin();
   if (record.is_withdrawal) {
     source.content = clinical::Content::notice;
   } else if (record.file.empty()) {

@@ -1,6 +1,7 @@
 // caduceus doctor timeline: the records of a chart from all hospitals, the newest first, and the search in their contents.
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_operations.h"
+#include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
@@ -18,6 +19,7 @@ struct TimelineRecord {
   OneOf<"fhir", "document", "notice", "not_fetched", "unreadable"> content;
   std::string file;  // empty if it is not here
   std::optional<std::string> doctor;
+  RecordOriginName origin;
   std::optional<Time> written;
   bool is_own = false;
   bool is_delivered = false;  // its hospital has it
@@ -25,8 +27,8 @@ struct TimelineRecord {
   RecordStatusName status;
   std::string status_text;
   std::optional<std::string> corrected_by;  // a record of this timeline
-  CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, written, is_own, is_delivered,
-                verified, status, status_text, corrected_by);
+  CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, origin, written, is_own,
+                is_delivered, verified, status, status_text, corrected_by);
 };
 struct Timeline {
   std::vector<TimelineRecord> records;
@@ -57,6 +59,7 @@ TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecor
   made.file = record.file.string();
   if (const auto writer = record.is_own ? session.self().identity() : record.writer) made.doctor = to_string(*writer);
   if (record.written != Time(0)) made.written = record.written;
+  made.origin = source.origin;
   made.is_own = record.is_own;
   made.is_delivered = record.place.has_value();
   made.verified = record.fetched && record.fetched->on_chain && record.fetched->on_chain->is_final;
@@ -87,6 +90,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   std::vector<std::vector<std::string>> rows;
   for (const TimelineRecord& one : report.output.records) {
     rows.push_back({one.date, one.record, one_line(one.title)});
+    if (const auto origin = author_in_words(session.language(), one.origin); !origin.empty()) rows.push_back({"", "", "! " + origin});
     if (!one.status_text.empty() && !one.file.empty()) rows.push_back({"", "", "! " + one.status_text});
     for (const std::string& excerpt : one.excerpts) rows.push_back({"", "", "  " + excerpt});
   }

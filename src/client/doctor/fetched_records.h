@@ -102,11 +102,12 @@ struct FetchedRow {
   std::optional<std::uint64_t> height;
   OneOf<"not on chain", "in a block", "anchored"> state;
   std::optional<std::string> doctor;
+  RecordOriginName origin;
   RecordStatusName status;
   std::string status_text;  // empty if it is current
   std::optional<Time> status_as_of;
   std::optional<std::string> corrected_by;
-  CADUCEUS_KEYS(FetchedRow, place, hospital, htxm, title, file, verified, height, state, doctor, status, status_text, status_as_of,
+  CADUCEUS_KEYS(FetchedRow, place, hospital, htxm, title, file, verified, height, state, doctor, origin, status, status_text, status_as_of,
                 corrected_by);
 };
 struct MissingRow {

@@ -10,6 +10,7 @@
 #include "client/doctor/doctor_session.h"
 #include "client/doctor/record_copies.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus {
 
@@ -51,6 +52,8 @@ struct ReadableRecord {
 
   // Returns "h1:1.2", or the beginning of its id in place of a number that it does not have yet.
   [[nodiscard]] std::string name() const;
+  // Until its signer is known, a record shows neither an author nor another origin.
+  [[nodiscard]] roles::RecordOrigin origin() const { return writer ? roles::origin_of(*writer) : roles::RecordOrigin::doctor; }
   [[nodiscard]] CopyReader reader() const { return {file, key}; }
 };
 

@@ -6,6 +6,7 @@
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus {
 namespace {
@@ -15,6 +16,10 @@ std::optional<roles::KnownStatus> known_status(const DoctorSession& session, con
 }
 clinical::RecordStatus status_in(const std::optional<roles::KnownStatus>& known) {
   return known ? chart_status(known->status.state) : clinical::RecordStatus::unknown;
+}
+roles::RecordOrigin fetched_origin(const FetchedRecord& record, const std::optional<roles::KnownStatus>& known) {
+  if (record.file.on_chain) return roles::origin_of(record.file.on_chain->doctor);
+  return known ? roles::origin_of(known->status.terms.doctor) : roles::RecordOrigin::doctor;
 }
 
 }  // namespace
@@ -42,6 +47,7 @@ ReceivedRows received_rows(const DoctorSession& session, const std::vector<Fetch
       row.doctor = to_string(chain->doctor);
     }
     const auto known = known_status(session, record);
+    row.origin = fetched_origin(record, known);
     row.status = status_in(known);
     row.status_text = status_text(clinical::Formatter(session.language()), status_in(known));
     if (known) row.status_as_of = known->as_of;
@@ -57,7 +63,10 @@ void add_records(const DoctorSession& session, const std::vector<FetchedRecord>&
     const auto& chain = record.file.on_chain;
     const Phrase state = !chain ? Phrase::not_on_chain : chain->is_final ? Phrase::anchored : Phrase::in_a_block;
     report.say(record.hospital.name.value + " " + to_text(record.file.place) + "  " + one_line(record.title));
-    const std::string status = status_text(clinical::Formatter(session.language()), status_in(known_status(session, record)));
+    const auto known = known_status(session, record);
+    if (const auto origin = author_in_words(session.language(), fetched_origin(record, known)); !origin.empty())
+      report.say("  ! " + origin);
+    const std::string status = status_text(clinical::Formatter(session.language()), status_in(known));
     if (!status.empty()) report.say("  ! " + status);
     report.say("    " + record.path.string()).say("    " + session.say(state));
   }

@@ -121,6 +121,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_identifier_systems(of_node);
   add_hospital_directory(of_node);
   add_disputes(of_node);
+  add_error_work_list(of_node);
   add_readmission(of_node);
   add_members(of_node);
   add_shares(of_node);

@@ -14,6 +14,7 @@
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/newcomer.h"
+#include "core/roles/record_origin.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
@@ -335,6 +336,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   if (!is_patient && !is_doctor && (name.empty() || out.empty()))
     return failure("a miner or a hospital needs --name, and --out for its token file");
   if (is_patient != name.empty() || name.size() > 64) return speaker.fail(Phrase::desk_doctors_name);
+  if (roles::origin_of({Role::doctor, {name}, version}) != roles::RecordOrigin::doctor) return speaker.fail(Phrase::signer_name_reserved);
   if (!is_doctor && doctor.is_given()) return speaker.fail(Phrase::display_name_of_doctors);
   TRY_VOID(doctor.check(speaker));
   if ((!patient.empty() || !representative.name.empty()) && (!is_patient || !folder.is_made()))
@@ -402,6 +404,18 @@ Result<Reported<MadeInvitation>> invite_at_desk(Desk& desk, const InviteInput& i
 Operation<Desk> invite_operation() {
   return operation(Effect::writes, "invite", "Create an invitation for a patient or a doctor",
                    "hospital invite --dir h1 --role patient --known-as \"Ann Lee\" --born 1950-03-02", invite_at_desk);
+}
+
+Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& signer) {
+  const Identity& self = hospital.known.identity;
+  TRY(const sup::Genesis genesis, folder.genesis());
+  TRY(const auto known, find_network(folder, self));
+  InviteInput input;
+  input.role = name(signer.role);
+  input.name = signer.name.value;
+  TRY(GivenToken given, get_token(known, hospital, input, Speaker(Language::english)));
+  return enrol_for_signing({{given.address}, given.token.server, std::move(given.token.secret), signer, self},
+                           {genesis.network(), genesis.authority});
 }
 
 Result<NamesOfPatients> all_patient_names(Desk& desk) {

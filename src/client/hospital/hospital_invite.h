@@ -49,6 +49,11 @@ struct MadeInvitation {
 // hospital is in no network yet.
 [[nodiscard]] Operation<Desk> invite_operation();
 
+// Invites and enrols one of the hospital's own service signers (docs/protocol.md §5). Of the hospital's secrets it uses
+// only the TLS key. Errors: as invite() and enrol_for_signing().
+[[nodiscard]] Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const MemberSecrets& hospital,
+                                                        const Identity& signer);
+
 // Says as whom a hospital's desk knows its patients, so that its lists speak of people.
 // Asks the hospital's own node for all of them.
 [[nodiscard]] Result<NamesOfPatients> all_patient_names(Desk& desk);

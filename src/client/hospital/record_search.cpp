@@ -11,7 +11,9 @@
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
 #include "client/operation/operation.h"
+#include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
+#include "core/roles/record_origin.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -67,9 +69,10 @@ struct HospitalRecordRow {
   std::string title;
   std::uint64_t size = 0;
   bool erased = false;
+  RecordOriginName origin;
   Omittable<Time> erased_at{};
   Omittable<std::string> erased_because{};
-  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, erased_at, erased_because);
+  CADUCEUS_KEYS(HospitalRecordRow, place, htxm, patient, doctor, written, title, size, erased, origin, erased_at, erased_because);
 };
 struct HospitalRecords {
   std::vector<HospitalRecordRow> records;
@@ -104,10 +107,12 @@ Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input)
   Reported<HospitalRecords> report;
   std::vector<std::vector<std::string>> rows;
   for (const ListedRecord& one : found) {
+    const roles::RecordOrigin origin = roles::origin_of(one.doctor);
     report.output.records.push_back({place_name(one.place), to_hex(one.htxm), to_string(one.patient), to_string(one.doctor), one.written,
-                                     one.title.value, one.size, one.is_erased});
+                                     one.title.value, one.size, one.is_erased, origin});
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
-                    plain_name(one.doctor), desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
+                    author_in_words(desk.language(), origin, plain_name(one.doctor)),
+                    desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
   }
   add_erasures(desk, report.output.records);
   report.say_in_columns(rows);

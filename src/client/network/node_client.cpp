@@ -191,6 +191,7 @@ template Result<roles::Directories> RecordsClient::ask(const Identity&, roles::R
 template Result<roles::DisputeList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Done> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::ErasureReceipt> RecordsClient::ask(const Identity&, roles::RecordRequest);
+template Result<roles::ErrorReports> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::HandedPart> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::LogList> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::MailList> RecordsClient::ask(const Identity&, roles::RecordRequest);

@@ -1,6 +1,7 @@
 // Declares what programs get of a chart, and of the view of one record. docs/chart.md explains the keys.
 #pragma once
 
+#include "client/operation/origin_output.h"
 #include "client/operation/output.h"
 
 namespace caduceus {
@@ -89,7 +90,8 @@ struct LeftOutRecord {
   std::string date;
   std::string record;
   OneOf<"document", "not_fetched", "unreadable"> reason;
-  CADUCEUS_KEYS(LeftOutRecord, text, date, record, reason);
+  RecordOriginName origin;
+  CADUCEUS_KEYS(LeftOutRecord, text, date, record, reason, origin);
 };
 
 // In the order of clinical::Section.

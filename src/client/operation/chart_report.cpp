@@ -193,7 +193,7 @@ ChartSummary chart_summary(const ChartPresenter& presenter, ChartExtent extent) 
   if (!is_brief) all.set_aside = set_aside_in(presenter.chart());
   for (const clinical::Source& one : presenter.chart().sources) {
     if (!one.is_left_out() || (is_brief && one.content == clinical::Content::not_fetched)) continue;
-    all.left_out.push_back({one.title, one.date, one.name, "document"});
+    all.left_out.push_back({one.title, one.date, one.name, "document", one.origin});
     if (one.content == clinical::Content::not_fetched) all.left_out.back().reason = "not_fetched";
     if (one.content == clinical::Content::unreadable) all.left_out.back().reason = "unreadable";
   }

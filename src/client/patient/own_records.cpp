@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "client/operation/chart_report.h"
+#include "client/operation/origin_output.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_summary.h"
 #include "client/patient/patient_sync.h"
@@ -17,6 +18,7 @@
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_records.h"
+#include "core/roles/record_origin.h"
 #include "host/fhir/visits.h"
 
 namespace caduceus {
@@ -50,6 +52,7 @@ struct PatientRecordRow {
   std::string media_type;
   std::uint64_t size = 0;
   std::string doctor;
+  RecordOriginName origin;
   Time written;
   OwnRecordState state;
   std::optional<std::uint64_t> height;
@@ -60,7 +63,7 @@ struct PatientRecordRow {
   bool is_new = false;
   std::string contents{};  // with --describe or --search
   std::vector<std::string> excerpts{};  // where the search found its words
-  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, written, state, height,
+  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state, height,
                 replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts);
 };
 
@@ -120,6 +123,7 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .media_type = notice.media_type.value,
           .size = notice.size,
           .doctor = short_name(notice.terms.doctor),
+          .origin = roles::origin_of(notice.terms.doctor),
           .written = notice.terms.written,
           .state = state_name(record),
           .height = record.on_med ? std::optional(record.on_med->height.value()) : std::nullopt,
@@ -133,7 +137,8 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
 // The title is the doctor's text: it comes last.
 std::vector<std::string> row_of(Language language, const pat::HeldRecord& record, const Corrections& corrections, Time now) {
   const std::string correction = correction_in_words(language, corrections, record.htxm());
-  return {day_of(record.notice), to_string(record.name()), short_name(record.notice.terms.doctor),
+  const Identity& signer = record.notice.terms.doctor;
+  return {day_of(record.notice), to_string(record.name()), author_in_words(language, roles::origin_of(signer), short_name(signer)),
           correction.empty() ? state_in_words(language, record, now) : correction, title_after_day(record.notice)};
 }
 

@@ -19,6 +19,8 @@ std::vector<Operation<Wallet>> patient_operations() {
   add_grants(table);
   add_accesses(table);
   add_disputes(table);
+  add_error_reports(table);
+  add_own_documents(table);
   add_emergency_index(table);
   add_emergency_setup(table);
   add_emergency_lookup(table);

@@ -24,6 +24,8 @@ void add_granting(std::vector<Operation<Wallet>>& table);
 void add_grants(std::vector<Operation<Wallet>>& table);
 void add_accesses(std::vector<Operation<Wallet>>& table);
 void add_disputes(std::vector<Operation<Wallet>>& table);
+void add_error_reports(std::vector<Operation<Wallet>>& table);
+void add_own_documents(std::vector<Operation<Wallet>>& table);
 void add_emergency_index(std::vector<Operation<Wallet>>& table);
 void add_emergency_setup(std::vector<Operation<Wallet>>& table);
 void add_emergency_lookup(std::vector<Operation<Wallet>>& table);

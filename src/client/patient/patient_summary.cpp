@@ -12,6 +12,7 @@
 #include "core/clinical/plain_names.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus {
 namespace {
@@ -69,6 +70,7 @@ clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions
                           seconds_at(notice.terms.written), std::uint64_t{notice.place.batch} << 32U | notice.place.index};
   source.status = chart_status(state);
   source.id = to_hex(record.htxm());
+  source.origin = roles::origin_of(notice.terms.doctor);
   const bool is_notice = state == roles::RecordState::withdrawal || notice.terms.doctor.name.value == "desk";
   source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;
   return source;

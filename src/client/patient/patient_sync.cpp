@@ -6,6 +6,7 @@
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
+#include "client/patient/error_reports.h"
 #include "client/patient/notification_settings.h"
 #include "client/patient/own_entry.h"
 #include "client/patient/patient_operations.h"
@@ -209,6 +210,7 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, synced.troubles);
   send_letters(wallet, synced.troubles);
+  send_error_reports(wallet, synced.troubles);
   look_for_custody(wallet);
   note(wallet, synced.troubles, move_email_notifications(wallet));
   if (synced.agreements > 0) {
@@ -290,7 +292,7 @@ void add_standing(const WriteSet& step, PatientSyncOutput& output) {
   output.anchored = static_cast<std::size_t>(anchored);
   output.unconfirmed_exclusions = untold;
   output.not_in_index = pat::count_outside_index(step);
-  output.unsent = pat::letters_to_send(step).size();
+  output.unsent = pat::letters_to_send(step).size() + count_unsent_reports(step);
   output.being_revoked = static_cast<std::size_t>(revoking);
 }
 

@@ -1,6 +1,7 @@
 #include "client/patient/record_history.h"
 
 #include "client/patient/access_report.h"
+#include "client/patient/error_reports.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 
@@ -53,6 +54,7 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
     TRY_VOID(wallet.commit(step));
     if (page.is_all) {
       TRY_VOID(tell_exclusions(wallet, hospital));
+      TRY_VOID(fetch_error_reports(wallet, hospital, synced));
       if (!has_all) return wallet.fail(Phrase::history_incomplete);
       return page.accesses;
     }

@@ -12,7 +12,7 @@
   X(refused_letters, "messages rejected")                                                                                                                                         \
   X(new_records, "new records")                                                                                                                                                   \
   X(new_accesses, "new entries on who read your records")                                                                                                                         \
-  X(new_replies, "answers to your disputes")                                                                                                                                      \
+  X(new_replies, "answers from hospitals")                                                                                                                                        \
   X(open_questions, "requests waiting for you")                                                                                                                                   \
   X(slot, "lock of your emergency index")                                                                                                                                         \
   X(holders, "held by")                                                                                                                                                           \

@@ -18,6 +18,7 @@
 #include "client/words/page_phrases.h"
 #include "client/words/patient_phrases.h"
 #include "client/words/scan_phrases.h"
+#include "client/words/submission_phrases.h"
 #include "core/base/language.h"
 
 namespace caduceus {
@@ -78,6 +79,7 @@ namespace caduceus {
   CADUCEUS_PATIENT_PHRASES(X)    \
   CADUCEUS_RECOVERY_PHRASES(X)   \
   CADUCEUS_SCAN_PHRASES(X)       \
+  CADUCEUS_SUBMISSION_PHRASES(X) \
   CADUCEUS_TRY_PHRASES(X)        \
   CADUCEUS_VAULT_PHRASES(X)      \
   CADUCEUS_WRITING_PHRASES(X)

@@ -271,6 +271,15 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     {"fhir_resources", "the file has more than 50,000 entries: export it in parts"},
     {"fhir_records", "the records come to more than 256 MiB: export them in parts"},
     {"media_type", "the media type contains invalid characters: write it like text/plain"},
+
+    // Patients' documents and error reports.
+    {"report_limit", "this hospital cannot take more of your reports: wait for its answers, or ask its front desk"},
+    {"document_type", "only JPEG or PNG photos and PDF files can be added: save the file as one of these first"},
+    {"document_size", "the file is larger than 25 MB: choose a smaller one, or add it in parts"},
+    {"document_quota", "you have used your 500 MB or 1,000 documents here: withdraw large ones, or choose another hospital"},
+    {"document_other", "you can withdraw only what you added yourself: report an error in this record instead"},
+    {"signer_missing", "the hospital cannot take documents at the moment: try again in a few minutes, then tell its front desk"},
+    {"submission_unsupported", "this hospital's software does not support this yet: ask its front desk"},
 });
 
 }  // namespace

@@ -310,6 +310,14 @@
   X(fhir_resources, "more than 50,000 entries in one bundle")                                                     \
   X(fhir_records, "records that come to more than 256 MiB: what they share goes with each")                       \
   X(media_type, "a media type that is not visible ASCII")                                                         \
+  /* Patients' documents and error reports: §5. */                                                                \
+  X(report_limit, "too many error reports of one patient")                                                        \
+  X(document_type, "a document that is not JPEG, PNG or PDF")                                                     \
+  X(document_size, "a document above 25 MiB")                                                                     \
+  X(document_quota, "the patient's quota of documents is used up")                                                \
+  X(document_other, "not a document that this patient provided")                                                  \
+  X(signer_missing, "the hospital could not enrol its service signer")                                            \
+  X(submission_unsupported, "a hospital whose release takes no documents or error reports")                       \
   /* Sealed data. */                                                                                              \
   X(sealed_invalid, "changed, or encrypted under another key or for another use")                                 \
   X(stream_truncated, "ended before the chunk that is marked last")                                               \

@@ -10,6 +10,7 @@
 
 #include "core/clinical/entry.h"
 #include "core/clinical/person.h"
+#include "core/clinical/record_origin.h"
 #include "core/clinical/record_status.h"
 
 namespace caduceus::clinical {
@@ -38,6 +39,7 @@ struct Source {
   std::string hospital_name{};  // for people; without it, texts cite `name`
   bool is_own = false;  // the chart's reader wrote it, and knows its text
   std::string letters{};  // the text of its files, where a caller has read them to look for mentions
+  RecordOrigin origin = RecordOrigin::doctor;
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the record holds, and has to be read by itself.

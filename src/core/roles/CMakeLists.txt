@@ -2,10 +2,12 @@ caduceus_library(roles
   HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
           notification_request.h
           replica.h
+          error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
           front_desk.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
+          record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
           front_desk.cpp representation.cpp
   USES med sup clinical)
@@ -16,6 +18,7 @@ caduceus_library(hospital_roles
           hospital/hospital_directories.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
+          hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
@@ -24,6 +27,7 @@ caduceus_library(hospital_roles
           hospital/hospital_directories.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
+          hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp
@@ -40,11 +44,13 @@ caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_succession.h patient/patient_news.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
+          patient/patient_error_reports.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
           patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
+          patient/patient_error_reports.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp
@@ -57,6 +63,7 @@ caduceus_test(roles
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
+          hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp

@@ -5,7 +5,7 @@
 //   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport
 //   doctor → doctor     Referral, ReferralTaken (§6)
 //   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, GrantDenied
-//   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply
+//   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply     ErrorReport
 //   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read
 #pragma once
 
@@ -15,6 +15,7 @@
 #include "core/crypto/certificateless_signature.h"
 #include "core/crypto/sealing_key.h"
 #include "core/roles/access_log.h"
+#include "core/roles/error_report.h"
 #include "core/roles/mailbox.h"
 #include "core/roles/record_status.h"
 
@@ -196,7 +197,7 @@ struct AccessReport {
 
 using LetterContent =
     std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
-                 DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken>;
+                 DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken, ErrorReport>;
 
 struct Letter {
   Identity from;

@@ -12,6 +12,7 @@
 #include "core/roles/letter.h"
 #include "core/roles/newcomer_request.h"
 #include "core/roles/notification_request.h"
+#include "core/roles/patient_document.h"
 #include "core/roles/replica.h"
 #include "core/roles/succession_request.h"
 #include "core/roles/upkeep_request.h"
@@ -47,7 +48,7 @@ struct ConfirmMeeting {
 };
 
 // A doctor's of this hospital, or that of a hospital which it takes over: a record's bytes, in their order, before it is delivered. Whole once offset + bytes = size; a part that came
-// already is answered again. Kept for an hour.
+// already is answered again. Kept for an hour. A patient uploads a document in the same way (patient_document.h).
 struct Upload {
   static constexpr std::size_t most_bytes = 768U << 10U;
 
@@ -285,7 +286,7 @@ using RecordRequest =
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                  AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
-                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor>;
+                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -402,10 +403,11 @@ struct RecordList {
   static auto fields(auto& self, auto visit) { return visit(self.records, self.is_all); }
 };
 
-using RecordResponse = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
-                                    sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,
-                                    PatientNames, NetworkFiles, HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register,
-                                    EndedRights, Renewals, Directories, ConsoleAnswer, ReplicaPage, ChannelList, Notified, SuccessorToken>;
+using RecordResponse =
+    std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
+                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
+                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories, ConsoleAnswer,
+                 ReplicaPage, ChannelList, Notified, SuccessorToken, ErrorReports, DocumentProgress>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {

@@ -22,6 +22,11 @@ Bytes about_upload(const Identity& doctor, const ByteArray<16>& id) { return enc
 RecordDeliveries::RecordDeliveries(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
 
 Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
+  if (caller.role == Role::patient) {
+    if (context_.chains().sup().departure(context_.self())) return reject(Reject::hospital_gone);
+    const bool is_linked = context_.visit_of(caller) && !context_.step().get(roles::replaced_patients, caller);
+    return is_linked ? Checked<void>() : reject(Reject::visit_unknown);
+  }
   if (caller.role != Role::hospital) return context_.check_own_doctor(caller);
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
   const auto gone = context_.chains().sup().departure(caller);
@@ -61,9 +66,8 @@ void RecordDeliveries::on(RecordCall call, roles::Upload upload) {
       std::move(call), about_upload(id.first, id.second), [this, id, upload = std::move(upload)](RecordCall mine) mutable {
         const bool is_new = !arriving_.contains(id);
         if (is_new && upload.offset != 0) return context_.refuse(mine, Reject::upload_unknown);
-        if (is_new && !may_begin(id.first)) return context_.refuse(mine, Reject::hospital_busy);
-        auto& place = arriving_[id];
-        if (is_new) place = std::make_shared<Arriving>(Arriving{upload.salt, upload.size, 0, {}, {}, context_.now(), false});
+        if (const auto begun = is_new ? begin(id, upload) : Checked<void>(); !begun) return context_.refuse(mine, begun.error());
+        const auto& place = arriving_.at(id);
         Arriving& arriving = *place;
         arriving.touched = context_.now();
         const std::uint64_t end = upload.offset + upload.bytes.value.size();
@@ -77,13 +81,29 @@ void RecordDeliveries::on(RecordCall call, roles::Upload upload) {
       });
 }
 
+Checked<void> RecordDeliveries::begin(const UploadId& id, const roles::Upload& first) {
+  Arriving arriving{first.salt, first.size, 0, {}, {}, context_.now(), false};
+  if (id.first.role == Role::patient) {
+    if (first.size > roles::largest_document) return reject(Reject::document_size);
+    TRY(arriving.document_type, roles::document_type_of(first.bytes.value));
+    // Uploads that broke off make room, unless a worker has them.
+    for (auto one = arriving_.lower_bound({id.first, {}});
+         !may_begin(id.first) && one != arriving_.end() && one->first.first == id.first;) {
+      one = !one->second->whole && one->second.use_count() == 1 ? arriving_.erase(one) : std::next(one);
+    }
+  }
+  if (!may_begin(id.first)) return reject(Reject::hospital_busy);
+  arriving_.emplace(id, std::make_shared<Arriving>(std::move(arriving)));
+  return {};
+}
+
 bool RecordDeliveries::may_begin(const Identity& doctor) const {
   std::size_t all = 0, open = 0;
   for (auto one = arriving_.lower_bound({doctor, {}}); one != arriving_.end() && one->first.first == doctor; ++one) {
     ++all;
     if (!one->second->whole) ++open;
   }
-  return all < most_uploads && open < most_open;
+  return all < (doctor.role == Role::patient ? most_of_patient : most_uploads) && open < most_open;
 }
 
 void RecordDeliveries::append(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, roles::Upload upload) {

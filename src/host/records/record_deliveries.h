@@ -17,7 +17,6 @@ class RecordDeliveries {
   void on(RecordCall call, roles::Deliver delivery);
   void on(RecordCall call, roles::HandOver handed);
 
- private:
   using UploadId = std::pair<Identity, ByteArray<16>>;  // the doctor's
   struct Arriving {
     Bytes32 salt{};
@@ -27,13 +26,23 @@ class RecordDeliveries {
     std::optional<roles::UploadedRecord> whole;
     Time touched;
     bool is_taken = false;  // by a delivery, which is under way
+    std::string_view document_type{};  // of a patient's upload, by its first bytes
   };
+  // Errors: Reject::handover_unwanted, hospital_gone; for a patient visit_unknown; for others as check_own_doctor().
+  [[nodiscard]] Checked<void> check_uploader(const Identity& caller) const;
+  // Returns nullptr if there is no such upload.
+  [[nodiscard]] const Arriving* find(const UploadId& id) const { return arriving_.contains(id) ? arriving_.at(id).get() : nullptr; }
+  // Forgets an upload whose body has become a record's.
+  void release(const UploadId& id) { arriving_.erase(id); }
+
+ private:
   static constexpr std::uint64_t life = 3'600'000;  // ms
   static constexpr std::size_t most_uploads = 8192;  // of a doctor
   static constexpr std::size_t most_open = 64;  // of these: what is not whole holds a descriptor
+  static constexpr std::size_t most_of_patient = 4;
 
-  // Errors: Reject::handover_unwanted, hospital_gone; of others than hospitals as check_own_doctor().
-  [[nodiscard]] Checked<void> check_uploader(const Identity& caller) const;
+  // Errors: Reject::hospital_busy; for a patient also document_size, document_type.
+  [[nodiscard]] Checked<void> begin(const UploadId& id, const roles::Upload& first);
   [[nodiscard]] bool may_begin(const Identity& doctor) const;
   void append(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, roles::Upload upload);
   // All its bytes are here: they become durable.

@@ -24,7 +24,7 @@ constexpr std::size_t most_swept = 256;
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
 using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
-                           std::pair<Identity, roles::StatedStatus>, std::monostate>;
+                           std::pair<Identity, roles::StatedStatus>, roles::ErrorReport, std::monostate>;
 
 // Reads what a letter says. Runs on a worker.
 // Errors: Reject::record_erased, hospital_busy.
@@ -54,6 +54,7 @@ Checked<roles::LetterContent> content_of(RecordContext& context, const Known& kn
   if (const auto* status = std::get_if<std::pair<Identity, roles::StatedStatus>>(&known)) {
     return roles::sign_statuses(context.ppub(), context.keys().keys.signing, status->first, {status->second}, context.now(), rng);
   }
+  if (const auto* report = std::get_if<roles::ErrorReport>(&known)) return *report;
   return std::get<roles::DisputeReply>(known);
 }
 
@@ -254,6 +255,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
     return Draft{number, *std::move(to),
                  std::pair(held->patient, roles::PatientFile(step, context_.self(), held->patient).status_of(*held))};
   }
+  if (const auto* report = std::get_if<roles::ErrorReport>(&notice.what)) return Draft{number, *std::move(to), *report};
   return Draft{number, *std::move(to), std::get<roles::DisputeReply>(notice.what)};
 }
 

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/service_records.h"
 
 namespace caduceus {
 namespace {
@@ -22,6 +23,19 @@ SlotLedger ledger_of(const RecordContext& context) {
 ChainAccess::Fate fate_of(RecordContext& context, const RecordGroup& group) {
   const RecordLine& line = group.records.items.front();
   return context.chains().fate_of(hash_of(RecordTerms{group.doctor, context.self(), line.record, line.written}));
+}
+
+// Returns the service signers' records for the next bundle. After a restore, MED may have some of them already.
+std::vector<RecordTerms> records_to_sign(RecordContext& context, std::size_t most) {
+  roles::WriteSet step = context.step();
+  std::vector<RecordTerms> absent;
+  for (RecordTerms& terms : roles::oldest_unsigned(step, most)) {
+    const ChainAccess::Fate fate = context.chains().fate_of(hash_of(terms));
+    if (fate == ChainAccess::Fate::final) roles::unsigned_record_is_final(step, terms);
+    if (fate == ChainAccess::Fate::absent) absent.push_back(std::move(terms));
+  }
+  if (!step.writes().empty()) context.write(step, [] {});
+  return absent;
 }
 
 }  // namespace
@@ -105,8 +119,9 @@ void RecordPublisher::dissolve(std::uint64_t number, Reject reason) {
 }
 
 void RecordPublisher::make_bundle() {
-  auto groups = roles::groups_to_publish(context_.step(), most_records);
-  if (groups.groups.empty()) return;
+  const auto groups = std::make_shared<roles::GroupsToPublish>(roles::groups_to_publish(context_.step(), most_records));
+  const std::vector<RecordTerms> to_sign = records_to_sign(context_, most_records);
+  if (groups->groups.empty() && to_sign.empty()) return;
   // Here a folder shows that was put back from an old copy by hand (R5).
   if (const auto newest =
           context_.chains().newest_slot(context_.self(), roles::hospital_device(context_.step()), mark_of(context_).epoch)) {
@@ -130,8 +145,10 @@ void RecordPublisher::make_bundle() {
     });
   }
   context_.work(
-      [this, groups = groups.groups, slot = **std::move(slot)](RecordContext::Worker& own) mutable {
-        return med::make_bundle(context_.net(), context_.self(), std::move(groups), context_.now(), std::move(slot),
+      [this, groups, services = roles::ServiceGroups(context_.step(), to_sign),
+       slot = **std::move(slot)](RecordContext::Worker& own) mutable {
+        for (auto& group : std::move(services).sign(context_.self(), slot, own.random)) groups->groups.push_back(std::move(group));
+        return med::make_bundle(context_.net(), context_.self(), groups->groups, context_.now(), std::move(slot),
                                 context_.keys().keys.aggregate, own.random);
       },
       [this, groups](const Checked<med::SignedBundle>& bundle) {
@@ -141,8 +158,8 @@ void RecordPublisher::make_bundle() {
           return;
         }
         roles::WriteSet step = context_.step();
-        roles::keep_bundle(step, groups, *bundle);
-        if (const std::size_t waiting = groups.groups.size() - bundle->bundle.groups.items.size(); waiting != 0) {
+        roles::keep_bundle(step, *groups, *bundle);
+        if (const std::size_t waiting = groups->groups.size() - bundle->bundle.groups.items.size(); waiting != 0) {
           std::clog << "signatures of doctors cancel each other: " << waiting << " of their groups wait for another bundle\n";
         }
         context_.write(step, [this] { look_at_bundles(); });

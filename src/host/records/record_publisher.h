@@ -15,7 +15,7 @@ class RecordPublisher {
   void start();
 
  private:
-  static constexpr std::size_t most_records = 4096;  // of a bundle, unless one group has more
+  static constexpr std::size_t most_records = 4096;  // of a bundle, unless one group has more; as many again of service signers
 
   void look();
   void look_at_bundles();

@@ -16,7 +16,7 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,
-                                ExchangeRows, AskSuccessor>) {
+                                ExchangeRows, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument>) {
     return sender == patient;
   } else if constexpr (is_among<T, Deliver, AskRecords, BeginBacking, CompleteBacking, SetPinKey, AskStatuses, AskEmergencyList, AskEnded,
                                 AskRenewals, AskNotified, SignAgain>) {
@@ -26,7 +26,7 @@ constexpr bool is_sent_by(Sender sender) {
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;
   } else if constexpr (is_among<T, Upload>) {
-    return sender == doctor || sender == hospital;
+    return sender == doctor || sender == hospital || sender == patient;
   } else if constexpr (is_among<T, AskIssuer>) {
     return sender == administrator || sender == hospital;
   } else if constexpr (is_among<T, AskRegister>) {

@@ -66,6 +66,8 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       disputes_(*context_, letters_),
       admin_(*context_, endings_, letters_, streams_, options.checkpoint),
       handovers_(*context_),
+      signers_(*context_, options.enrol_signer),
+      submissions_(*context_, deliveries_, signers_, letters_, admin_),
       publisher_(*context_, options.publish_every),
       front_(*context_, hospitals_),
       successors_(*context_, options.successors),
@@ -247,6 +249,10 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::Upload& one) { deliveries_.on(std::move(call), std::move(one)); },
                  [&](roles::Deliver& one) { deliveries_.on(std::move(call), std::move(one)); },
+                 [&](const roles::ReportError& one) { submissions_.on(call, one); },
+                 [&](const roles::AskErrorReports& one) { submissions_.on(call, one); },
+                 [&](const roles::AddDocument& one) { submissions_.on(call, one); },
+                 [&](const roles::WithdrawDocument& one) { submissions_.on(call, one); },
 
                  [&](const roles::AskPart& one) { streams_.on(std::move(call), one); },
                  [&](const roles::AskOwn& one) { streams_.on(std::move(call), one); },

@@ -6,6 +6,7 @@
 #include "host/records/directory_exchange.h"
 #include "host/records/enrolment_front.h"
 #include "host/records/level_announcer.h"
+#include "host/records/patient_submissions.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
 #include "host/records/record_backings.h"
@@ -33,6 +34,7 @@ class RecordServer final : public TransportEvents {
     ShareStore* shares = nullptr;  // without it the hospital takes no share of the master secrets
     NotificationSender* notifications = nullptr;  // without it the hospital offers none
     SuccessorTokens::Options successors{};
+    ServiceSigners::Enrol enrol_signer{};  // without it the hospital takes no documents from patients
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as
@@ -102,6 +104,8 @@ class RecordServer final : public TransportEvents {
   RecordDisputes disputes_;
   RecordAdmin admin_;
   RecordHandovers handovers_;
+  ServiceSigners signers_;
+  PatientSubmissions submissions_;
   RecordPublisher publisher_;
   EnrolmentFront front_;
   SuccessorTokens successors_;

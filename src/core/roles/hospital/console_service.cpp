@@ -146,7 +146,10 @@ class ConsoleService {
 
   ConsolePage<Identity> on(const ListAuditedDoctors& list) { return audited_doctors(step_, list); }
   ReviewOutcome on(const ReviewEmergency& order) { return review_emergency(step_, order, ++progress_.revision, now_); }
-  [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const { return progress_.revision; }
+  [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const { return progress_.revision + error_report_revision(step_); }
+
+  [[nodiscard]] ConsolePage<ListErrorReports::Row> on(const ListErrorReports& list) const { return list_error_reports(step_, list); }
+  std::optional<ErrorAnswer> on(const AnswerErrorReport& answer) { return answer_error_report(step_, answer, now_); }
 
   ConsolePage<ErasureReceipt> on(const ListErasures& list) {
     ConsolePage<ErasureReceipt> page;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/hospital/emergency_review.h"
+#include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/record_request.h"
 #include "core/roles/representation.h"
 
@@ -52,7 +53,7 @@ struct ListReplacedPatients {
   static auto fields(auto& self, auto visit) { return visit(self.cursor); }
 };
 
-// Answered by a u64 that changes with every emergency request, review and invitation.
+// Answered by a u64 that changes with every emergency request, error report, review and invitation.
 struct AskRevision {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
@@ -66,8 +67,9 @@ struct ListErasures {
 };
 
 // A question that has a Row is answered by a ConsolePage of those.
-using ConsoleQuestion = std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations,
-                                     ListNamesakes, AskRevision, ListErasures, ListRepresentations, ListReplacedPatients>;
+using ConsoleQuestion =
+    std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
+                 AskRevision, ListErasures, ListRepresentations, ListReplacedPatients, ListErrorReports, AnswerErrorReport>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {

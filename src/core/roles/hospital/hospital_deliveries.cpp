@@ -10,6 +10,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
 namespace {
@@ -40,7 +41,7 @@ Checked<void> check_delivery(const DeliveryTerms& terms, const Identity& caller,
                              std::span<const UploadedRecord> uploads, Time now) {
   const RecordGroup& group = delivery.group.group;
   const Licence& licence = delivery.licence.licence;
-  if (group.doctor != caller) return reject(Reject::caller_other);
+  if (group.doctor != caller || origin_of(caller) != RecordOrigin::doctor) return reject(Reject::caller_other);
   if (licence.doctor != caller || licence.hospital != terms.hospital) return reject(Reject::request_licence);
   if (licence.device != group.slot.device()) return reject(Reject::slot_device);
   if (!is_timely(group.slot.epoch, now, terms.epoch_length)) return reject(Reject::slot_epoch);
@@ -84,6 +85,40 @@ void expect_bodies(WriteSet& step, std::span<const UploadedRecord> uploads) {
   for (const UploadedRecord& one : uploads) step.put(bodies_in_doubt, one.body, Doubt::delivery);
 }
 
+Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<const IncomingRecord> records,
+                      std::vector<Secret<Scalar>> factors) {
+  const Identity& patient = parties.patient;
+  const std::uint32_t batch = next_batch(step, patient);
+  const auto n = static_cast<std::uint32_t>(records.size());
+  std::uint64_t bytes = 0;
+  for (std::uint32_t i = 0; i < n; ++i) {
+    const IncomingRecord& one = records[i];
+    const RecordPlace place{batch, i + 1};
+    const RecordTerms terms{parties.signer, parties.hospital, one.upload.hash, one.written};
+    const TransactionHash htxm = hash_of(terms);
+    HeldRecord held{patient, place, terms, n, one.upload.body, one.title, one.media_type, one.upload.size, std::move(factors.at(i)), {}};
+    if (one.note != RecordNote{}) held.note.value = one.note;
+    step.put(held_records, htxm, held);
+    step.put(records_by_place, {patient, place}, htxm);
+    step.erase(bodies_in_doubt, one.upload.body);
+    if (origin_of(parties.signer) == RecordOrigin::patient) {
+      notify(step, {patient, NewRecord{htxm}});
+    } else {
+      announce(step, {patient, NewRecord{htxm}}, NotificationKind::record);
+    }
+    if (held.note.value) notify(step, {patient, NewNote{htxm}});
+    if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
+    bytes += one.upload.size;
+  }
+  step.put(batches_of_patients, patient, batch);
+  count(step, [&](HospitalCounts& counts) {
+    counts.records += n;
+    counts.unpublished += n;
+    counts.bytes += bytes;
+  });
+  return {batch, n};
+}
+
 Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::span<const UploadedRecord> uploads, std::uint32_t batch,
                                  std::vector<Secret<Scalar>> factors) {
   const RecordGroup& group = delivery.group.group;
@@ -93,45 +128,17 @@ Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::s
   TRY_VOID(check_new(step, delivery.licence.licence.hospital, group));
   TRY_VOID(check_notes(step, delivery));
   CHECK(batch == next_batch(step, delivery.patient) && factors.size() == lines.size() && uploads.size() == lines.size());
-  const auto n = static_cast<std::uint32_t>(lines.size());
-  const Identity& hospital = delivery.licence.licence.hospital;
-  std::uint64_t bytes = 0;
-  for (std::uint32_t i = 0; i < n; ++i) {
+  std::vector<IncomingRecord> records;
+  records.reserve(lines.size());
+  for (std::size_t i = 0; i < lines.size(); ++i) {
     const DeliveredRecord& words = delivery.records.items[i];
-    const RecordPlace place{batch, i + 1};
-    const RecordTerms terms{group.doctor, hospital, lines[i].record, lines[i].written};
-    const TransactionHash htxm = hash_of(terms);
-    Tail<RecordNote> note;
-    if (delivery.notes.value && delivery.notes.value->items[i] != RecordNote{}) note.value = delivery.notes.value->items[i];
-    step.put(held_records, htxm,
-             HeldRecord{delivery.patient,
-                        place,
-                        terms,
-                        n,
-                        uploads[i].body,
-                        words.title,
-                        words.media_type,
-                        uploads[i].size,
-                        std::move(factors[i]),
-                        {},
-                        false,
-                        note});
-    step.put(records_by_place, {delivery.patient, place}, htxm);
-    step.erase(bodies_in_doubt, uploads[i].body);
-    announce(step, {delivery.patient, NewRecord{htxm}}, NotificationKind::record);
-    if (note.value) notify(step, {delivery.patient, NewNote{htxm}});
-    if (note.value && note.value->replaces) notify_readers(step, hospital, *note.value->replaces);
-    bytes += uploads[i].size;
+    records.push_back({uploads[i], lines[i].written, words.title, words.media_type});
+    if (delivery.notes.value) records.back().note = delivery.notes.value->items[i];
   }
-  const Delivered answer{batch, n};
-  step.put(batches_of_patients, delivery.patient, batch);
+  const Delivered answer =
+      store_batch(step, {delivery.patient, group.doctor, delivery.licence.licence.hospital}, records, std::move(factors));
   step.put(taken_deliveries, key_of(delivery), {delivery_hash(delivery), answer});
   queue_group(step, delivery.group);
-  count(step, [&](HospitalCounts& counts) {
-    counts.records += n;
-    counts.unpublished += n;
-    counts.bytes += bytes;
-  });
   return answer;
 }
 

@@ -65,6 +65,22 @@ struct DeliveryTerms {
 [[nodiscard]] std::uint32_t next_batch(const WriteSet& step, const Identity& patient);
 // Notes that bodies are about to be stored. REQUIRES: this step is on disk before the bodies are made durable.
 void expect_bodies(WriteSet& step, std::span<const UploadedRecord> uploads);
+
+struct BatchParties {
+  Identity patient, signer, hospital;
+};
+struct IncomingRecord {
+  UploadedRecord upload;
+  Time written;
+  Text<0, 256> title;
+  Text<1, 128> media_type;
+  RecordNote note{};
+};
+// Stores checked records as the patient's next batch, and queues the messages about them. The caller queues them for MED.
+// REQUIRES: `factors` are those of next_batch().
+Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<const IncomingRecord> records,
+                      std::vector<Secret<Scalar>> factors);
+
 // Makes a checked delivery the patient's next batch, which waits to be published, and of which she is to hear. Another patient's delivery may
 // have been taken while this one was verified, so what depends on the tables is checked again.
 // REQUIRES: its signature and licence were verified; `batch` is next_batch(), and `factors` are those of that batch.

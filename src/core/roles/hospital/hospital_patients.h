@@ -73,7 +73,7 @@ struct NewStatus {
 // patient's relay. A notice is on disk with what it tells of, and goes once the relay has the letter.
 struct Notice {
   Identity patient;
-  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote, NewStatus> what;
+  std::variant<NewRecord, NewAccess, ErasureReceipt, DisputeReply, NewNote, NewStatus, ErrorReport> what;
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.what); }
 };

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/service_records.h"
 
 namespace caduceus::roles {
 namespace {
@@ -75,10 +76,21 @@ void keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::Signe
     const auto found = bundled.find({group.doctor, group.slot});
     if (found == bundled.end() || *found->second != group) continue;
     open.groups.items.push_back(groups.groups[i]);
-    step.erase(waiting_groups, groups.numbers[i]);
+    if (i < groups.numbers.size()) {
+      step.erase(waiting_groups, groups.numbers[i]);
+    } else {
+      dequeue_unsigned(step, bundle.bundle.hospital, group);
+    }
   }
   step.put(open_bundles, number, open);
   keep_proofs(step, bundle.bundle);
+}
+
+void unsigned_record_is_final(WriteSet& step, const RecordTerms& terms) {
+  RecordGroup alone{terms.doctor, {}, {}};
+  alone.records.items.push_back({terms.record, terms.written});
+  dequeue_unsigned(step, terms.hospital, alone);
+  published_before(step, terms.hospital, alone);
 }
 
 void bundle_is_final(WriteSet& step, std::uint64_t number) {
@@ -91,6 +103,11 @@ std::vector<RecordGroup> bundle_is_refused(WriteSet& step, std::uint64_t number,
   std::vector<RecordGroup> lost;
   const OpenBundle refused = take(step, number);
   for (const med::SignedGroup& group : refused.groups.items) {
+    // Before a restore its records may have been grouped differently, so each has a fate of its own.
+    if (step.has_under(service_keys, encode(group.group.doctor))) {
+      queue_unsigned(step, refused.bundle.bundle.hospital, group.group);
+      continue;
+    }
     switch (fate_of(group)) {
       case GroupFate::waits: queue_group(step, group); break;
       case GroupFate::published: published_before(step, refused.bundle.bundle.hospital, group.group); break;

@@ -37,17 +37,19 @@ void queue_group(WriteSet& step, const med::SignedGroup& group);
 // Chooses groups for a bundle: so many records at most, but one group at least, unless none waits.
 struct GroupsToPublish {
   std::vector<std::uint64_t> numbers;
-  std::vector<med::SignedGroup> groups;
+  std::vector<med::SignedGroup> groups;  // those with numbers, then those of the service signers (service_records.h)
 };
 [[nodiscard]] GroupsToPublish groups_to_publish(const WriteSet& step, std::size_t most_records);
 // Keeps a bundle that was made of these groups, with its records' proofs. Groups that are not in it wait on.
 void keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::SignedBundle& bundle);
 
+// Takes an unsigned record out of the queue because MED has it for good, from before the hospital was restored.
+void unsigned_record_is_final(WriteSet& step, const RecordTerms& terms);
 // Forgets a bundle that a final block has.
 void bundle_is_final(WriteSet& step, std::uint64_t number);
 // Takes apart a bundle that MED will never have. Its groups wait again, with two exceptions. Published are those that
 // MED has for good in another bundle, of before the hospital was put back from a backup. Lost, and returned, are those
-// whose slots are spent.
+// whose slots are spent. A service signer's records wait unsigned again, whatever their fate.
 enum class GroupFate : std::uint8_t { waits, published, lost };
 std::vector<RecordGroup> bundle_is_refused(WriteSet& step, std::uint64_t number,
                                            const std::function<GroupFate(const med::SignedGroup&)>& fate_of);

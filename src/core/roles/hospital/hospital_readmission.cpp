@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -282,6 +283,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
   }
   const std::vector<Identity> before = others_before(step, patient, now);
   for (const Identity& one : before) {
+    move_error_reports(step, one, patient);
     end_grants(step, one);
     end_notifications(step, one);
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});

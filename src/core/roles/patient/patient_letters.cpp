@@ -3,6 +3,7 @@
 #include "core/crypto/hash.h"
 #include "core/roles/consent_request.h"
 #include "core/roles/patient/patient_access_list.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_matching.h"
 
 namespace caduceus::roles::patient {
@@ -161,6 +162,11 @@ struct Receiver {
     TRY_VOID(take_erasure(step, self.ppub, from.key, receipt));
     settle_notes(step, letter.from);
     return LetterOutcome::erasure;
+  }
+
+  Checked<LetterOutcome> operator()(const ErrorReport& report) {
+    if (!is_from(Role::hospital)) return reject(Reject::letter_kind);
+    return take_report_copy(step, letter.from, report) ? LetterOutcome::dispute_reply : LetterOutcome::nothing_new;
   }
 
   Checked<LetterOutcome> operator()(const DisputeReply& reply) {

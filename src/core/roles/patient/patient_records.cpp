@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/patient/patient.h"
+#include "core/roles/record_origin.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -84,6 +85,8 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
   if (name->hospital != hospital.identity) return reject(Reject::letter_parties);
   TRY(HeldRecord record, record_at(step, *name));
   record.erased = receipt;
+  // The wallet's copy of a doctor's record is the patient's to keep. A withdrawn upload is not wanted anywhere.
+  if (origin_of(record.notice.terms.doctor) == RecordOrigin::patient) step.erase(record_bytes, receipt.htxm);
   step.put(held_records, *name, record);
   return {};
 }

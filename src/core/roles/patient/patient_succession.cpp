@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_locks.h"
@@ -94,6 +95,8 @@ void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std
   carry_disputes(step, old);
   carry_orphaned_records(step, old);
   carry_rows(step, old, held_exclusions);
+  carry_rows(step, old, own_error_reports);
+  carry_rows(step, old, seen_error_answers);
 }
 
 std::vector<EarlierAccess> earlier_accesses_of(const WriteSet& step) {

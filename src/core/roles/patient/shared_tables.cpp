@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/patient/patient_devices.h"
+#include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_news.h"
@@ -56,6 +57,10 @@ constexpr std::array all_shared_tables{
     shared(seen_records), shared(seen_emergencies), shared(seen_answers), shared(own_names),
     shared(visits),   shared(correspondents),   shared(doctors),         shared(questions), shared(grants),      shared(reported_accesses),
     shared(disputes), shared(disputes_by_hash), shared(held_exclusions), shared(devices),   shared(newest_code), shared(email_choices), shared(earlier_accesses),
+    shared(own_error_reports),
+    shared(error_report_outcomes),
+    shared(error_answers),
+    shared(seen_error_answers),
 };
 
 }  // namespace

@@ -1,0 +1,15 @@
+// Sends the patient's error reports, and fetches their answers (docs/protocol.md §5, "Error reports").
+#pragma once
+
+#include "client/patient/patient_sync.h"
+
+namespace caduceus {
+
+// Sends the reports that wait. One that does not arrive keeps waiting, and is a trouble.
+void send_error_reports(Wallet& wallet, std::vector<std::string>& troubles);
+[[nodiscard]] std::size_t count_unsent_reports(const roles::WriteSet& step);
+
+// Fetches the reports and answers that the wallet lacks. REQUIRES: it has just fetched the hospital's records.
+[[nodiscard]] Result<void> fetch_error_reports(Wallet& wallet, const Identity& hospital, Synced& synced);
+
+}  // namespace caduceus

@@ -1,0 +1,115 @@
+#include "core/roles/hospital/hospital_error_reports.h"
+
+#include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/hospital_records.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct WorkListKey {
+  bool is_answered = false;
+  std::uint64_t order = 0;
+  Bytes32 report{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_answered, self.order, self.report); }
+  static WorkListKey of(const ErrorReport& one) {
+    return {one.answer.has_value(), one.answer ? ~one.answer->time.value() : one.time.value(), one.said.id()};
+  }
+};
+
+constexpr Table<Bytes32, HeldErrorReport> held_error_reports{210};
+constexpr Table<std::pair<Identity, Bytes32>, bool> error_reports_of_patients{211};  // whether it is answered
+constexpr Table<WorkListKey, Byte> error_work_list{212};
+constexpr Table<Byte, std::uint64_t> error_report_changes{213};  // one, under 0
+
+std::map<Bytes32, bool> report_states_of(const WriteSet& step, const Identity& patient) {
+  std::map<Bytes32, bool> all;
+  step.for_each_under(error_reports_of_patients, encode(patient), [&](const auto& key, bool is_answered) {
+    all.emplace(key.second, is_answered);
+    return true;
+  });
+  return all;
+}
+
+void put_error_report(WriteSet& step, const HeldErrorReport& held) {
+  const WorkListKey key = WorkListKey::of(held.report);
+  step.put(held_error_reports, key.report, held);
+  step.put(error_reports_of_patients, {held.patient, key.report}, key.is_answered);
+  step.put(error_work_list, key, Byte{1});
+  step.put(error_report_changes, Byte{0}, error_report_revision(step) + 1);
+}
+
+}  // namespace
+
+Checked<void> take_error_report(WriteSet& step, const Identity& patient, const ReportError& said, Time now) {
+  const auto record = step.get(held_records, said.htxm);
+  if (!record || record->patient != patient) return reject(Reject::record_unknown);
+  if (step.get(held_error_reports, said.id())) return {};
+  const auto states = report_states_of(step, patient);
+  const auto open = std::ranges::count_if(states, [](const auto& one) { return !one.second; });
+  if (states.size() >= ErrorReports::most || std::cmp_greater_equal(open, most_open_reports)) return reject(Reject::report_limit);
+  put_error_report(step, {patient, {said, now}});
+  return {};
+}
+
+ErrorReports error_reports_for(const WriteSet& step, const Identity& patient, const AskErrorReports& ask) {
+  auto states = report_states_of(step, patient);
+  for (const Bytes32& known : ask.answered.items) states.erase(known);
+  ErrorReports found;
+  for (const auto& one : states) {
+    if (found.reports.items.size() == ErrorReports::most) break;  // two names were merged
+    found.reports.items.push_back(step.get(held_error_reports, one.first).value().report);
+  }
+  return found;
+}
+
+void move_error_reports(WriteSet& step, const Identity& before, const Identity& patient) {
+  for (const auto& one : report_states_of(step, before)) {
+    HeldErrorReport held = step.get(held_error_reports, one.first).value();
+    step.erase(error_reports_of_patients, {before, one.first});
+    held.patient = patient;
+    put_error_report(step, held);
+  }
+}
+
+std::uint64_t error_report_revision(const WriteSet& step) { return step.get(error_report_changes, Byte{0}).value_or(0); }
+
+ConsolePage<ListErrorReports::Row> list_error_reports(const WriteSet& step, const ListErrorReports& list) {
+  constexpr std::size_t page_rows = 128;  // of up to 8 kB each
+  ConsolePage<ListErrorReports::Row> page;
+  std::vector<Bytes32> ids;
+  const Bytes prefix = encode(list.is_answered);
+  step.for_each_from(error_work_list, prefix, resume_at(prefix, prefix, list.cursor), [&](const WorkListKey& key, Byte /*value*/) {
+    if (ids.size() == page_rows) {
+      page.next.value = encode(key);
+      return false;
+    }
+    ids.push_back(key.report);
+    return true;
+  });
+  for (const Bytes32& id : ids) {
+    const HeldErrorReport held = step.get(held_error_reports, id).value();
+    const TransactionHash& htxm = held.report.said.htxm;
+    const HeldRecord record = step.get(held_records, htxm).value();
+    page.rows.items.push_back(
+        {held,
+         step.get(names_of_patients, held.patient),
+         {record.patient, record.place, htxm, record.terms.doctor, record.terms.written, record.title, record.size, record.is_erased}});
+  }
+  return page;
+}
+
+std::optional<ErrorAnswer> answer_error_report(WriteSet& step, const AnswerErrorReport& answer, Time now) {
+  auto held = step.get(held_error_reports, answer.report);
+  if (!held) return std::nullopt;
+  if (held->report.answer) return held->report.answer;
+  step.erase(error_work_list, WorkListKey::of(held->report));
+  held->report.answer = ErrorAnswer{answer.words, now};
+  held->answered_by = answer.by;
+  put_error_report(step, *held);
+  announce(step, {held->patient, held->report}, NotificationKind::answer);
+  return held->report.answer;
+}
+
+}  // namespace caduceus::roles

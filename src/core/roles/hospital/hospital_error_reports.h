@@ -1,0 +1,55 @@
+// Keeps patients' error reports as a hospital's work list (docs/protocol.md §5, "Error reports").
+#pragma once
+
+#include "core/roles/hospital/console_page.h"
+#include "core/roles/record_request.h"
+
+namespace caduceus::roles {
+
+constexpr std::size_t most_open_reports = 20;  // of one patient
+
+// Errors: Reject::record_unknown unless the record is this patient's; report_limit.
+[[nodiscard]] Checked<void> take_error_report(WriteSet& step, const Identity& patient, const ReportError& said, Time now);
+[[nodiscard]] ErrorReports error_reports_for(const WriteSet& step, const Identity& patient, const AskErrorReports& ask);
+// Gives the reports of a re-admitted patient to the new name.
+void move_error_reports(WriteSet& step, const Identity& before, const Identity& patient);
+// Counts the reports and answers so far.
+[[nodiscard]] std::uint64_t error_report_revision(const WriteSet& step);
+
+struct HeldErrorReport {
+  Identity patient;
+  ErrorReport report;
+  Text<0, 512> answered_by{};  // the member of staff; the patient is not told
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.report, self.answered_by); }
+};
+
+// The admin console's question for the open reports, the oldest first, or for the answered ones, the newest answer first.
+struct ListErrorReports {
+  struct Row {
+    HeldErrorReport held;
+    std::optional<PatientName> name;
+    RecordList::Record record;
+
+    static auto fields(auto& self, auto visit) { return visit(self.held, self.name, self.record); }
+  };
+
+  bool is_answered = false;
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_answered, self.cursor); }
+};
+[[nodiscard]] ConsolePage<ListErrorReports::Row> list_error_reports(const WriteSet& step, const ListErrorReports& list);
+
+// The admin console's answer to a report.
+struct AnswerErrorReport {
+  Bytes32 report{};
+  ReportText words;
+  Text<0, 512> by;
+
+  static auto fields(auto& self, auto visit) { return visit(self.report, self.words, self.by); }
+};
+// Returns the answer in force, which is the first one, or nothing if there is no such report.
+[[nodiscard]] std::optional<ErrorAnswer> answer_error_report(WriteSet& step, const AnswerErrorReport& answer, Time now);
+
+}  // namespace caduceus::roles
