@@ -64,7 +64,8 @@ wallet_unit(core chains
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
     front_desk representation
-    record_origin  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
+    record_origin
+  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
     patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)

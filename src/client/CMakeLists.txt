@@ -49,7 +49,8 @@ caduceus_library(patient_client
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
   SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
-          patient/error_reports.cpp patient/own_documents.cpp          patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
+          patient/error_reports.cpp patient/own_documents.cpp
+          patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
