@@ -13,6 +13,7 @@ import { gzipSync } from "node:zlib";
 const here = path.dirname(fileURLToPath(import.meta.url));
 const mostScript = 60_000; // bytes, gzipped: a phone on a bus has it in a second
 const types = { html: "text/html", js: "text/javascript", css: "text/css", svg: "image/svg+xml", txt: "text/plain", json: "application/json" };
+const binaryTypes = { wasm: "application/wasm", png: "image/png" };
 const bundled = { absWorkingDir: here, bundle: true, minify: true, charset: "utf8", write: false, target: ["es2022", "chrome115", "firefox115", "safari16.4"] };
 const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 const defined = (values) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, JSON.stringify(value)]));
@@ -26,7 +27,7 @@ const pageOf = (root, script, style) => `<!doctype html>
 <meta name="referrer" content="no-referrer">
 <title>Caduceus</title>
 <link rel="icon" href="/icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="${root}${style}">${root === "/" ? "" : `\n<link rel="manifest" href="${root}manifest.json">`}
+<link rel="stylesheet" href="${root}${style}">${root === "/" ? "" : `\n<link rel="apple-touch-icon" href="${root}icon.png">`}
 <script type="module" src="${root}${script}"></script>
 </head>
 <body>
@@ -106,7 +107,9 @@ async function buildFace(face, values, plugins = []) {
   files.set("index.html", pageOf(face === "wallet" ? "/wallet/" : "/", nameOf(".js"), nameOf(".css")));
   files.set("icon.svg", await readFile(path.join(here, "icon.svg")));
   files.set("licences.txt", await licencesOf(made.metafile));
-  return { files, atOnce: [...scripts, nameOf(".css")] };
+  const later = Object.keys(made.metafile.outputs).filter((name) => /later_pages-.*js$/.test(name));
+  const laterScripts = later.flatMap((script) => scriptsAtOnce(made.metafile.outputs, script)).map((script) => path.basename(script));
+  return { files, forOffline: new Set([...scripts, nameOf(".css"), ...laterScripts]) };
 }
 
 const workerOf = async (name, values) => (await build({ ...bundled, entryPoints: [`./src/wallet/${name}.ts`], define: defined(values) })).outputFiles[0].contents;
@@ -122,10 +125,13 @@ async function buildWallet(module, values) {
   const texts = await textsOfWallet();
   const namesIn = (language) => texts[language].map((part, i) => `${i > 0 ? "later_" : ""}${language}-${sha256(part).slice(0, 16)}.json`);
   const WALLET_TEXTS = { en: namesIn("en"), zh: namesIn("zh") };
-  const { files, atOnce } = await buildFace("wallet", { ...values, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
-  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...atOnce, ...[...files.keys()].filter((name) => name.startsWith("later_pages-"))];
-  const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }];
-  files.set("manifest.json", JSON.stringify({ name: "Caduceus", start_url: "./", display: "standalone", theme_color: "#0d6354", icons }));
+  const { files, forOffline } = await buildFace("wallet", { ...values, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
+  const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...forOffline];
+  const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }, { src: "icon.png", type: "image/png", sizes: "512x512", purpose: "any maskable" }];
+  const manifest = { name: "Caduceus", scope: "./", display: "standalone", theme_color: "#0d6354", icons };
+  files.set("manifest.json", JSON.stringify({ ...manifest, start_url: "./" }));
+  files.set("manifest_ios.json", JSON.stringify(manifest)); // starts at the address from which it was installed, invitation included
+  files.set("icon.png", await readFile(path.join(here, "icon.png")));
   files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, WALLET_TEXTS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
   files.set("push.js", await workerOf("push", {}));
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
@@ -145,7 +151,7 @@ async function main(out, module) {
     const { files } = face === "wallet" ? await buildWallet(module, values) : await buildFace(face, values);
     for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
       await writeFile(path.join(out, face, name), contents);
-      const type = name.endsWith(".wasm") ? "application/wasm" : `${types[path.extname(name).slice(1)]}; charset=utf-8`;
+      const type = binaryTypes[path.extname(name).slice(1)] ?? `${types[path.extname(name).slice(1)]}; charset=utf-8`;
       assets.push({ face, path: name === "index.html" ? "/" : `/${name}`, file: `${face}/${name}`, type });
     }
   }

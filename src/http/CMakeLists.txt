@@ -5,7 +5,7 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 set(web ${CMAKE_SOURCE_DIR}/web)
 set(pages ${CMAKE_CURRENT_BINARY_DIR}/pages.packed)
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/style/*)
-file(GLOB page_settings CONFIGURE_DEPENDS ${web}/*.mjs ${web}/*.json ${web}/*.css ${web}/*.svg)
+file(GLOB page_settings CONFIGURE_DEPENDS ${web}/*.mjs ${web}/*.json ${web}/*.css ${web}/*.svg ${web}/*.png)
 add_custom_command(OUTPUT ${pages}
   COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/pack_pages.mjs ${web} ${WALLET_MODULE} ${CMAKE_CURRENT_BINARY_DIR}/pages ${pages}
   DEPENDS pack_pages.mjs ${page_sources} ${page_settings} ${WALLET_MODULE} ${WALLET_WORDS} wallet_words

@@ -79,9 +79,8 @@ async function enrolmentInBrowser() {
   const wrong = [];
   try {
     const tab = await Tab.open(net, phone, wrong, link);
-    await tab.choosePassphrase('Begin here');
+    await tab.choosePassword();
     await tab.writeCodeDown();
-    await tab.sees('Who read your records');
     expect(wrong.length === 0, wrong.join('\n'));
   } finally {
     await phone.close();

@@ -131,7 +131,7 @@ async function acceptUpdate() {
     await until('the old service worker has work', () => isHeld);
   });
   await Promise.all([tab.page.waitForEvent('load'), tab.press('Use it now')]);
-  await tab.field('Your passphrase').waitFor();
+  await tab.field('Your password').waitFor();
 }
 
 /** Runs with the gateway cut off, so that all it finds comes from what the old wallet stored. */

@@ -52,7 +52,7 @@ function expectNoUploads(name) {
 
 async function firstRun(phone) {
   const patient = await Tab.open(net, phone, wrong, (await invitation(net, { phone, wrong })).link);
-  await patient.choosePassphrase('Begin here');
+  await patient.choosePassword();
   await patient.writeCodeDown('Make my emergency card');
   await patient.sees('a photo of it works as well');
   await patient.sees('Emergency access is set up.');

@@ -131,8 +131,8 @@ async function browser() {
   const phone = await openPhone(net), wrong = [];
   try {
     const she = await Tab.open(net, phone, wrong, link);
-    await she.choosePassphrase('Begin here');
-    await she.sees('One thing first');
+    await she.choosePassword();
+    await she.sees('Keep your recovery code');
     expect(wrong.length === 0, wrong.join('\n'));
   } finally {
     await phone.close();

@@ -12,8 +12,8 @@
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_matching.h"
-#include "core/roles/patient/patient_succession.h"
 #include "core/roles/patient/patient_news.h"
+#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus {
 namespace {

@@ -63,8 +63,8 @@ struct PatientRecordRow {
   bool is_new = false;
   std::string contents{};  // with --describe or --search
   std::vector<std::string> excerpts{};  // where the search found its words
-  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state, height,
-                replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts);
+  CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state,
+                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts);
 };
 
 struct PatientRecordsOutput {

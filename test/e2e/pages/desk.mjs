@@ -21,7 +21,7 @@ async function onNewComputer(net, like, party, name, work) {
 }
 
 async function choosePassphrase(net, person, words = readFileSync(net.path('passphrase'), 'utf8').trim()) {
-  for (const field of ['A new passphrase', 'The same again']) await person.fill(field, words);
+  for (const field of [0, 1]) await person.page.locator('input[autocomplete=new-password]').nth(field).fill(words);
 }
 
 // `photo` shows the invitation's QR code.

@@ -105,10 +105,7 @@ export async function lying(net, { tab: she, code }) {
   }
   await net.start('h1');
   await she.page.reload();
-  await she.unfold('I have forgotten it');
-  await she.press('Erase it here');
-  await she.confirm('Erase it here');
-  await she.recover(code);
+  await she.recover(code, 'I forgot my password');
   await she.sees('Riverside General Hospital showed you another log before.');
   await she.sees(/Riverside General Hospital sent an invalid chain.*\(merkle_root\)/);
   await openRecord(she, 'A short scan');

@@ -12,7 +12,7 @@ export async function offline(net, { tab: she, card, figures }) {
   await net.whileMeddling(() => Promise.reject(new Error('no network')), async () => {
     await she.page.reload();
     await she.unlock('another passphrase');
-    await she.sees('not the passphrase');
+    await she.sees('not the password');
     await she.page.reload();
     const { end: isReady } = await she.lastCall('prepare'); // she types meanwhile
     await she.unlock();
@@ -36,7 +36,7 @@ export async function secondTab(_net, her) {
   her.tab = await first.another();
   await first.sees('open in another tab');
   await her.tab.unlock();
-  await her.tab.sees('Who read your records');
+  await her.tab.isOpen();
   await first.page.close();
 }
 
@@ -95,16 +95,16 @@ export async function noMemory(_net, { tab: she }) {
     const give = (how) => Object.defineProperty(XMLHttpRequest.prototype, 'response', how);
     give({ get: () => (give(usual), new ArrayBuffer(2 ** 30)) });
   });
-  await she.sees('for want of memory');
+  await she.sees('ran out of memory');
   await openRecord(she, 'First check-up');
   await she.sees('All is well.');
 }
 
 export async function wiped(_net, { tab: she, code }) {
   await she.wipe();
-  await she.sees('The browser has removed it.');
+  await she.sees('The browser has removed them.');
   await she.look();
-  await she.press('Open it here');
+  await she.press('Try again');
   await she.recover(code);
   await she.to('Sharing');
   await she.sees('on the train');
@@ -115,14 +115,15 @@ export async function wiped(_net, { tab: she, code }) {
 // She goes on from whatever her page shows. `known` is what she, and the doctors, remember.
 async function goOn(net, she, known) {
   const heading = () => she.page.locator('main h1').innerText();
-  await (await heading() === 'Welcome' ? she.choosePassphrase('Begin here') : she.unlock());
-  await she.sees(/One thing first|Who read your records/);
-  if (await heading() === 'One thing first') {
+  await (await heading() === 'Welcome' ? she.choosePassword() : she.unlock());
+  await she.heading(/recovery code|emergency card|Notifications/i).or(she.page.getByRole('navigation')).first().waitFor();
+  if (await heading() === 'Keep your recovery code') {
     known.at = 'code';
     known.codes.add(await she.page.locator('.paper-card code').innerText());
-    await she.press('I have it on paper');
-    await she.press('Not now');
-  }
+    await she.writeCodeDown();
+  } else if (/emergency card/i.test(await heading())) await she.finishSetup();
+  else if (await heading() === 'Notifications') await she.press('Not now');
+  await she.isOpen();
   const card = await she.showCard();
   known.at = 'letters';
   known.cards.add(card);

@@ -65,19 +65,15 @@ export async function begin(net, her) {
   await net.whileMeddling((request, pass) => (isLater(request) ? released.then(() => pass(request)) : pass(request)), async () => {
     her.tab = await Tab.open(net, her.phone, her.wrong, link);
     await her.tab.look();
-    await her.tab.choosePassphrase('Begin here');
-    await her.tab.sees('One thing first');
-    await her.tab.look();
-    Object.assign(her, { photo, code: await her.tab.writeCodeDown(), card: await her.tab.showCard() });
-    await her.tab.sees('Who read your records');
+    await her.tab.choosePassword();
+    her.code = await her.tab.confirmCode();
     expect(!her.tab.page.url().includes('#'), 'the invitation stays in the history');
-    await her.tab.to('Records');
     await her.tab.page.locator('main .loading').waitFor();
   });
   release();
   const she = her.tab;
-  await she.sees('You have no records here yet');
-  await she.to('Who read');
+  await she.finishSetup();
+  Object.assign(her, { photo, card: await she.showCard() });
   await she.page.evaluate(() => navigator.serviceWorker.ready);
   await weigh(net, her.figures);
   const { installabilityErrors } = await she.tools.send('Page.getInstallabilityErrors');

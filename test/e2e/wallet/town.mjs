@@ -1,11 +1,15 @@
 // Where the wallet's tests play: a devnet that serves the wallet, and the phone on which a patient opens it.
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer, request as httpRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openBrowser } from '../../../web/test/browser.mjs';
 import { Person } from '../pages/person.mjs';
 import { doctor, Town } from '../pages/town.mjs';
+
+const wordsIn = (file) => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+const chinese = { ...wordsIn('../pages/chinese.json'), ...wordsIn('chinese.json') };
 
 export async function until(what, look) {
   for (const end = Date.now() + 90_000; Date.now() < end; await sleep(300)) {
@@ -20,7 +24,9 @@ export class TownWithWallets extends Town {
   seen = []; // { url, body, size }: what browsers sent, and how many bytes they got
   meddle; // (request, pass) => response; without it a request is passed on as it is
 
-  get origin() { return `http://127.0.0.1:${this.port + 49}`; }
+  host = '127.0.0.1'; // passkeys need a name: localhost
+
+  get origin() { return `http://${this.host}:${this.port + 49}`; }
   start(name, more) {
     if (name !== 'h1') return super.start(name, more);
     const door = ['--pages', String(this.port + 47), '--door', `127.0.0.1:${this.port + 48}`, '--door-url', this.origin];
@@ -82,10 +88,13 @@ export async function openPhone(net, more = {}) {
 
 // A patient at one tab of her phone's browser.
 export class Tab extends Person {
+  passphrase = 'seven herons 七只苍鹭';
+
   static async open(net, phone, wrong, link = `${net.origin}/wallet`) {
     const tab = new Tab(await phone.newPage(), wrong, net.origin);
-    Object.assign(tab, { net, passphrase: 'seven herons 七只苍鹭', tools: await phone.newCDPSession(tab.page) });
+    Object.assign(tab, { net, tools: await phone.newCDPSession(tab.page) });
     tab.another = (to) => Tab.open(net, phone, wrong, to);
+    if ((await tab.page.evaluate(() => navigator.language)) === 'zh-CN') tab.words = chinese;
     await tab.page.goto(link);
     return tab;
   }
@@ -93,7 +102,7 @@ export class Tab extends Person {
   // Goes through the whole first run. The tab then has the recovery `code`, and the file of the patient's `card`.
   static async enrol(net, phone, wrong, link) {
     const tab = await Tab.open(net, phone, wrong, link ?? (await net.of('h1', 'hospital', 'invite', '--role', 'patient')).link);
-    await tab.choosePassphrase('Begin here');
+    await tab.choosePassword();
     return Object.assign(tab, { code: await tab.writeCodeDown(), card: await tab.showCard() });
   }
 
@@ -104,30 +113,51 @@ export class Tab extends Person {
   async lastCall(name) {
     return (await this.page.waitForFunction((wanted) => calls.findLast((one) => one.name === wanted), name)).jsonValue();
   }
-  async choosePassphrase(button) {
-    for (const field of ['A new passphrase', 'The same again']) await this.fill(field, this.passphrase);
+  heading(name) { return this.page.getByRole('heading', { level: 1, name: this.reads(name) }); }
+  isOpen() { return this.page.getByRole('navigation').first().waitFor(); }
+  async choosePassword(button = 'Get started') {
+    await this.page.locator('input[type=password]').fill(this.passphrase);
     await this.press(button);
   }
   async unlock(passphrase = this.passphrase) {
-    await this.fill('Your passphrase', passphrase);
-    await this.press('Open');
+    await this.fill('Your password', passphrase);
+    await this.press('Unlock');
   }
   async reopen() {
     await this.page.goto(`${this.origin}/wallet/`);
     await this.unlock();
-    await this.sees('Who read your records');
+    await this.isOpen();
   }
-  async writeCodeDown(aboutCard = 'Not now') {
+  async confirmCode() {
     const code = await this.page.locator('.paper-card code').innerText();
-    await this.press('I have it on paper');
-    await this.press(aboutCard);
+    await this.press('I have kept it');
+    await this.fill('Its last 8 characters', code.slice(-9));
     return code;
   }
-  async recover(code) {
-    await this.press('I have a recovery code');
+  async finishSetup(aboutCard = 'Not now') {
+    await this.press(aboutCard);
+    await this.heading('Notifications').waitFor();
+    await this.press('Not now');
+    await this.isOpen();
+  }
+  async writeCodeDown(aboutCard) {
+    const code = await this.confirmCode();
+    await this.finishSetup(aboutCard);
+    return code;
+  }
+  // Leads to the question whether the old phone was lost.
+  async enterCode(code) {
     await this.fill('The recovery code', code);
-    await this.choosePassphrase('Bring everything back');
-    await this.to('Who read');
+    await this.choosePassword('Bring everything back');
+  }
+  async keepOtherDevices() {
+    //KEEP
+    await this.isOpen();
+  }
+  async recover(code, way = 'I have a recovery code') {
+    await this.press(way);
+    await this.enterCode(code);
+    await this.keepOtherDevices();
   }
   // Returns a file with what her card's QR code has.
   async showCard() {

@@ -1,94 +1,103 @@
-// The ways into the wallet in this browser: an invitation, her passphrase, or her recovery code.
+// The ways into an empty folder: a front desk's code, a recovery code, or a backup file.
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { BeginForm } from "../parts/begin_form.tsx";
-import { Button, Details, Dialog, Form, Loading, Messages, Notice, Page, TextField } from "../parts/index.ts";
-import { call, type Recovery } from "../patient/operations.ts";
-import { RecoveryPaper } from "../patient/recovery_card.tsx";
+import { CodeField } from "../parts/begin_form.tsx";
+import { Button, Details, Form, Notice, Page } from "../parts/index.ts";
 import { say as sayBegin } from "../words/begin.ts";
-import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/wallet.ts";
-import { ask } from "./program.ts";
+import { isInstalled } from "./browser.ts";
+import { bareCode, deskCode, setDeskCode } from "./desk_code.ts";
+import { family, hasBegun, removeOpenPerson, type Standing, show } from "./family.ts";
+import { InvitationPage } from "./invitation_page.tsx";
+import { Later } from "./later.tsx";
+import { NewUnlock } from "./new_unlock.tsx";
+import { ask, isAtWork } from "./program.ts";
+import { RemovePerson } from "./remove_person.tsx";
 
-export interface Standing {
-  invitation: string; // with which she has begun, and not come to the end
-  has_keys: boolean;
-  is_code_due: boolean;
-}
+type Way = "invitation" | "code" | "file";
 
-interface Input {
-  standing: Standing;
-  invited: string; // what came with the link
-  onOpen: (standing: Standing) => void;
-}
-
-export function Entrance({ standing, invited, onOpen }: Input) {
-  const [isLost, setLost] = useState(false);
-  const [typed, setTyped] = useState("");
-  const enter = async (how: string, text: string, passphrase: string) => {
-    if (how !== "open" && [...passphrase].length < 8) throw new Error(say("too_short"));
-    const { report } = await ask<Standing>(how, text, passphrase).catch((error: Error) => {
-      throw error.message.includes("keystore_passphrase") ? new Error(say("wrong_passphrase")) : error;
-    });
-    void navigator.storage.persist?.();
-    onOpen(report);
+export function Entrance() {
+  const person = family.shown!;
+  const other = family.people.find((one) => one !== person && one.standing.has_keys);
+  const isForgotten = !!other && !family.unlock;
+  const [way, setWay] = useState<Way>(isForgotten ? "code" : "invitation");
+  const [usedCode, setUsedCode] = useState("");
+  const code = [deskCode, bareCode(person.standing.invitation)].find((one) => one && one !== usedCode);
+  useEffect(() => (code && !isForgotten ? setWay("invitation") : undefined), [code]);
+  const onUsed = () => {
+    setUsedCode(code!);
+    setWay("code");
   };
-  const recover = async (code: string, passphrase: string) => {
-    const here = await fetch("hospital.json").catch(() => undefined);
-    if (!here?.ok) throw new Error(say("no_module"));
-    await enter("recover", `${code} ${((await here.json()) as { records: string }).records}`, passphrase);
+  const cancel = async () => {
+    if (isAtWork()) throw new Error(say("still_working"));
+    setDeskCode("");
+    await (hasBegun(person) ? show(other!) : removeOpenPerson());
   };
-
-  // The hospitals' keys are checked while she types. What is wrong with them is said when she opens.
-  useEffect(() => void ask("prepare").catch(() => {}), []);
-
-  const begun = standing.invitation;
-  if (standing.has_keys)
-    return (
-      <Page title={say("open_title")} lead={begun && say("interrupted")}>
-        {invited && !begun && <Notice>{say("has_wallet")}</Notice>}
-        <Form send={say("open")} onSend={() => enter(begun ? "start" : "open", begun, typed)}>
-          <TextField label={say("passphrase")} type="password" autocomplete="current-password" required value={typed} onValue={setTyped} />
-        </Form>
-        <Details summary={say("forgotten")}>
-          <Forget />
-        </Details>
-        <Trust />
-      </Page>
-    );
-  const otherWay = <Button onPress={() => setLost(!isLost)}>{sayBegin(isLost ? "have_invitation" : "have_code")}</Button>;
-  return (
-    <Page key={isLost} title={sayBegin(isLost ? "recover" : "welcome")} lead={isLost ? sayBegin("recover_why") : say("welcome")} actions={otherWay}>
-      {begun && !isLost && <Notice>{say("interrupted")}</Notice>}
-      {isLost ? (
-        <BeginForm by="code" onSend={recover} />
-      ) : (
-        <BeginForm by="invitation" given={invited || begun} onSend={(text, passphrase) => enter("start", text, passphrase)} />
-      )}
+  const labels = { invitation: sayBegin("have_invitation"), code: sayBegin("have_code"), file: say("have_file") };
+  const offered: Way[] = way === "invitation" ? ["code"] : [way === "code" ? "file" : "code", "invitation"];
+  const otherWays = (
+    <>
+      <div class="other-ways">
+        {offered.map((one) => (
+          <Button key={one} kind="plain" onPress={() => setWay(one)}>
+            {labels[one]}
+          </Button>
+        ))}
+        {other && (
+          <Button kind="plain" onPress={cancel}>
+            {say("cancel")}
+          </Button>
+        )}
+      </div>
+      {other && hasBegun(person) && <RemovePerson />}
       <Trust />
+    </>
+  );
+
+  if (way === "file") return <Later draw={(pages) => <pages.RestorePage>{otherWays}</pages.RestorePage>} />;
+  if (way === "code") return <RecoveryPage isUsed={!!usedCode}>{otherWays}</RecoveryPage>;
+  if (!code) return <AskForCode>{otherWays}</AskForCode>;
+  return (
+    <InvitationPage key={code} code={code} onUsed={onUsed}>
+      {otherWays}
+    </InvitationPage>
+  );
+}
+
+function AskForCode({ children }: { children: ComponentChildren }) {
+  const [text, setText] = useState("");
+  return (
+    <Page title={say(family.unlock ? "add_person" : "welcome")} lead={say(family.unlock ? "add_person_how" : "welcome_how")}>
+      {family.people.length === 1 && isInstalled() && <Notice>{say("empty_app")}</Notice>}
+      <Form send={say("continue")} onSend={() => setDeskCode(text)}>
+        <CodeField by="invitation" text={text} setText={setText} />
+      </Form>
+      {children}
     </Page>
   );
 }
 
-// Erases the wallet, so that a recovery code can take its place.
-export function Forget() {
-  const [isAsked, setAsked] = useState(false);
+function RecoveryPage({ isUsed, children }: { isUsed: boolean; children: ComponentChildren }) {
+  const [text, setText] = useState("");
+  const recover = async (passphrase: string) => {
+    const here = await fetch("hospital.json").catch(() => undefined);
+    if (!here?.ok) throw new Error(say("no_module"));
+    const code = text.trim().split(/\n\s*\n/)[0]; // a saved sheet goes on with advice
+    return ask<Standing>("recover", `${code} ${((await here.json()) as { records: string }).records}`, passphrase);
+  };
   return (
-    <>
-      <p>{say("forget_why")}</p>
-      <Button onPress={() => setAsked(true)}>{say("forget")}</Button>
-      {isAsked && (
-        <Dialog title={say("forget")} onClose={() => setAsked(false)}>
-          <p>{say("forget_sure")}</p>
-          <Button kind="danger" onPress={() => ask("forget").then(() => location.reload())}>
-            {say("forget")}
-          </Button>
-        </Dialog>
-      )}
-    </>
+    <Page title={sayBegin("recover")} lead={sayBegin("recover_why")}>
+      {isUsed && <Notice title={say("used")}>{say("used_why")}</Notice>}
+      <NewUnlock send={sayBegin("recover")} steps={[]} enter={recover}>
+        <CodeField by="code" text={text} setText={setText} />
+      </NewUnlock>
+      <p class="hint">{say("no_code")}</p>
+      {children}
+    </Page>
   );
 }
 
-function Trust() {
+export function Trust() {
   return (
     <Details summary={say("trust")}>
       <p>{say("trust_why", { host: location.host })}</p>
@@ -96,33 +105,5 @@ function Trust() {
         <code>{WALLET_HASH}</code>
       </p>
     </Details>
-  );
-}
-
-// A browser may remove what it keeps. So she sees no record before hospitals have a sealed backup, and she has its code.
-export function FirstCode({ onWritten }: { onWritten: (standing: Standing) => void }) {
-  const [recovery, setRecovery] = useState<Recovery>();
-  const [error, setError] = useState("");
-  const draw = () =>
-    call("recovery", {}).then(
-      ({ report, troubles }) => (report.places.length > 0 ? setRecovery(report) : setError(troubles.join(" "))),
-      (reason: Error) => setError(reason.message),
-    );
-  useEffect(() => void draw(), []);
-  return (
-    <Page title={say("code_first")} lead={say("code_first_why")}>
-      {recovery ? (
-        <RecoveryPaper of={recovery}>
-          <Button onPress={async () => onWritten((await ask<Standing>("code-written")).report)}>{say("code_written")}</Button>
-        </RecoveryPaper>
-      ) : error ? (
-        <Notice tone="warning">
-          <Messages of={[error]} />
-          <Button onPress={draw}>{sayCommon("try_again")}</Button>
-        </Notice>
-      ) : (
-        <Loading />
-      )}
-    </Page>
   );
 }

@@ -1,14 +1,14 @@
-// The last step of the first run: the emergency card.
+// A step of the first run: the emergency card.
 import { Button, Page } from "../parts/index.ts";
 import { call } from "../patient/operations.ts";
 import { go } from "../route.ts";
 import { say } from "../words/patient.ts";
 
-export function FirstCard({ onDone }: { onDone: () => void }) {
+export function FirstCard({ onDone }: { onDone: () => Promise<void> }) {
   const make = async () => {
     await call("emergency-card", { patience: 0 });
     go("emergency");
-    onDone();
+    await onDone();
   };
   return (
     <Page title={say("emergency_card")} lead={say("first_card_why")}>

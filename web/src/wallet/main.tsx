@@ -1,109 +1,79 @@
-// The patient's pages with the wallet in her own browser, as a hospital's door serves them.
-import "../patient/style.css";
+// The patient's app with the wallets in the browser, as a hospital's public gateway serves it.
+import "./style.css";
+import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { runInBrowser } from "../api.ts";
+import { watchNames } from "../names.ts";
+import { Loading } from "../parts/index.ts";
 import { draw, Frame } from "../parts/shell.tsx";
-import { Button, Card, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { onLanguage } from "../words/language.ts";
-import { say } from "../words/wallet.ts";
-import { Entrance, FirstCode, Forget, type Standing } from "./entrance.tsx";
-import { FirstCard } from "./first_card.tsx";
-import type { FaultKind } from "./messages.ts";
-import { OpenWallet } from "./open_wallet.tsx";
-import { ask, makeRounds, takeWallet, wallet } from "./program.ts";
+import { Advice } from "./advice.tsx";
+import { adviceFor, isInstalled, isIos } from "./browser.ts";
+import { ClosingPage, FaultPage, LockedPage, UnopenedPage } from "./closed_pages.tsx";
+import { watchDeskCodes } from "./desk_code.ts";
+import { Entrance } from "./entrance.tsx";
+import { family, hasBegun, loadFamily } from "./family.ts";
+import { FirstCode } from "./first_code.tsx";
+import { useIdleLock } from "./idle.ts";
+import { Later, loadLater } from "./later.tsx";
+import { wallet } from "./program.ts";
+import { startRounds } from "./rounds.ts";
+import { Switcher } from "./switcher.tsx";
 import { loadTexts } from "./texts.ts";
+import { UnlockAgainDialog } from "./unlock_again.tsx";
+import { useUpdate } from "./update.tsx";
 
-const invitationInLink = () => /^#([\w-]{40,})$/.exec(location.hash)?.[1] ?? "";
+const plain = (page: ComponentChildren) => <Frame>{page}</Frame>;
 
-// Keeps the pages for times without a network. Returns a newer version once that is here: an open wallet goes on with its own.
-function useUpdate(isLoaded: boolean): ServiceWorker | null {
-  const [newer, setNewer] = useState<ServiceWorker | null>(null);
-  useEffect(() => {
-    if (!isLoaded) return; // until then the same files are on their way
-    void navigator.serviceWorker?.register("offline.js").then((kept) => {
-      const look = () => void caches.keys().then((versions) => setNewer(versions.length > 1 ? kept.active && kept.waiting : null));
-      const watch = () => (look(), kept.installing?.addEventListener("statechange", look));
-      kept.addEventListener("updatefound", watch);
-      addEventListener("visibilitychange", () => document.hidden || void kept.update().catch(() => {}));
-      watch();
-    }, () => {});
-  }, [isLoaded]);
-  return newer;
+// Frames a page that is about one person, but outside their tabs.
+const personal = (page: ComponentChildren) => (
+  <Frame>
+    {family.unlock && family.people.length > 1 && <Switcher />}
+    {page}
+  </Frame>
+);
+
+function Screen({ newer }: { newer: ServiceWorker | null }) {
+  const [isStaying, setStaying] = useState(false);
+  const person = family.shown;
+  const isOpen = person?.state === "open";
+  useEffect(() => (isOpen ? watchNames() : undefined), [isOpen]);
+  const fault = family.fault ?? person?.fault;
+  const advice = adviceFor(navigator, isInstalled());
+
+  if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} />) : personal(<FaultPage fault={fault} />);
+  if (!person) return plain(<Loading />);
+  if (advice && !isStaying && !family.people.some(hasBegun)) return plain(<Advice kind={advice} onStay={() => setStaying(true)} />);
+  if (!person.standing.has_keys) return plain(<Entrance />);
+  if (!family.unlock) return plain(<LockedPage person={person} />);
+  if (!isOpen) return personal(person.state === "opening" ? <Loading /> : <UnopenedPage person={person} />);
+  if (person.standing.is_code_due) return personal(<FirstCode person={person} />);
+  return <Later frame={personal} draw={(pages) => <pages.OpenWallet person={person} frame={personal} newer={newer} />} />;
 }
 
-function News({ newer }: { newer: ServiceWorker | null }) {
-  const [troubles, setTroubles] = useState<string[]>([]);
-  useEffect(() => makeRounds(setTroubles), []);
-  const update = () => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => location.reload();
-    newer!.postMessage("now", [port2]);
-  };
+function App() {
+  const newer = useUpdate(!!family.shown);
+  if (useIdleLock(!!family.unlock)) return plain(<ClosingPage />);
+  // The key discards every component's state with the person.
   return (
-    <div class="no-print">
-      <Troubles of={{ troubles }} />
-      {newer && (
-        <Notice title={say("newer_here")}>
-          <Button onPress={update}>{say("update")}</Button>
-        </Notice>
-      )}
-    </div>
+    <Fragment key={family.shown?.worker.folder}>
+      <Screen newer={newer} />
+      <UnlockAgainDialog />
+    </Fragment>
   );
 }
 
-function ThisBrowser() {
-  const [isKept, setKept] = useState(true);
-  useEffect(() => void navigator.storage.persisted().then(setKept), []);
-  return (
-    <Card title={say("this_browser")} actions={<Button onPress={() => location.reload()}>{say("lock")}</Button>}>
-      <p>{say(isKept ? "kept" : "not_kept")}</p>
-    </Card>
-  );
-}
-
-function Wallet() {
-  const [standing, setStanding] = useState<Standing>();
-  const [isOpen, setOpen] = useState(false);
-  const [isCardDue, setCardDue] = useState(false);
-  const [fault, setFault] = useState<FaultKind>();
-  const newer = useUpdate(!!standing);
-  useEffect(() => {
-    takeWallet(setFault);
-    addEventListener("hashchange", () => invitationInLink() && location.reload());
-    ask<Standing>("standing").then(
-      ({ report }) => setStanding(report),
-      () => setFault("stopped"),
-    );
-  }, []);
-  const onOpen = (now: Standing) => {
-    if (invitationInLink()) history.replaceState(null, "", location.pathname);
-    setStanding(now);
-    setCardDue(now.is_code_due);
-    setOpen(true);
-  };
-
-  if (!fault && isOpen && !isCardDue) return <OpenWallet news={<News newer={newer} />} safety={<ThisBrowser />} />;
-  return (
-    <Frame>
-      {fault ? (
-        <Page title={say("not_open")} lead={say(fault)}>
-          {fault === "damaged" ? <Forget /> : <Button onPress={() => location.reload()}>{say("open_here")}</Button>}
-        </Page>
-      ) : !standing ? (
-        <Loading />
-      ) : isOpen && standing.is_code_due ? (
-        <FirstCode onWritten={setStanding} />
-      ) : isOpen ? (
-        <FirstCard onDone={() => setCardDue(false)} />
-      ) : (
-        <Entrance standing={standing} invited={invitationInLink()} onOpen={onOpen} />
-      )}
-    </Frame>
-  );
-}
-
-runInBrowser(wallet);
-void loadTexts().then(() => {
-  const again = draw(Wallet);
+async function main(): Promise<void> {
+  const href = isIos(navigator) ? "manifest_ios.json" : "manifest.json";
+  document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href }));
+  runInBrowser(wallet);
+  await loadTexts();
+  const again = draw(App);
   onLanguage(() => void loadTexts().then(again));
-});
+  await loadFamily(again);
+  watchDeskCodes();
+  startRounds();
+  await loadLater();
+}
+
+void main();

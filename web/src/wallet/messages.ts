@@ -1,15 +1,21 @@
 // What the page and the wallet's worker say to each other.
 import type { Answer } from "../api.ts";
 
+// A small file beside a wallet's log, which is not encrypted. A call of this name writes it.
+export type Note = "passkey" | "steps";
+
 export interface Call {
+  folder: string; // the same in all calls of a worker
   name: string;
   input: string | Uint8Array; // JSON; or what src/browser/module.cpp takes for this name
   passphrase?: string;
   isChinese: boolean;
 }
 
+export type MissingFeature = "insecure" | "no_webassembly" | "no_simd" | "no_files" | "no_locks";
+
 // What went wrong around the module, and not in an operation.
-export type FaultKind = "no_storage" | "elsewhere" | "full" | "evicted" | "damaged" | "newer" | "no_module" | "stopped";
+export type FaultKind = MissingFeature | "locked" | "no_storage" | "elsewhere" | "full" | "evicted" | "damaged" | "newer" | "no_module" | "stopped";
 
 export class Fault extends Error {
   constructor(

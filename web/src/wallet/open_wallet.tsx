@@ -1,28 +1,71 @@
-// The patient's pages in her own browser: the first one at once, and the others as soon as their script and texts are here.
+// One person's open records: what is left of the first run, a desk's code that waits, and then the patient's pages.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Button, Loading, Page } from "../parts/index.ts";
-import { type LaterPages, PatientPages } from "../patient/pages.tsx";
-import { say as sayCommon } from "../words/common.ts";
+import { Button, Card, Page, Troubles, useWork, WorkNews } from "../parts/index.ts";
+import * as later from "../patient/later_pages.tsx";
+import { NotificationSettings } from "../patient/notifications.tsx";
+import { PatientPages } from "../patient/pages.tsx";
 import { say } from "../words/wallet.ts";
-import { loadLaterTexts } from "./texts.ts";
+import { isInstalled } from "./browser.ts";
+import { deskCode, setDeskCode } from "./desk_code.ts";
+import { keepSteps, lock, type Person } from "./family.ts";
+import { FirstCard } from "./first_card.tsx";
+import { idleMinutes } from "./idle.ts";
+import { RemovePerson } from "./remove_person.tsx";
+import { FamilyNews, Switcher, switchToNew } from "./switcher.tsx";
+import { UpdateNotice } from "./update.tsx";
 
-const allAs = (page: () => ComponentChildren) => ({ records: page, sharing: page, emergency: page, safety: page }) as LaterPages;
+function ThisDevice() {
+  const [isKept, setKept] = useState(true);
+  useEffect(() => void navigator.storage.persisted?.().then(setKept), []);
+  return (
+    <Card title={say("this_device")}>
+      <p>{say("locks_itself", { n: idleMinutes })}</p>
+      {!isKept && <p>{say("not_kept")}</p>}
+      {!isKept && !isInstalled() && <p class="hint">{say("keep_longer")}</p>}
+      <Button onPress={lock}>{say("lock")}</Button>
+      <Button onPress={switchToNew}>{say("add_person")}</Button>
+      <RemovePerson />
+    </Card>
+  );
+}
 
-// A browser does not ask again for a script that it could not get, until the page is loaded anew.
-const missing = allAs(() => (
-  <Page title={say("not_loaded")} lead={say("no_module")}>
-    <Button onPress={() => location.reload()}>{sayCommon("try_again")}</Button>
-  </Page>
-));
-
-export function OpenWallet(input: { news: ComponentChildren; safety: ComponentChildren }) {
-  const [later, setLater] = useState(allAs(() => <Loading />));
+// A code that was scanned under Account may turn out to be for someone else.
+function useCodesForOthers() {
+  const work = useWork();
   useEffect(() => {
-    Promise.all([import("../patient/later_pages.tsx"), loadLaterTexts()]).then(
-      ([pages, hasTexts]) => setLater(hasTexts ? pages : missing),
-      () => setLater(missing),
-    );
+    const add = (event: Event) => void work.run(() => switchToNew().then(() => setDeskCode((event as CustomEvent<string>).detail)));
+    addEventListener("add-person", add);
+    return () => removeEventListener("add-person", add);
   }, []);
-  return <PatientPages later={later} {...input} />;
+  return work;
+}
+
+interface Input {
+  person: Person;
+  frame: (page: ComponentChildren) => ComponentChildren;
+  newer: ServiceWorker | null;
+}
+
+export function OpenWallet({ person, frame, newer }: Input) {
+  const adding = useCodesForOthers();
+  const [step, ...rest] = person.steps;
+  const next = () => keepSteps(person, rest);
+  if (step === "card") return frame(<FirstCard onDone={next} />);
+  if (step === "notifications") {
+    return frame(
+      <Page title={say("notifications")}>
+        <NotificationSettings onDone={next} />
+      </Page>,
+    );
+  }
+  const news = (
+    <div class="app-news no-print">
+      <FamilyNews />
+      <WorkNews of={adding} />
+      <Troubles of={person} />
+      {newer && <UpdateNotice newer={newer} />}
+    </div>
+  );
+  return <PatientPages later={later} news={<><Switcher />{news}</>} safety={<ThisDevice />} />;
 }

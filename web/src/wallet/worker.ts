@@ -1,45 +1,55 @@
-// The worker that has her keys: it answers the page's calls, one after the other. When the module stops, as without memory
+// The worker that has one person's keys: it answers the page's calls, one after the other. When the module stops, as without memory
 // or storage, the next call gets a new instance, which has what the log has.
 import { Log, type LogFile } from "./log.ts";
 import { type Call, Fault, type Outcome, type Told } from "./messages.ts";
 import { instantiate } from "./module.ts";
 
-type Handle = FileSystemFileHandle & { createSyncAccessHandle(): Promise<LogFile> };
+type OpenFile = LogFile & { close(): void };
+type Handle = FileSystemFileHandle & { createSyncAccessHandle(): Promise<OpenFile> };
 
 const tell = (what: Told) => postMessage(what);
 const bytesOf = (given: string | Uint8Array = "") => (typeof given === "string" ? new TextEncoder().encode(given) : given);
 
-// The folder's name is drawn: Chromium keeps the name of a file locked if it removes the file while that is open.
-const found = navigator.locks.request("folder", async () => {
-  const root = await navigator.storage.getDirectory();
-  for await (const name of root.keys()) if (name.startsWith("wallet-")) return root.getDirectoryHandle(name);
-  return root.getDirectoryHandle(`wallet-${crypto.randomUUID()}`, { create: true });
-});
+const folderNamed = async (name: string) => (await navigator.storage.getDirectory()).getDirectoryHandle(name);
 
-async function openFile(name: string): Promise<LogFile> {
+async function openFile(folder: string, name: string): Promise<OpenFile> {
   for (let attempt = 0; ; ++attempt) {
     try {
-      const folder = await found;
-      return await ((await folder.getFileHandle(name, { create: true })) as Handle).createSyncAccessHandle();
+      return await ((await (await folderNamed(folder)).getFileHandle(name, { create: true })) as Handle).createSyncAccessHandle();
     } catch (error) {
+      const reason = (error as Error).name;
+      if (reason === "QuotaExceededError") throw error;
+      if (/TypeError|NotSupported/.test(reason)) throw new Fault("no_files");
       // The worker of a tab that was closed takes some seconds to end, if it was at work.
-      if (!/NoModificationAllowed|InvalidState/.test((error as Error).name)) throw new Fault("no_storage");
+      if (!/NoModificationAllowed|InvalidState/.test(reason)) throw new Fault("no_storage");
       if (attempt === 200) throw new Fault("elsewhere");
       await new Promise((done) => setTimeout(done, 50));
     }
   }
 }
 
-const opened = Promise.all([
-  WebAssembly.compileStreaming(fetch(WALLET_MODULE)).catch(() => Promise.reject(new Fault("no_module"))),
-  openFile("a"),
-  openFile("b"),
-]);
+function replaceAndClose(file: OpenFile, bytes: Uint8Array): void {
+  try {
+    if (file.write(bytes, { at: 0 }) !== bytes.length) throw new Fault("full");
+    file.truncate(bytes.length);
+    file.flush();
+  } finally {
+    file.close();
+  }
+}
+
+const compiled = WebAssembly.compileStreaming(fetch(WALLET_MODULE)).catch((error: Error) => {
+  throw new Fault(error instanceof WebAssembly.CompileError ? "no_simd" : "no_module");
+});
+let opened: Promise<[OpenFile, OpenFile]> | undefined;
 
 // Files that the browser has removed take writes as before, and keep none.
-async function checkStorage(): Promise<void> {
-  const folder = await found;
-  await folder.getFileHandle("a").catch(() => Promise.reject(new Fault("evicted")));
+async function checkStorage(folder: string): Promise<void> {
+  try {
+    await (await folderNamed(folder)).getFileHandle("a");
+  } catch {
+    throw new Fault("evicted");
+  }
 }
 
 const loaded = new Map<boolean, Uint8Array>();
@@ -58,12 +68,19 @@ let spoken: Uint8Array | undefined; // the words that the instance has
 let instance: ReturnType<typeof instantiate> | undefined;
 let opens: Uint8Array | undefined; // the passphrase that has opened the wallet
 
-async function run({ name, input, passphrase, isChinese }: Call): Promise<Outcome> {
-  const [[module, ...files], words] = await Promise.all([opened, wordsFor(isChinese)]);
-  await checkStorage();
+const done: Outcome = { report: {}, lines: [], troubles: [], missing: "", writes: false };
+
+async function run({ folder, name, input, passphrase, isChinese }: Call): Promise<Outcome> {
+  opened ??= Promise.all([openFile(folder, "a"), openFile(folder, "b")]);
+  const [module, files, words] = await Promise.all([compiled, opened, wordsFor(isChinese)]);
+  await checkStorage(folder);
   if (name === "forget") {
-    for (const file of files) (file.truncate(0), file.flush());
-    [instance, opens, name] = [undefined, undefined, "standing"];
+    for (const file of files) replaceAndClose(file, bytesOf());
+    return done; // the page ends this worker
+  }
+  if (name === "passkey" || name === "steps") {
+    replaceAndClose(await openFile(folder, name), bytesOf(input));
+    return done;
   }
   const isNew = !instance;
   instance ??= instantiate(module, new Log(...files), (progress) => tell({ progress }));

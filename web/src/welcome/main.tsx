@@ -34,6 +34,7 @@ function Begin({ party, folder, interrupted }: Here) {
     await client<WelcomeOperations>(party)(how, { text, passphrase });
     await goOn(party);
   };
+  const term = party === "patient" ? "password" : "passphrase";
   const otherWay = party === "patient" && (
     <Button onPress={() => setLost(!isLost)}>{say(isLost ? "have_invitation" : "have_code")}</Button>
   );
@@ -49,9 +50,9 @@ function Begin({ party, folder, interrupted }: Here) {
     <Page key={isLost} title={say(isLost ? "recover" : "welcome")} lead={say(isLost ? "recover_why" : "welcome_why")} actions={otherWay}>
       {interrupted && !isLost && <Notice>{say("interrupted")}</Notice>}
       {isLost ? (
-        <BeginForm by="code" below={askAddress} onSend={recover} />
+        <BeginForm term={term} by="code" below={askAddress} onSend={recover} />
       ) : (
-        <BeginForm by="invitation" onSend={(text, passphrase) => begin("start", text, passphrase)} />
+        <BeginForm term={term} by="invitation" onSend={(text, passphrase) => begin("start", text, passphrase)} />
       )}
       <Details summary={say("where_kept")}>
         <p>{say("kept_in", { folder })}</p>

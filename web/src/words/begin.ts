@@ -5,8 +5,8 @@ export const { say, tell, table } = wordsOf({
   welcome: ["Welcome", "欢迎"],
   welcome_why: ["Your hospital gave you an invitation. It is all you need, and it works once.", "凭医院给您的邀请码即可开始，邀请码只能使用一次。"],
   interrupted: [
-    "You began here before, and nothing is lost. Give the same invitation and the same passphrase to go on.",
-    "您此前已在这里开始办理，数据没有丢失。请输入同一邀请码和同一口令以继续。",
+    "You began here before, and nothing is lost. Give the same invitation and the same password to go on.",
+    "您此前已在这里开始办理，数据没有丢失。请输入同一邀请码和同一密码以继续。",
   ],
   where_kept: ["Where are my keys kept?", "密钥保存在哪里？"],
   kept_in: ["Your keys are kept on this computer, in {folder}", "您的密钥保存在本机的 {folder} 中"],
@@ -29,12 +29,13 @@ export const { say, tell, table } = wordsOf({
   address_wrong: ["An address ends in a number, like hospital.example:7013", "地址应以端口号结尾，例如 hospital.example:7013"],
 
   new_passphrase: ["A new passphrase", "设置口令"],
+  new_password: ["A new password", "设置密码"],
   new_passphrase_hint: [
     "Some words that nobody guesses. Nobody can give it back to you: write it down, and keep the paper at home.",
     "用几个别人猜不到的词。遗忘后无人能找回：请抄在纸上，放在家中。",
   ],
   passphrase_repeated: ["The same again", "再次输入"],
-  passphrases_differ: ["The two passphrases are not the same.", "两次输入的口令不一致。"],
+  passphrases_differ: ["The two entries are not the same.", "两次输入的内容不一致。"],
   begin_takes: ["This takes up to a minute.", "最多需要一分钟。"],
   pages_did_not_come: ["You have begun, but your pages did not open. Start the program again.", "账户已建立，但页面未能打开。请重新启动程序。"],
 });

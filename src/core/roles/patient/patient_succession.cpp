@@ -5,8 +5,8 @@
 #include "core/crypto/hash.h"
 #include "core/roles/patient/patient_error_reports.h"
 #include "core/roles/patient/patient_history.h"
-#include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_locks.h"
+#include "core/roles/patient/patient_news.h"
 
 namespace caduceus::roles::patient {
 namespace {

@@ -1,0 +1,68 @@
+// What the tests of the app's ways in share.
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { runAndReset } from '../../../tools/devnet/world.mjs';
+
+export async function invite(net, name, ...more) {
+  return (await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', name, ...more)).link;
+}
+
+// Checks the page against the rules for all pages. A test's second argument names a folder for pictures.
+export async function look(tab, name) {
+  await tab.look();
+  const words = await tab.page.innerText('body');
+  assert.doesNotMatch(words, /(?<!\/)wallet|passphrase|sealed|钱包|口令|[\w-]{60}/i);
+  const folder = process.argv[3];
+  if (folder) await tab.page.screenshot({ path: join(folder, `${tab.words ? 'zh' : 'en'}-${name}.png`), fullPage: true });
+}
+
+// Counts in the page: a press is one tap, and so is a field.
+export async function withinTaps(tab, most, work) {
+  await tab.page.evaluate(() => {
+    const taps = new Set();
+    globalThis.taps = taps;
+    addEventListener('click', (event) => taps.add(event), true);
+    addEventListener('input', (event) => taps.add(event.target), true);
+  });
+  await work();
+  const taps = await tab.page.evaluate(() => globalThis.taps.size);
+  assert.ok(taps > 0 && taps <= most, `${taps} taps, where ${most} are allowed`);
+}
+
+// Returns the bytes of each folder in the browser's storage, as text.
+export function storedFolders(tab) {
+  return tab.page.evaluate(async () => {
+    const all = [];
+    for await (const folder of (await navigator.storage.getDirectory()).values()) {
+      let text = folder.name;
+      for await (const file of folder.values()) text += await (await file.getFile()).text();
+      all.push(text);
+    }
+    return all;
+  });
+}
+
+// Runs the steps on a new network. Each gets `wrong` for what no page may do, and `keep` for the browsers that it opens.
+export function runSteps(net, steps) {
+  const [wrong, browsers] = [[], []];
+  const keep = (browser) => {
+    browsers.push(browser);
+    return browser;
+  };
+  return runAndReset(net, async () => {
+    try {
+      await net.settle();
+      for (const step of steps) {
+        await step({ wrong, keep });
+        console.log(`ok      ${step.name}`);
+      }
+      assert.deepEqual(wrong, []);
+    } catch (error) {
+      for (const page of browsers.flatMap((one) => one.pages())) console.error(await page.innerText('body').catch(String));
+      throw error;
+    } finally {
+      for (const browser of browsers) await browser.close();
+      net.proxy.closeAllConnections();
+    }
+  });
+}

@@ -1,0 +1,205 @@
+// The people whose records this app holds, which of them is shown, and the one secret that unlocks them all.
+import type { PatientStatusOutput } from "../api_types.ts";
+import { hear } from "../live.ts";
+import { announcePersonChange } from "../person_change.ts";
+import { say } from "../words/wallet.ts";
+import { missingFeature } from "./browser.ts";
+import { createFolder, listFolders, readNote, removeFolder } from "./folders.ts";
+import { Fault, type FaultKind } from "./messages.ts";
+import { WalletWorker } from "./wallet_worker.ts";
+
+export interface Standing {
+  invitation: string; // with which the setup began, until it has ended
+  has_keys: boolean;
+  is_code_due: boolean;
+}
+
+// What is still to be asked after a way in, besides the recovery code.
+export type Step = "card" | "notifications";
+
+export interface Unlock {
+  passphrase: string; // the password, or what the passkey derives
+  passkey: string; // the credential's id; empty for a password
+}
+
+export interface Person {
+  worker: WalletWorker;
+  standing: Standing;
+  passkey: string;
+  steps: Step[];
+  state: "locked" | "opening" | "open";
+  fault?: FaultKind;
+  status?: PatientStatusOutput; // has the name, which is stored only in the encrypted tables
+  waiting?: { requests: number; emergencies: number };
+  troubles: string[]; // of the last round, or of opening
+}
+
+// Each has a worker with its own memory.
+export const mostPeople = 6;
+
+export const family: { people: Person[]; shown?: Person; fault?: FaultKind; unlock?: Unlock } = { people: [] };
+
+export let redraw = () => {};
+
+export const hasBegun = ({ standing, fault }: Person) => standing.has_keys || !!standing.invitation || !!fault;
+
+// Returns the name that a hospital has registered, or else the one that the patient has typed, if any.
+export const knownName = ({ status }: Person) => status?.name || status?.own_name || "";
+
+export function nameOf(person: Person, ifAlone = ""): string {
+  return knownName(person) || (family.people.length === 1 && ifAlone) || say("person_number", { n: family.people.indexOf(person) + 1 });
+}
+
+async function loadPerson(folder: string): Promise<Person> {
+  const worker = new WalletWorker(folder, {
+    onProgress: (progress) => person === family.shown && hear({ progress }),
+    onFault(kind) {
+      person.fault = kind;
+      redraw();
+    },
+  });
+  const standing = { invitation: "", has_keys: false, is_code_due: false };
+  const person: Person = { worker, standing, passkey: "", steps: [], state: "locked", troubles: [] };
+  try {
+    person.standing = (await worker.ask<Standing>("standing")).report;
+    person.passkey = await readNote(folder, "passkey");
+    person.steps = ((await readNote(folder, "steps")).match(/card|notifications/g) ?? []) as Step[];
+  } catch {
+    person.fault ??= "stopped";
+  }
+  return person;
+}
+
+function endAll(fault: FaultKind): void {
+  for (const person of family.people) person.worker.end(fault);
+  Object.assign(family, { people: [], shown: undefined, unlock: undefined, fault });
+  announcePersonChange();
+  redraw();
+}
+
+// Takes the folders for this tab, from any other one.
+export async function loadFamily(onChange: () => void): Promise<void> {
+  redraw = onChange;
+  const missing = missingFeature();
+  if (missing) return endAll(missing);
+  navigator.locks.request("wallet", { steal: true }, () => new Promise(() => {})).catch(() => endAll(family.fault ?? "elsewhere"));
+  try {
+    const folders = await navigator.locks.request("folder", async () => {
+      const found = await listFolders();
+      return found.length > 0 ? found : [await createFolder()];
+    });
+    family.people = await Promise.all(folders.map(loadPerson));
+    if (family.fault) return endAll(family.fault);
+    const { people } = family;
+    const first = people.find((one) => one.standing.has_keys) ?? people.find(hasBegun) ?? people[0]!;
+    for (const person of people) if (person !== first && !hasBegun(person)) await erase(person);
+    family.shown = first;
+    redraw();
+  } catch (error) {
+    endAll(family.fault ?? (error instanceof Fault ? error.kind : "no_storage"));
+  }
+}
+
+// Loading the page again also drops whatever it has shown.
+export function lock(): void {
+  endAll("locked");
+  location.reload();
+}
+
+export function show(person: Person): void {
+  if (person === family.shown) return redraw();
+  family.shown = person;
+  history.replaceState(null, "", location.pathname);
+  announcePersonChange();
+  redraw();
+}
+
+export async function readStatus(person: Person): Promise<void> {
+  person.status = (await person.worker.ask<PatientStatusOutput>("status", '{"offline":true}')).report;
+}
+
+async function open(person: Person, passphrase: string): Promise<void> {
+  const { invitation } = person.standing;
+  person.state = "opening";
+  try {
+    person.standing = (await person.worker.ask<Standing>(invitation ? "start" : "open", invitation, passphrase)).report;
+    await readStatus(person);
+    Object.assign(person, { state: "open", troubles: [] });
+  } catch (error) {
+    Object.assign(person, { state: "locked", troubles: [(error as Error).message] });
+  }
+  redraw();
+}
+
+// All folders name the same passkey, unless replacing a forgotten password was interrupted: then the newest counts.
+export const appPasskey = () => family.people.filter((one) => one.standing.has_keys).at(-1)?.passkey ?? "";
+
+// Opens everybody's records, and shows the first person for whom that works.
+export async function unlockAll(unlock: Unlock): Promise<void> {
+  const people = family.people.filter((one) => one.standing.has_keys);
+  const attempts = people.map((person) => open(person, unlock.passphrase));
+  for (const [i, person] of people.entries()) {
+    await attempts[i];
+    if (person.state !== "open") continue;
+    family.unlock = unlock;
+    void navigator.storage.persist?.();
+    return show(person);
+  }
+  throw new Error(people[0]!.troubles[0]);
+}
+
+// Shows an empty folder, for one of the ways in.
+export async function addPerson(): Promise<void> {
+  if (family.unlock && family.people.length >= mostPeople) throw new Error(say("too_many_people", { n: mostPeople }));
+  const person = await loadPerson(await createFolder());
+  family.people.push(person);
+  show(person);
+}
+
+export async function keepSteps(person: Person, steps: Step[]): Promise<void> {
+  await person.worker.ask("steps", steps.join(" "));
+  person.steps = steps;
+  redraw();
+}
+
+export type WayIn = (passphrase: string) => Promise<{ report: Standing }>;
+
+// Fills the shown folder. How it unlocks is stored first, since the tab may be closed at any moment. If the app is locked,
+// its password was forgotten: the other folders are erased, but only after the way in has worked.
+export async function enter(unlock: Unlock, steps: Step[], wayIn: WayIn): Promise<void> {
+  const person = family.shown!;
+  const others = family.people.filter((one) => one !== person);
+  const replaced = family.unlock ? [] : others;
+  if (person.passkey !== unlock.passkey) await person.worker.ask("passkey", unlock.passkey);
+  person.passkey = unlock.passkey;
+  await keepSteps(person, steps);
+  const readStanding = async () => (await person.worker.ask<Standing>("standing")).report;
+  const { report } = await wayIn(unlock.passphrase).catch(async (error: Error) => {
+    person.standing = await readStanding();
+    redraw();
+    throw error;
+  });
+  await readStatus(person);
+  const twin = others.find((one) => !one.fault && one.status?.identity === person.status!.identity);
+  for (const one of twin ? [twin] : replaced) await erase(one);
+  Object.assign(person, { standing: report, state: "open" });
+  family.unlock = unlock;
+  void navigator.storage.persist?.();
+  redraw();
+}
+
+async function erase(person: Person): Promise<void> {
+  if (person.fault !== "evicted") await person.worker.ask("forget");
+  person.worker.end("evicted");
+  family.people = family.people.filter((one) => one !== person);
+  await removeFolder(person.worker.folder).catch(() => {}); // it is empty, and the next start removes it
+}
+
+// Erases the shown person's folder from this device.
+export async function removeOpenPerson(): Promise<void> {
+  await erase(family.shown!);
+  const next = family.people.find((one) => one.standing.has_keys);
+  if (next) return show(next);
+  history.replaceState(null, "", location.pathname);
+  lock();
+}

@@ -1,0 +1,81 @@
+// Fetches everybody's messages while the page is seen: often for the shown person, and less often for the others.
+import type { CallError } from "../api.ts";
+import type { PatientOperations, PatientSyncOutput } from "../api_types.ts";
+import { hear } from "../live.ts";
+import { onPersonChange } from "../person_change.ts";
+import { say } from "../words/wallet.ts";
+import { deviceOf } from "./browser.ts";
+import { family, type Person, readStatus, redraw } from "./family.ts";
+
+const pauses = { shown: 5000, other: 20_000, afterStop: 30_000 }; // ms; a new instance of the module is expensive
+
+interface Rounds {
+  report: string; // of the last one
+  next: number; // by performance.now()
+  isRunning: boolean;
+}
+
+const rounds = new WeakMap<Person, Rounds>();
+
+function describeDevice(): string {
+  const { browser = say("a_browser"), system } = deviceOf(navigator);
+  return system ? say("device", { browser, system }) : browser;
+}
+
+async function countWaiting(person: Person): Promise<void> {
+  await readStatus(person);
+  const { report } = await person.worker.ask<PatientOperations["accesses"]["report"]>("accesses", '{"offline":true,"newest":1}');
+  person.waiting = { requests: person.status!.questions, emergencies: report.emergencies.filter((one) => !one.is_seen).length };
+}
+
+// Returns the pause until the next round.
+async function round(person: Person, state: Rounds): Promise<number> {
+  try {
+    if (!person.waiting) await countWaiting(person); // which needs no network
+    if (!state.report) await person.worker.ask("catch-up");
+    const input = JSON.stringify({ device: describeDevice() });
+    const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
+    const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report;
+    state.report = JSON.stringify(report);
+    person.troubles = troubles;
+    if (hasNews && person === family.shown) hear({ news: 0 });
+    if (hasNews) await countWaiting(person);
+  } catch (error) {
+    const hasStopped = (error as CallError).status === 507;
+    // A browser may say that it is offline although the hospital answers, so that only explains a failure.
+    person.troubles = [navigator.onLine || hasStopped ? (error as Error).message : say("offline")];
+    if (hasStopped) return pauses.afterStop;
+  }
+  return person === family.shown ? pauses.shown : pauses.other;
+}
+
+async function roundIfDue(person: Person): Promise<void> {
+  const state = rounds.get(person) ?? { report: "", next: 0, isRunning: false };
+  rounds.set(person, state);
+  if (document.hidden || person.state !== "open" || person.fault || state.isRunning || performance.now() < state.next) return;
+  const shown = () => JSON.stringify([person.troubles, person.waiting, person.status]);
+  const before = shown();
+  Object.assign(state, { isRunning: true, next: Infinity });
+  const pause = await round(person, state);
+  Object.assign(state, { isRunning: false, next: Math.min(state.next, performance.now() + pause) });
+  if (shown() !== before) redraw();
+}
+
+function hurry(person: Person): void {
+  const state = rounds.get(person);
+  if (state) state.next = 0;
+}
+
+// Follows a change, of which the hospitals then get an encrypted backup.
+export function roundNow(): void {
+  if (!family.shown) return;
+  family.shown.waiting = undefined;
+  hurry(family.shown);
+}
+
+export function startRounds(): void {
+  const hurryAll = () => family.people.forEach(hurry);
+  for (const name of ["online", "offline", "visibilitychange"]) addEventListener(name, hurryAll);
+  onPersonChange(hurryAll);
+  setInterval(() => family.people.forEach(roundIfDue), 250);
+}
