@@ -3,7 +3,7 @@ import type { MissingFeature } from "./messages.ts";
 
 type Agent = Pick<Navigator, "userAgent" | "maxTouchPoints">;
 
-const firstMatch = (patterns: Record<string, RegExp>, text: string) => Object.keys(patterns).find((name) => patterns[name]!.test(text));
+const firstMatch = (patterns: Record<string, RegExp>, text: string) => Object.keys(patterns).find((name) => patterns[name]?.test(text));
 
 function systemOf({ userAgent, maxTouchPoints }: Agent): string | undefined {
   if (/Macintosh/.test(userAgent) && maxTouchPoints > 1) return "iPad"; // which asks for desktop pages

@@ -21,7 +21,7 @@ export function CodeForWhom({ code }: { code: string }) {
   const isNamed = ({ status }: Person) => status?.name === preview?.name;
   const isChosen = chosen?.code === code && chosen.person === family.shown;
   // People return to the app by the link with which they began.
-  const isOwn = (one: Person) => (!preview!.name || isNamed(one)) && one.status?.hospitals.includes(plainId(preview!.hospital));
+  const isOwn = (one: Person) => preview && (!preview.name || isNamed(one)) && one.status?.hospitals.includes(plainId(preview.hospital));
   const isSpent = !isChosen && preview?.state === "used" && family.people.some(isOwn);
   useEffect(() => (isSpent ? finish() : undefined), [isSpent]);
 

@@ -7,7 +7,7 @@ import { say as sayBegin } from "../words/begin.ts";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
 import { bareCode, deskCode, setDeskCode } from "./desk_code.ts";
-import { family, hasBegun, removeOpenPerson, type Standing, show } from "./family.ts";
+import { family, hasBegun, removeOpenPerson, type Standing, show, shownPerson } from "./family.ts";
 import { InvitationPage } from "./invitation_page.tsx";
 import { Later } from "./later.tsx";
 import { NewUnlock } from "./new_unlock.tsx";
@@ -17,21 +17,21 @@ import { RemovePerson } from "./remove_person.tsx";
 type Way = "invitation" | "code" | "file";
 
 export function Entrance() {
-  const person = family.shown!;
+  const person = shownPerson();
   const other = family.people.find((one) => one !== person && one.standing.has_keys);
   const isForgotten = !!other && !family.unlock;
   const [way, setWay] = useState<Way>(isForgotten ? "code" : "invitation");
-  const [usedCode, setUsedCode] = useState("");
+  const [usedCode, setUsedCode] = useState<string>();
   const code = [deskCode, bareCode(person.standing.invitation)].find((one) => one && one !== usedCode);
   useEffect(() => (code && !isForgotten ? setWay("invitation") : undefined), [code]);
   const onUsed = () => {
-    setUsedCode(code!);
+    setUsedCode(code);
     setWay("code");
   };
   const cancel = async () => {
     if (isAtWork()) throw new Error(say("still_working"));
     setDeskCode("");
-    await (hasBegun(person) ? show(other!) : removeOpenPerson());
+    await (other && hasBegun(person) ? show(other) : removeOpenPerson());
   };
   const labels = { invitation: sayBegin("have_invitation"), code: sayBegin("have_code"), file: say("have_file") };
   const offered: Way[] = way === "invitation" ? ["code"] : [way === "code" ? "file" : "code", "invitation"];

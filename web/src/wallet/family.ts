@@ -41,6 +41,12 @@ export const family: { people: Person[]; shown?: Person; fault?: FaultKind; unlo
 
 export let redraw = () => {};
 
+// For code that runs only on a person's pages.
+export function shownPerson(): Person {
+  if (!family.shown) throw new Error(say("locked"));
+  return family.shown;
+}
+
 export const hasBegun = ({ standing, fault }: Person) => standing.has_keys || !!standing.invitation || !!fault;
 
 // Returns the name that a hospital has registered, or else the one that the patient has typed, if any.
@@ -91,7 +97,7 @@ export async function loadFamily(onChange: () => void): Promise<void> {
     family.people = await Promise.all(folders.map(loadPerson));
     if (family.fault) return endAll(family.fault);
     const { people } = family;
-    const first = people.find((one) => one.standing.has_keys) ?? people.find(hasBegun) ?? people[0]!;
+    const first = people.find((one) => one.standing.has_keys) ?? people.find(hasBegun) ?? people[0];
     for (const person of people) if (person !== first && !hasBegun(person)) await erase(person);
     family.shown = first;
     redraw();
@@ -107,15 +113,17 @@ export function lock(): void {
 }
 
 export function show(person: Person): void {
-  if (person === family.shown) return redraw();
-  family.shown = person;
-  history.replaceState(null, "", location.pathname);
-  announcePersonChange();
+  if (person !== family.shown) {
+    family.shown = person;
+    history.replaceState(null, "", location.pathname);
+    announcePersonChange();
+  }
   redraw();
 }
 
-export async function readStatus(person: Person): Promise<void> {
+export async function readStatus(person: Person): Promise<PatientStatusOutput> {
   person.status = (await person.worker.ask<PatientStatusOutput>("status", '{"offline":true}')).report;
+  return person.status;
 }
 
 async function open(person: Person, passphrase: string): Promise<void> {
@@ -145,7 +153,7 @@ export async function unlockAll(unlock: Unlock): Promise<void> {
     void navigator.storage.persist?.();
     return show(person);
   }
-  throw new Error(people[0]!.troubles[0]);
+  throw new Error(people[0]?.troubles[0]);
 }
 
 // Shows an empty folder, for one of the ways in.
@@ -167,7 +175,7 @@ export type WayIn = (passphrase: string) => Promise<{ report: Standing }>;
 // Fills the shown folder. How it unlocks is stored first, since the tab may be closed at any moment. If the app is locked,
 // its password was forgotten: the other folders are erased, but only after the way in has worked.
 export async function enter(unlock: Unlock, steps: Step[], wayIn: WayIn): Promise<void> {
-  const person = family.shown!;
+  const person = shownPerson();
   const others = family.people.filter((one) => one !== person);
   const replaced = family.unlock ? [] : others;
   if (person.passkey !== unlock.passkey) await person.worker.ask("passkey", unlock.passkey);
@@ -179,8 +187,8 @@ export async function enter(unlock: Unlock, steps: Step[], wayIn: WayIn): Promis
     redraw();
     throw error;
   });
-  await readStatus(person);
-  const twin = others.find((one) => !one.fault && one.status?.identity === person.status!.identity);
+  const { identity } = await readStatus(person);
+  const twin = others.find((one) => !one.fault && one.status?.identity === identity);
   for (const one of twin ? [twin] : replaced) await erase(one);
   Object.assign(person, { standing: report, state: "open" });
   family.unlock = unlock;
@@ -197,7 +205,7 @@ async function erase(person: Person): Promise<void> {
 
 // Erases the shown person's folder from this device.
 export async function removeOpenPerson(): Promise<void> {
-  await erase(family.shown!);
+  await erase(shownPerson());
   const next = family.people.find((one) => one.standing.has_keys);
   if (next) return show(next);
   history.replaceState(null, "", location.pathname);

@@ -8,7 +8,7 @@ import { language } from "../words/language.ts";
 import { say, tell } from "../words/wallet.ts";
 import { CopyButton } from "./copy_button.tsx";
 import { bareCode, linkWithCode, setDeskCode } from "./desk_code.ts";
-import { family, type Standing } from "./family.ts";
+import { family, type Standing, shownPerson } from "./family.ts";
 import { peekInvitation } from "./invitation.ts";
 import { NewUnlock } from "./new_unlock.tsx";
 import { ask } from "./program.ts";
@@ -40,7 +40,7 @@ interface Input {
 
 export function InvitationPage({ code, onUsed, children }: Input) {
   const { preview, error, peek } = usePreview(code);
-  const isResumed = bareCode(family.shown!.standing.invitation) === code;
+  const isResumed = bareCode(shownPerson().standing.invitation) === code;
   const state = isResumed ? "unused" : preview?.state;
   useEffect(() => (state === "used" ? onUsed() : undefined), [state]);
   const start = (passphrase: string) =>

@@ -5,7 +5,7 @@ import { Loading, Notice, TextField, Tick, useWork, WorkNews } from "../parts/in
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/wallet.ts";
 import { setDeskCode } from "./desk_code.ts";
-import { enter, family, type Step, type Unlock, type WayIn } from "./family.ts";
+import { enter, family, type Step, shownPerson, type Unlock, type WayIn } from "./family.ts";
 import { createPasskey, mayUsePasskey, unlockByPasskey } from "./passkey.ts";
 import { explained } from "./unlock_form.tsx";
 
@@ -28,7 +28,7 @@ export function NewUnlock({ send, steps, enter: wayIn, isResumed = false, childr
   if (mayOffer === undefined) return <Loading />;
 
   const replaced = family.unlock ? 0 : family.people.length - 1;
-  const begunWith = isResumed ? family.shown!.passkey : "";
+  const begunWith = isResumed ? shownPerson().passkey : "";
   const offersPasskey = !family.unlock && (isResumed ? !!begunWith : mayOffer);
   const asksPassword = !family.unlock && !begunWith;
   const byPasskey = async () => (made.current ??= await (begunWith ? unlockByPasskey(begunWith) : createPasskey()));
@@ -38,7 +38,7 @@ export function NewUnlock({ send, steps, enter: wayIn, isResumed = false, childr
   };
   const go = (choose: () => Promise<Unlock>) => (event: Event) => {
     event.preventDefault();
-    if (!form.current!.checkValidity()) return form.current!.querySelector<HTMLElement>(":invalid")?.focus();
+    if (!form.current?.checkValidity()) return form.current?.querySelector<HTMLElement>(":invalid")?.focus();
     void work.run(async () => {
       const unlock = await choose();
       await enter(unlock, steps, wayIn).catch((error: Error) => Promise.reject(isResumed ? explained(error, unlock.passkey) : error));

@@ -2,12 +2,12 @@
 import { useState } from "preact/hooks";
 import { Button, Dialog, Notice } from "../parts/index.ts";
 import { say } from "../words/wallet.ts";
-import { family, knownName, nameOf, removeOpenPerson } from "./family.ts";
+import { family, knownName, nameOf, removeOpenPerson, shownPerson } from "./family.ts";
 import { unlockAgain } from "./unlock_again.tsx";
 
 export function RemovePerson() {
   const [isAsked, setAsked] = useState(false);
-  const person = family.shown!;
+  const person = shownPerson();
   const { status } = person;
   const title = knownName(person) || family.people.length > 1 ? say("remove_named", { name: nameOf(person) }) : say("remove_records");
   const remove = async () => {

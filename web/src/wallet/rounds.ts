@@ -23,9 +23,9 @@ function describeDevice(): string {
 }
 
 async function countWaiting(person: Person): Promise<void> {
-  await readStatus(person);
+  const { questions } = await readStatus(person);
   const { report } = await person.worker.ask<PatientOperations["accesses"]["report"]>("accesses", '{"offline":true,"newest":1}');
-  person.waiting = { requests: person.status!.questions, emergencies: report.emergencies.filter((one) => !one.is_seen).length };
+  person.waiting = { requests: questions, emergencies: report.emergencies.filter((one) => !one.is_seen).length };
 }
 
 // Returns the pause until the next round.

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { finishWork } from "../parts/button.tsx";
 import { Button, Dialog, Icon, Notice } from "../parts/index.ts";
 import { say, tell } from "../words/wallet.ts";
-import { addPerson, family, knownName, lock, nameOf, type Person, show } from "./family.ts";
+import { addPerson, family, knownName, lock, nameOf, type Person, show, shownPerson } from "./family.ts";
 
 // What was begun for one person ends before another is shown.
 export const switchTo = (person: Person) => finishWork().then(() => show(person));
@@ -18,7 +18,7 @@ function newsOf({ waiting, state, standing, fault }: Person): string {
 
 export function Switcher() {
   const [isOpen, setOpen] = useState(false);
-  const shown = family.shown!;
+  const shown = shownPerson();
   const isNamed = family.people.length > 1 || knownName(shown);
   return (
     <>

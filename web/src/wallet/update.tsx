@@ -11,7 +11,10 @@ export function useUpdate(isLoaded: boolean): ServiceWorker | null {
     void navigator.serviceWorker?.register("offline.js").then(
       (kept) => {
         const look = () => void caches.keys().then((versions) => setNewer(versions.length > 1 ? kept.active && kept.waiting : null));
-        const watch = () => (look(), kept.installing?.addEventListener("statechange", look));
+        const watch = () => {
+          look();
+          kept.installing?.addEventListener("statechange", look);
+        };
         kept.addEventListener("updatefound", watch);
         addEventListener("visibilitychange", () => document.hidden || void kept.update().catch(() => {}));
         watch();
