@@ -56,7 +56,7 @@ async function doctorReads({ purpose, text }, folder) {
 }
 
 async function patientReads({ title, text }) {
-  await tab.to('Records');
+  await tab.to('Health');
   await tab.follow(title);
   await tab.sees(text);
 }
@@ -137,7 +137,7 @@ async function acceptUpdate() {
 /** Runs with the gateway cut off, so that all it finds comes from what the old wallet stored. */
 async function findEverything(card) {
   await tab.unlock();
-  await tab.sees('Who read your records');
+  await tab.isOpen();
   assert.equal(await runningModule(), await servedModule(), 'the new module runs after the update');
   assert.equal(await tab.showCard(), card);
   await tab.sees('read 1 record');
@@ -150,17 +150,17 @@ async function useNewWallet(card) {
   await browser.close();
   await openWallet();
   await tab.unlock();
-  await tab.sees('Who read your records');
+  await tab.isOpen();
   assert.equal(await runningModule(), await servedModule(), 'the new module runs after a restart of the browser');
   await doctorReads(checkUp, 'read-after');
   await tab.to('Sharing');
-  await tab.press('Take back');
+  await tab.press('Stop sharing');
   await tab.sees('can no longer read it.');
   const [oldGrant] = await net.grantsFor(checkUp.purpose);
   assert.match((await net.fetch(oldGrant, 'too-late')).err, /grant_revoked/);
 
   await net.ask(card, bloodTest.purpose);
-  await tab.to('Who read');
+  await tab.to('Home');
   await tab.answer(bloodTest.title);
   await tab.sees('You can take it back at any time.');
   await doctorReads(bloodTest, 'read-by-new-grant');

@@ -90,6 +90,7 @@ async function emptyStorageLeadsToRecovery() {
   await look(tab, 'empty');
   await withinTaps(tab, 5, () => tab.recover(code));
   await tab.to('Account');
+  await tab.follow('Devices');
   await tab.sees('Safari on iPhone');
   await tab.sees('Chrome on Linux');
 }

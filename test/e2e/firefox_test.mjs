@@ -55,6 +55,7 @@ function restartAndRecover() {
     await firefox.fill('Choose a password', 'a password to remember');
     await firefox.press('Bring everything back');
     await firefox.press('No, keep my other devices');
+    await firefox.press('Health');
     await firefox.press('First check-up');
     await firefox.sees('All is well.');
   });

@@ -129,7 +129,7 @@ async function locksWhenIdle() {
   await net.whileMeddling(
     (request, pass) => released.then(() => pass(request)),
     async () => {
-      await tab.press('Fetch');
+      await tab.press('Check for new records');
       await sleepFor(6);
       await tab.sees('still finishing');
       assert.doesNotMatch(await tab.page.innerText('body'), /Ivo/);
@@ -162,6 +162,7 @@ async function mistypedCodeErasesNothing() {
 
 async function codeNeedsUnlocking() {
   await tab.to('Account');
+  await tab.follow('Recovery and backup');
   await tab.press('Show the code');
   await tab.unlock('a guess');
   await tab.page.getByRole('dialog').getByText('not the password').waitFor();

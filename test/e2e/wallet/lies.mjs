@@ -79,11 +79,11 @@ export async function meddling(net, { tab: she }) {
     ['session_server', (request, pass) => pass({ ...request, url: `/wallet/relay?to=${net.network.hospitals.h2.records}` })],
     ['session_signature', async (request, pass) => changed(await pass(request), 5)],
   ];
-  await she.to('Safety');
+  await she.to('Account');
   for (const [reason, meddle] of attacks) {
     await net.whileMeddling(meddle, async () => {
       await she.page.evaluate(() => { calls.length = 0; });
-      await she.press('Fetch');
+      await she.press('Check for new records');
       await she.page.waitForFunction((named) => calls.some(({ error }) => error?.includes(named)), reason);
       await she.sees(reason);
     });
@@ -96,8 +96,9 @@ export async function meddling(net, { tab: she }) {
 
 // A wallet that is recovered checks everything anew.
 export async function lying(net, { tab: she, code }) {
-  await she.to('Records');
-  const { htxm } = (await she.lastCall('records')).report.records.find(({ title }) => title.includes('A short scan'));
+  await openRecord(she, 'A short scan');
+  const listed = await she.page.evaluate(() => calls.filter(({ name }) => name === 'records').flatMap(({ report }) => report.records));
+  const { htxm } = listed.find(({ title }) => title.includes('A short scan'));
   await net.daemon('h1').stop();
   for (const attack of [['tampered-record', '--record', htxm], ['tampered-log'], ['tampered-chain']]) {
     const done = await run(net.lab, ['attack', ...attack, '--dir', net.path('h1'), ...net.words]);

@@ -7,7 +7,7 @@ import { until } from './town.mjs';
 
 export async function offline(net, { tab: she, card, figures }) {
   await net.ask(card, 'on the train');
-  await she.to('Who read');
+  await she.to('Home');
   await she.sees('on the train');
   await net.whileMeddling(() => Promise.reject(new Error('no network')), async () => {
     await she.page.reload();
@@ -81,15 +81,15 @@ export async function noRoom(net, { tab: she, card }) {
   await net.write(card, 'A long letter.txt', 'Dear colleague. '.repeat(10_000));
   await she.sees('This device is full.');
   await quota(undefined);
-  await she.to('Safety');
-  await she.press('Fetch');
+  await she.to('Account');
+  await she.press('Check for new records');
   await openRecord(she, 'A long letter');
   await she.sees('Dear colleague.');
 }
 
 // The next answer is larger than the module's memory may become.
 export async function noMemory(_net, { tab: she }) {
-  await she.to('Safety');
+  await she.to('Account');
   await she.page.workers().at(-1).evaluate(() => {
     const usual = Object.getOwnPropertyDescriptor(XMLHttpRequest.prototype, 'response');
     const give = (how) => Object.defineProperty(XMLHttpRequest.prototype, 'response', how);
@@ -166,7 +166,7 @@ async function check(net, she, known, identity) {
   const grants = await until('he has the grant', () => net.grantsFor(known.purpose).then((all) => all.length > 0 && all));
   expect(grants.length === 1 && (await net.fetch(grants[0], known.purpose)).status === 0, JSON.stringify(grants));
   await she.page.evaluate(() => { calls.length = 0; });
-  await she.to('Safety');
+  await she.to('Account');
   const { report } = await she.lastCall('status');
   const wanted = { identity, records: 1, grants: 1, questions: 0, unsent: 0, recoverable: true };
   expect(Object.entries(wanted).every(([key, value]) => report[key] === value), JSON.stringify(report));
@@ -176,7 +176,7 @@ async function check(net, she, known, identity) {
 export async function killedAtBackup(net, her) {
   const she = her.tab;
   await net.ask(her.card, 'before a crash');
-  await she.to('Who read');
+  await she.to('Home');
   await she.sees('before a crash');
   const crashed = new Promise((done) => {
     net.meddle = (request, pass) => (request.body.length < 32_768 ? pass(request) : she.crash().then(done).then(() => Promise.reject(new Error('gone'))));
@@ -187,8 +187,9 @@ export async function killedAtBackup(net, her) {
   await she.page.close();
   her.tab = await she.another();
   await her.tab.unlock();
-  await her.tab.to('Safety');
-  await her.tab.sees('All that must not be lost is kept safe');
+  await her.tab.to('Account');
+  await her.tab.follow('Recovery and backup');
+  await her.tab.sees('Backed up on');
 }
 
 // New patients go from their invitation to a granted record while their tab is killed again and again: at a random time,
