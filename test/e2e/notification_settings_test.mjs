@@ -72,6 +72,19 @@ async function shows(scope, title) {
   assert.equal((await until(title, () => shown.find(isWanted))).eventName, 'Notification displayed');
 }
 
+// DevTools cannot tap a notification, so the worker is given the event.
+async function tapNotification(scope) {
+  for (const worker of phone.serviceWorkers()) {
+    await worker.evaluate((wanted) => {
+      const tap = Object.assign(new Event('notificationclick'), {
+        notification: { close() {} },
+        waitUntil: (work) => work.catch(() => {}),
+      });
+      if (self.registration.scope === wanted) self.dispatchEvent(tap);
+    }, scope);
+  }
+}
+
 async function openSettings() {
   await tab.to('Account');
   await tab.follow('Notifications');
@@ -127,6 +140,42 @@ async function subscribesAgain() {
   assert.deepEqual(old.messages, []);
 }
 
+async function twoPeople() {
+  const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--name', 'Mia Lindqvist', '--born', '1990-03-02');
+  await tab.press('Your records');
+  await tab.confirm('Add a person');
+  await tab.sees('I have a recovery code');
+  await tab.page.goto(link);
+  await tab.press('Get started');
+  await tab.confirmCode();
+  await tab.press('Not now');
+  await tab.press('Turn on notifications');
+  await sees('Notifications are on for this device');
+  await tab.press('Send me a test');
+  const [first, second] = subscriptions.keys();
+  await shows(second, 'Notifications are working');
+  assert.deepEqual(subscriptions.get(first).messages, []);
+  await tab.press('Continue');
+  await tab.isOpen();
+
+  // A tap opens this address if the app is closed.
+  await tab.page.goto(`${net.origin}/wallet/?person=${second.split('/').at(-2)}`);
+  await tab.unlock();
+  await tab.button(/Records of.*Mia/).waitFor();
+  await net.write(tab.card, 'note.txt', 'A note');
+  await shows(first, 'You have a new record');
+  await tapNotification(first);
+  await tab.button(/Records of.*Mia/).waitFor({ state: 'detached' });
+
+  await openSettings();
+  await tab.press('Turn off on this device');
+  await tab.press('Turn off e-mail');
+  await tab.seesNoMore('Send me a test');
+  await tab.sees('Notifications are off');
+  const scopes = await tab.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((one) => one.scope));
+  assert.deepEqual(scopes.sort(), [`${net.origin}/wallet/`, second]);
+}
+
 net.serveOptions.h1 = ['--notify-from', 'records@hospital.example', '--push-services', push.origin, '--smtp', mail.url];
 await runAndReset(net, async () => {
   await net.settle();
@@ -134,7 +183,7 @@ await runAndReset(net, async () => {
   try {
     await useLocalPushService();
     tab = await Tab.enrol(net, phone, wrong);
-    for (const step of [turnOn, whileClosed, subscribesAgain]) {
+    for (const step of [turnOn, whileClosed, subscribesAgain, twoPeople]) {
       await step();
       console.log(`ok      ${step.name}`);
     }

@@ -94,7 +94,7 @@ async function fourEvents() {
   const [{ question }] = (await patient('requests')).requests;
   const { grant } = await patient('grant', '--question', question, '--records', 'h2:1.1');
   await net.of('dr-okafor', 'doctor', 'fetch', '--grant', grant, '--out', net.path('fetched'));
-  await until('the emergency card works', async () => (await patient('sync')).locks_pending === false);
+  await until('the emergency card works', () => patient('sync').then((synced) => !synced.locks_pending && synced.not_in_index === 0));
   assert.deepEqual(kindsAt(phone), expected);
 
   await net.of('dr-okafor', 'doctor', 'emergency', 'open', '--card', net.path('emergency-card'), '--reason', '1', ...net.withPin);
@@ -151,9 +151,22 @@ async function lostPhone() {
   assert.deepEqual([kindsAt(lost), kindsAt(current)], [['record'], ['request']]);
 }
 
+async function mailboxMoves() {
+  net.serveOptions.h2 = net.serveOptions.h1;
+  await net.daemon('h2').stop();
+  await net.start('h2');
+  await patient('init', ...net.where, '--relay', 'h2');
+  await patient('sync');
+  const { hospital, email } = await patient('notifications');
+  assert.deepEqual([hospital, email], ['h2', address]);
+  const before = mail.messages.length;
+  await request('pat-a');
+  await until('an e-mail from the new host', () => mail.messages.length > before);
+}
+
 await runAndReset(net, async () => {
   await net.up();
-  for (const step of [offUntilConfigured, chooseChannels, fourEvents, serviceTroubles, lostPhone]) {
+  for (const step of [offUntilConfigured, chooseChannels, fourEvents, serviceTroubles, lostPhone, mailboxMoves]) {
     await step();
     console.log(`ok      ${step.name}`);
   }

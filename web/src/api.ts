@@ -54,7 +54,7 @@ export interface Program {
   file(what: string): Promise<File>;
   backupFile?(password: string): Promise<Blob>;
   upload(file: File): Promise<string>;
-  subscriber?(): Subscriber; // the shown person
+  subscriber(): Subscriber; // the shown person
   unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled
 }
 

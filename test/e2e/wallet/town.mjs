@@ -30,7 +30,7 @@ export class TownWithWallets extends Town {
   start(name, more) {
     if (name !== 'h1') return super.start(name, more);
     const door = ['--pages', String(this.port + 47), '--door', `127.0.0.1:${this.port + 48}`, '--door-url', this.origin];
-    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), ...door, '--json', ...this.words], more);
+    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), ...door, ...(this.serveOptions.h1 ?? []), '--json', ...this.words], more);
   }
 
   pass = async ({ method, url, headers, body }) => {

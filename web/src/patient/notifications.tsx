@@ -15,7 +15,7 @@ interface Channel {
 // With `onDone` it is a step of the first run, which can always be skipped.
 export function NotificationSettings({ onDone }: { onDone?: () => unknown }) {
   const { report: settings, again, ...rest } = useReport("notifications", {});
-  const subscriber = inBrowser?.subscriber?.();
+  const subscriber = inBrowser?.subscriber();
   const offersPush = !!subscriber && !!settings?.push_key;
   const offersEmail = !!settings?.offers_email || !!settings?.email;
   const isOn = !!settings?.email || !!settings?.browsers.length;

@@ -1,6 +1,7 @@
 // The people whose records this app holds, which of them is shown, and the one secret that unlocks them all.
-import type { PatientStatusOutput } from "../api_types.ts";
+import type { NotificationsOutput, PatientStatusOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
+import { forgetPush, type Subscriber } from "../patient/push_subscription.ts";
 import { announcePersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
 import { missingFeature } from "./browser.ts";
@@ -55,6 +56,12 @@ export const knownName = ({ status }: Person) => status?.name || status?.own_nam
 export function nameOf(person: Person, ifAlone = ""): string {
   return knownName(person) || (family.people.length === 1 && ifAlone) || say("person_number", { n: family.people.indexOf(person) + 1 });
 }
+
+export const subscriberOf = ({ worker }: Person): Subscriber => ({
+  folder: worker.folder,
+  settings: async () => (await worker.ask<NotificationsOutput>("notifications", "{}")).report,
+  change: (input) => worker.ask("notify", JSON.stringify(input)),
+});
 
 async function loadPerson(folder: string): Promise<Person> {
   const worker = new WalletWorker(folder, {
@@ -145,6 +152,7 @@ export const appPasskey = () => family.people.filter((one) => one.standing.has_k
 // Opens everybody's records, and shows the first person for whom that works.
 export async function unlockAll(unlock: Unlock): Promise<void> {
   const people = family.people.filter((one) => one.standing.has_keys);
+  people.sort((a, b) => Number(b === family.shown) - Number(a === family.shown)); // a tapped notification may have chosen
   const attempts = people.map((person) => open(person, unlock.passphrase));
   for (const [i, person] of people.entries()) {
     await attempts[i];
@@ -200,6 +208,7 @@ async function erase(person: Person): Promise<void> {
   if (person.fault !== "evicted") await person.worker.ask("forget");
   person.worker.end("evicted");
   family.people = family.people.filter((one) => one !== person);
+  await forgetPush(person.worker.folder);
   await removeFolder(person.worker.folder).catch(() => {}); // it is empty, and the next start removes it
 }
 

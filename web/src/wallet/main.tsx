@@ -16,6 +16,7 @@ import { family, hasBegun, loadFamily } from "./family.ts";
 import { FirstCode } from "./first_code.tsx";
 import { useIdleLock } from "./idle.ts";
 import { Later, loadLater } from "./later.tsx";
+import { watchNotificationTaps } from "./notification_taps.ts";
 import { wallet } from "./program.ts";
 import { startRounds } from "./rounds.ts";
 import { Switcher } from "./switcher.tsx";
@@ -72,6 +73,7 @@ async function main(): Promise<void> {
   onLanguage(() => void loadTexts().then(again));
   await loadFamily(again);
   watchDeskCodes();
+  watchNotificationTaps();
   startRounds();
   await loadLater();
 }

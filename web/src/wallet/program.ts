@@ -1,7 +1,7 @@
 // Stands for the program on a computer: the patient's pages ask it the same, and the shown person's worker answers.
 import type { Program } from "../api.ts";
 import { hear } from "../live.ts";
-import { family } from "./family.ts";
+import { family, shownPerson, subscriberOf } from "./family.ts";
 import type { Call, Outcome } from "./messages.ts";
 import { roundNow } from "./rounds.ts";
 import { unlockAgain } from "./unlock_again.tsx";
@@ -29,6 +29,7 @@ const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 
 export const wallet: Program = {
   unlockAgain,
+  subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
     const outcome = await send(name.replace("-", " "), json);
     if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundNow());

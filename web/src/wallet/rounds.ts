@@ -2,10 +2,11 @@
 import type { CallError } from "../api.ts";
 import type { PatientOperations, PatientSyncOutput } from "../api_types.ts";
 import { hear } from "../live.ts";
+import { keepPushCurrent } from "../patient/push_subscription.ts";
 import { onPersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
 import { deviceOf } from "./browser.ts";
-import { family, type Person, readStatus, redraw } from "./family.ts";
+import { family, type Person, readStatus, redraw, subscriberOf } from "./family.ts";
 
 const pauses = { shown: 5000, other: 20_000, afterStop: 30_000 }; // ms; a new instance of the module is expensive
 
@@ -35,6 +36,7 @@ async function round(person: Person, state: Rounds): Promise<number> {
     if (!state.report) await person.worker.ask("catch-up");
     const input = JSON.stringify({ device: describeDevice() });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
+    if (!state.report) keepPushCurrent(subscriberOf(person)).catch(() => {}); // the next unlock tries again
     const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report;
     state.report = JSON.stringify(report);
     person.troubles = troubles;
