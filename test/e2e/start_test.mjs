@@ -91,8 +91,8 @@ async function aBadInvitation(used) {
   await refused('token_used', 'thief', 'patient', used);
   await refused('invitation_damaged', 'nobody', 'patient', used.slice(0, -7));
   await refused('there is no file', 'nobody', 'patient', net.path('invitation.txt'));
-  const { invitation } = await invite('h3', 'patient');
-  await refused('patient visit', 'ann', 'patient', invitation);
+  const { invitation } = await invite('h3', 'patient', '--known-as', 'Someone Else');
+  await refused('patient use-code', 'ann', 'patient', invitation);
 }
 
 async function main() {

@@ -1,57 +1,105 @@
-// Lets people in: a patient or a doctor by an invitation, and a patient again who lost everything.
+// Makes invitations: one kind of code for a new or a registered patient, and one for a doctor.
 import { useState } from "preact/hooks";
 import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
-import { cardInFile, cardInText, plainName, type ShownCard } from "../doctor/identity.ts";
-import { formatTime } from "../format.ts";
+import { plainName } from "../doctor/identity.ts";
+import { formatDay, formatTime } from "../format.ts";
 import { directory, doctorName, listedDoctor } from "../names.ts";
-import { Button, Choice, Details, Dialog, FileField, Form, Guard, Icon, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
-import { ScanButton } from "../parts/scan_button.tsx";
-import { addressOf, useKept } from "../route.ts";
+import { ManagedBy } from "../parts/given_by.tsx";
+import { Button, Card, Details, Dialog, Facts, Form, Guard, List, Notice, Page, Qr, TextField, Tick } from "../parts/index.ts";
+import { addressOf, go } from "../route.ts";
 import { save } from "../save.ts";
 import { say, tell } from "../words/desk.ts";
-import { PatientCell } from "./cells.tsx";
 import { call } from "./operations.ts";
-import { nameAndBirth, nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { nameAndBirth, nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
 import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
+import { type Appointment, OptionalAppointment } from "./representative.tsx";
 
 export function InvitePatient() {
-  const [invitation, setInvitation] = useState<Invitation>();
+  const [made, setMade] = useState<{ invitation: Invitation; name: string }>();
+  if (made) return <HandOver of={made.invitation} name={made.name} role="patient" next={() => setMade(undefined)} />;
+  return <PatientForm onMade={(invitation, name) => setMade({ invitation, name })} />;
+}
+
+// The name searches the register while it is typed.
+function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string) => void }) {
+  const people = usePeople();
   const [name, setName] = useState("");
   const [born, setBorn] = useState("");
+  const [appointment, setAppointment] = useState<Appointment>();
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
+  const registered = whoIsMeant(people, name).filter((one) => !one.replaced_by);
   const invite = async () => {
-    const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined });
-    setNamesakes([]);
-    setInvitation(report);
+    const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined, ...appointment });
+    onMade(report, name);
   };
   const check = async () => {
     const found = born ? (await call("namesakes", { "known-as": name.trim(), born })).report.namesakes : [];
     return found.length > 0 ? setNamesakes(found) : invite();
   };
-  if (invitation) return <HandOver of={invitation} name={name} role="patient" next={() => setInvitation(undefined)} />;
   return (
     <Page title={say("invite_patient")} up={["patients"]} lead={say("invite_patient_why")}>
       <Form send={say("make_invitation")} onSend={check}>
         <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
-        <TextField label={say("born")} type="date" required={false} value={born} onValue={setBorn} />
+        <TextField label={say("born")} type="date" required={!!appointment} value={born} onValue={setBorn} />
+        {registered.length > 0 && (
+          <Card title={say("pick_registered")}>
+            <RegisteredPatients of={registered} people={people} />
+          </Card>
+        )}
+        <OptionalAppointment label={say("has_representative")} born={born} value={appointment} onValue={setAppointment} />
       </Form>
-      {namesakes.length > 0 && <Namesakes of={namesakes} invite={invite} close={() => setNamesakes([])} />}
+      {namesakes.length > 0 && (
+        <Dialog title={say("namesake")} onClose={() => setNamesakes([])}>
+          <Notice tone="warning">{say("namesake_why")}</Notice>
+          <RegisteredPatients of={namesakes} people={people} />
+          <div class="actions">
+            <Button onPress={invite}>{say("invite_anyway")}</Button>
+          </div>
+        </Dialog>
+      )}
     </Page>
   );
 }
 
-function Namesakes({ of, invite, close }: { of: readonly NamesakeRow[]; invite: () => Promise<void>; close: () => void }) {
+function RegisteredPatients({ of, people }: { of: readonly { patient: string }[]; people: People }) {
+  const row = ({ patient }: { patient: string }) => (
+    <a class="row" href={addressOf("patients", "invite", patient)}>
+      <strong dir="auto">{nameAndBirth(people, patient)}</strong>
+      <span class="quiet">{say("count", { n: people.get(patient)?.records ?? 0 })}</span>
+    </a>
+  );
+  return <List of={of} step={5} keyOf={(one) => one.patient} each={row} />;
+}
+
+export function InviteRegistered({ patient }: { patient: string }) {
   const people = usePeople();
+  const name = nameIn(people, patient);
+  const { born = "", representative } = people.get(patient) ?? {};
+  const acting = representative?.ended ? undefined : representative;
+  const [appointment, setAppointment] = useState<Appointment>();
+  const [reason, setReason] = useState("");
+  const [isSeen, setSeen] = useState(false);
+  const [invitation, setInvitation] = useState<Invitation>();
+  const invite = async () => {
+    if (!isSeen) throw new Error(say("see_her_first"));
+    setInvitation({ representative: acting, ...(await call("invite", { role: "patient", patient, reason, ...appointment })).report });
+  };
+  if (invitation) return <HandOver of={invitation} name={name} role="patient" next={() => go("patients", "invite")} />;
   return (
-    <Dialog title={say("namesake")} onClose={close}>
-      <Notice tone="warning">{say("namesake_why")}</Notice>
-      {of.map((one) => (
-        <PatientCell key={one.patient} patient={one.patient} people={people} />
-      ))}
-      <div class="actions">
-        <Button onPress={invite}>{say("invite_anyway")}</Button>
-      </div>
-    </Dialog>
+    <Page title={say("readmit_of", { name })} up={["patients", patient]} lead={say("readmit_why")}>
+      <Form send={say("make_invitation")} onSend={invite}>
+        <Facts of={[[say("born"), born && formatDay(born)]]} />
+        {representative && (
+          <Notice tone={acting ? "info" : "warning"}>
+            <ManagedBy of={representative} />
+            <p>{say(acting ? "representation_stays" : "not_to_former")}</p>
+          </Notice>
+        )}
+        <OptionalAppointment label={say(acting ? "has_new_representative" : "has_representative")} born={born} value={appointment} onValue={setAppointment} />
+        <TextField label={say("proof")} hint={say("proof_hint")} required mostBytes={256} value={reason} onValue={setReason} />
+        <Tick label={tell("she_is_here", { name: appointment?.representative || acting?.name || name })} isTicked={isSeen} onTick={setSeen} />
+      </Form>
+    </Page>
   );
 }
 
@@ -102,27 +150,28 @@ function HandOver({ of, name, role, next }: HandOverInput) {
     <Page title={say("invitation_for", { name })} lead={say("works_once", { time: formatTime(of.expires) })}>
       <div class="invitation">
         <Guard instead={<Notice>{say("no_qr")}</Notice>}>
-          <Qr text={of.link ?? text} />
+          <Qr text={of.link ?? text} label={say("invitation_qr", { name })} />
         </Guard>
         <div>
           {of.link && <p>{say("opens_on_phone")}</p>}
-          <Details summary={say("on_a_computer")}>
-            <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
-          </Details>
+          {role === "patient" && <p>{say("has_app_already")}</p>}
+          <ManagedBy of={of.representative} />
           {role === "doctor" && <p>{say("opens_in_house")}</p>}
           <div class="actions">
-            <Button kind="main" icon="download" onPress={() => save(new Blob([text], { type: "text/plain" }), file)}>
+            <Button kind="main" icon="print" onPress={() => print()}>
+              {say("print")}
+            </Button>
+            <Button icon="download" onPress={() => save(new Blob([text], { type: "text/plain" }), file)}>
               {say("save_file")}
             </Button>
             <Button onPress={copy}>{say(isCopied ? "copied" : "copy")}</Button>
-            <button type="button" onClick={() => print()}>
-              <Icon name="print" />
-              {say("print")}
-            </button>
           </div>
+          <Details summary={say("on_a_computer")}>
+            <p>{tell("how_to_use", { command: <code>{`caduceus ${role} serve --dir my-records`}</code> })}</p>
+          </Details>
         </div>
       </div>
-      <Notice tone="warning">{say("keep_safe", { name })}</Notice>
+      <Notice tone="warning">{say("keep_safe", { name: of.representative?.name ?? name })}</Notice>
       <div class="actions">
         <Button onPress={next}>{say("another_invitation")}</Button>
       </div>
@@ -138,91 +187,4 @@ export function doctorsName(typed: string): string {
     .replace(/[^a-z0-9.]+/g, "-")
     .slice(0, 64)
     .replace(/^[-.]+|[-.]+$/g, "");
-}
-
-// Asks first who she is.
-export function WhoLostAll() {
-  const people = usePeople();
-  const [text, setText] = useKept("lost", "");
-  const found = whoIsMeant(people, text);
-  return (
-    <Page title={say("lost_all")} up={["patients"]} lead={say("readmit_why")}>
-      <TextField label={say("who_is_she")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
-      {text && found.length === 0 && <p>{say("none_found")}</p>}
-      <List
-        of={found}
-        keyOf={(one) => one.patient}
-        each={(one) => (
-          <a class="row" href={addressOf("patients", "readmit", one.patient)}>
-            <strong dir="auto">{nameAndBirth(people, one.patient)}</strong>
-            <span class="quiet">{say("count", { n: one.records })}</span>
-          </a>
-        )}
-      />
-    </Page>
-  );
-}
-
-// Lets a patient in again who lost everything, and stands at the desk with her passport.
-export function Readmit({ patient }: { patient: string }) {
-  const people = usePeople();
-  const name = nameIn(people, patient);
-  const [has, setHas] = useState<"nothing" | "copy">("nothing");
-  const [renewed, setRenewed] = useState(""); // who she is now
-  const [isWrongCard, setWrongCard] = useState(false);
-  const [proof, setProof] = useState("");
-  const [isSeen, setSeen] = useState(false);
-  const [isDone, setDone] = useState(false);
-
-  const take = (shown: ShownCard | undefined) => {
-    setRenewed(shown?.owner ?? "");
-    setWrongCard(!shown);
-  };
-  const readmit = async () => {
-    if (!isSeen) throw new Error(say("see_her_first"));
-    if (has === "copy") await call("readmit", { patient, reason: proof });
-    else await call("readmit", { patient: cardInText(renewed)?.owner ?? renewed.trim(), before: patient, reason: proof });
-    setDone(true);
-  };
-  if (isDone) {
-    return (
-      <Page title={say("readmitted", { name })} up={["patients", patient]}>
-        <Notice tone="good" title={say("within_days")}>
-          {say("then_she")}
-        </Notice>
-      </Page>
-    );
-  }
-  return (
-    <Page title={say("readmit_of", { name })} up={["patients", patient]} lead={say("readmit_why")}>
-      <Form send={say("readmit_now")} onSend={readmit}>
-        <Choice
-          label={say("what_she_has")}
-          value={has}
-          options={[
-            { value: "nothing", label: say("has_nothing") },
-            { value: "copy", label: say("has_copy") },
-          ]}
-          onValue={setHas}
-        />
-        {has === "nothing" && (
-          <>
-            <Notice>
-              {tell("first_invite", {
-                link: <a href={addressOf("patients", "invite")}>{say("invite_patient")}</a>,
-              })}
-            </Notice>
-            <FileField label={say("new_card")} onFiles={([card]) => card && void cardInFile(card).then(take)} />
-            <div class="actions">
-              <ScanButton onCode={(code) => take(cardInText(code))}>{say("scan_card")}</ScanButton>
-            </div>
-            {isWrongCard && <Notice tone="bad">{say("no_card")}</Notice>}
-            <TextField label={say("new_number")} hint={say("new_number_hint")} required value={renewed} onValue={setRenewed} />
-          </>
-        )}
-        <TextField label={say("proof")} hint={say("proof_hint")} required mostBytes={256} value={proof} onValue={setProof} />
-        <Tick label={tell("she_is_here", { name })} isTicked={isSeen} onTick={setSeen} />
-      </Form>
-    </Page>
-  );
 }

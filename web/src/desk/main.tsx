@@ -6,7 +6,7 @@ import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { say as sayAudit } from "../words/audit.ts";
 import { say } from "../words/desk.ts";
 import { useAccount } from "./account.ts";
-import { InviteDoctor, InvitePatient, Readmit, WhoLostAll } from "./admission.tsx";
+import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
 import { Emergencies } from "./emergencies.tsx";
 import { TakeFinger } from "./finger.tsx";
@@ -29,10 +29,9 @@ const ofToday = ([what]: readonly string[]) => (what === "members" ? <Members />
 
 function ofPatients([what, patient]: readonly string[]) {
   if (!what) return <Patients />;
-  if (what === "invite") return forClerks(<InvitePatient />);
   if (what === "finger") return forClerks(<TakeFinger />);
-  if (what !== "readmit") return <PatientPage patient={what} />;
-  return forClerks(patient ? <Readmit patient={patient} /> : <WhoLostAll />);
+  if (what !== "invite" && what !== "readmit") return <PatientPage patient={what} />;
+  return forClerks(patient ? <InviteRegistered key={patient} patient={patient} /> : <InvitePatient />);
 }
 
 function Desk() {

@@ -8,8 +8,9 @@ import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { useMayChange } from "./account.ts";
 import { call, useReport } from "./operations.ts";
-import { nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { formerEntries, nameIn, usePeople, whoIsMeant } from "./people.ts";
 import { FoundRecords } from "./records.tsx";
+import { RepresentativeCard } from "./representative.tsx";
 import { Table } from "./table.tsx";
 
 export function Patients() {
@@ -17,7 +18,7 @@ export function Patients() {
   const people = usePeople();
   const mayChange = useMayChange();
   const [text, setText] = useKept("patient", "");
-  const found = (text.trim() ? whoIsMeant(people, text) : [...people.values()]).sort((a, b) =>
+  const found = (text.trim() ? whoIsMeant(people, text) : [...people.values()]).filter((one) => !one.replaced_by).sort((a, b) =>
     nameIn(people, a.patient).localeCompare(nameIn(people, b.patient)),
   );
   const actions = (
@@ -27,9 +28,6 @@ export function Patients() {
       </a>
       <a class="button" href={addressOf("patients", "finger")}>
         {say("take_finger")}
-      </a>
-      <a class="button" href={addressOf("patients", "readmit")}>
-        {say("lost_all")}
       </a>
     </>
   );
@@ -74,14 +72,25 @@ export function PatientPage({ patient }: { patient: string }) {
         <a class="button" href={addressOf("log", patient)}>
           {say("patients_log")}
         </a>
+        {formerEntries(people, patient).map((one) => (
+          <a key={one.patient} class="button" href={addressOf("log", one.patient)}>
+            {say("earlier_log", { date: one.last ? formatDate(one.last) : "" })}
+          </a>
+        ))}
         {mayChange && known && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
-        {mayChange && (
-          <a class="button" href={addressOf("patients", "readmit", patient)}>
+        {known?.replaced_by && (
+          <a class="button main" href={addressOf("patients", known.replaced_by)}>
+            {say("present_entry")}
+          </a>
+        )}
+        {mayChange && !known?.replaced_by && (
+          <a class="button" href={addressOf("patients", "invite", patient)}>
             {say("readmit")}
           </a>
         )}
       </div>
       {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
+      {known && !known.replaced_by && <RepresentativeCard of={known} />}
       <FoundRecords search={{ patient }} people={people} />
     </Page>
   );

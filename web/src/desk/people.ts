@@ -18,7 +18,12 @@ export function nameIn(people: People, patient: string): string {
 
 export function nameAndBirth(people: People, patient: string): string {
   const born = people.get(patient)?.born;
-  return born ? `${nameIn(people, patient)} ${formatDay(born)}` : nameIn(people, patient);
+  return [nameIn(people, patient), born && formatDay(born), people.get(patient)?.replaced_by && say("former_entry")].filter(Boolean).join(" ");
+}
+
+// Returns the identities that a patient had before getting new keys. The audit log has their accesses under those.
+export function formerEntries(people: People, patient: string): Patient[] {
+  return [...people.values()].filter((one) => one.replaced_by === patient).flatMap((one) => [one, ...formerEntries(people, one.patient)]);
 }
 
 // Returns who may be meant by parts of a name and of the day of birth, in any order, or by the beginning of a number.

@@ -28,7 +28,7 @@ export function Records() {
   const [typed, setTyped] = useKept<Search>("typed", {});
   const [search, setSearch] = useKept<Search>("search", {});
   const set = (part: Search) => setTyped({ ...typed, ...part });
-  const meant = whoIsMeant(people, search.patient ?? "");
+  const meant = whoIsMeant(people, search.patient ?? "").filter((one) => !one.replaced_by);
   const patient = meant.length === 1 ? meant[0]!.patient : search.patient?.trim();
   return (
     <Page title={say("records")}>

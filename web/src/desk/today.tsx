@@ -90,9 +90,9 @@ function EndingLicences({ of }: { of: readonly EndingLicenceRow[] }) {
 function UnusedInvitations({ people }: { people: People }) {
   const unused = useReport("invitations", {});
   const invitations = unused.report?.invitations ?? [];
-  const invited = ({ identity }: UnusedInvitationRow) =>
+  const invited = ({ identity, known_as: name }: UnusedInvitationRow) =>
     identity.startsWith("patient:") ? (
-      <PatientCell patient={identity} people={people} />
+people.has(identity) ? <PatientCell patient={identity} people={people} /> : <bdi>{name || say("unnamed_patient")}</bdi>
     ) : (
       <>
         <bdi>{doctorName(identity)}</bdi> <span class="hint">{say("doctor")}</span>

@@ -2,6 +2,7 @@
 import type { DoctorGrantRow, ReceivedRows } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
+import { GivenBy } from "../parts/given_by.tsx";
 import { Button, Card } from "../parts/index.ts";
 import { say, tell } from "../words/doctor.ts";
 import { call } from "./operations.ts";
@@ -41,6 +42,7 @@ export function GrantCard({ of }: { of: DoctorGrantRow }) {
       <p>
         <bdi>{of.purpose}</bdi> · {stateOf(of)}
       </p>
+      <GivenBy of={of.given_by} />
     </Card>
   );
 }

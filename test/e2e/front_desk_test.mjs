@@ -1,0 +1,147 @@
+// A clerk's console and a parent's phone in Chromium: codes for a child, another hospital and a lost phone, and the end of a
+// representation. Each screen is checked in both languages.
+//   node front_desk_test.mjs BUILD [SCREENSHOTS]
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { openBrowser } from '../../web/test/browser.mjs';
+import { Person } from './pages/person.mjs';
+import { doctor } from './pages/town.mjs';
+import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
+
+const net = new TownWithWallets(forTest('front_desk'));
+const wrong = [];
+const browsers = [];
+const birth = new Date(Date.now() + 30 * 86_400_000);
+birth.setUTCFullYear(birth.getUTCFullYear() - 18);
+const born = birth.toISOString().slice(0, 10);
+const codeOf = async (hospital, name) =>
+  (await net.of(hospital, 'hospital', 'invite', '--role', 'patient', '--known-as', name, '--born', born)).invitation;
+
+async function look(person, name) {
+  for (const [button, language] of [
+    ['中文', 'zh'],
+    ['English', 'en'],
+  ]) {
+    await person.page.locator('button', { hasText: button }).first().dispatchEvent('click');
+    await person.page.waitForFunction(
+      (isChinese) => /[\u4e00-\u9fff]{2}/.test(document.querySelector('main').innerText.replace('中文', '')) === isChinese,
+      language === 'zh',
+    );
+    await person.look();
+    if (process.argv[3]) await person.page.screenshot({ path: join(process.argv[3], `${name}-${language}.png`), fullPage: true });
+  }
+}
+
+async function handOverCode(clerk, profile) {
+  const { link } = await clerk.reportOf('invite', () => clerk.press('Make the invitation'));
+  await clerk.page.getByRole('img', { name: 'QR code of the invitation for Tom Lee', exact: true }).waitFor();
+  browsers.push(await openPhone(net, { profile: net.path(profile) }));
+  return Tab.enrol(net, browsers.at(-1), wrong, link);
+}
+
+async function inviteChild(clerk) {
+  await clerk.follow('Invite a patient');
+  await clerk.fill("Patient's name", 'Tom Lee');
+  await clerk.fill('Born', born);
+  await clerk.field('A parent or someone else').check();
+  await clerk.fill("Representative's name", 'Mary Lee');
+  await look(clerk, 'desk-form');
+  const phone = await handOverCode(clerk, 'mary');
+  await look(clerk, 'desk-code');
+  await phone.sees('You are acting for Tom Lee');
+  await phone.sees('On that day your access and all sharing end');
+  await look(phone, 'acting');
+  return phone;
+}
+
+async function addHospitals(phone) {
+  const { hospitals } = await net.of('h4', 'hospital', 'directory');
+  await phone.to('Account');
+  await phone.press(`Add ${hospitals.at(-1).name.en}`);
+  await phone.sees('is now one of your hospitals');
+  await look(phone, 'hospitals');
+  await phone.unfold('Paste it instead');
+  const paste = (code) => phone.fill('Code or link', code).then(() => phone.press('Continue'));
+  await paste('half a code');
+  await phone.sees('it is incomplete');
+  await phone.confirm('Cancel');
+  await paste(await codeOf('h2', 'Tom Lee'));
+  await phone.confirm('Use the code');
+  await phone.confirm('Done');
+  await phone.page.waitForFunction(() => document.querySelectorAll('.addable-hospital').length === 1);
+  const { patients } = await net.of('h2', 'hospital', 'patients');
+  assert.deepEqual(
+    patients.map((one) => [one.known_as, one.representative.name]),
+    [['Tom Lee', 'Mary Lee']],
+  );
+
+  await phone.page.goto(`${net.origin}/wallet/#${await codeOf('h3', 'Tim Lee')}`);
+  await phone.sees('This code seems to be for someone else');
+  assert.equal(await phone.button('Use the code').count(), 0);
+  await phone.button('Add as another person').waitFor();
+  await look(phone, 'mismatch');
+  await phone.press('Cancel');
+}
+
+async function grant(phone, physician) {
+  await net.write(phone.card, 'Asthma plan.txt', 'Two puffs.\n');
+  await net.ask(phone.card, 'treatment');
+  await phone.to('Home');
+  await phone.answer('Asthma plan');
+  await phone.to('Sharing');
+  await phone.sees('Given by Mary Lee, parent');
+  await physician.go('patients', (await phone.lastCall('status')).report.identity, 'access');
+  await physician.sees('Given by Mary Lee, parent');
+}
+
+async function endRepresentation(clerk, phone) {
+  await clerk.follow('Patients');
+  await clerk.follow('Tom Lee');
+  await clerk.press('Change or extend');
+  await clerk.field('Relationship to the patient').selectOption('guardian');
+  await clerk.confirm('Save');
+  await clerk.sees('Managed by Mary Lee, guardian, until');
+  await clerk.press('End representation');
+  await look(clerk, 'desk-end');
+  await clerk.confirm('End representation');
+  await clerk.sees('Nobody can give consent now');
+  await phone.to('Home');
+  await phone.sees('You no longer act for Tom Lee');
+  await look(phone, 'ended');
+}
+
+async function moveToChild(clerk) {
+  await clerk.go('patients', 'invite');
+  await clerk.fill("Patient's name", 'lee');
+  await clerk.follow('Tom Lee');
+  await clerk.fill('How did you check', 'passport shown');
+  await clerk.field('Tom Lee is here in person').check();
+  await look(clerk, 'desk-again');
+  const phone = await handOverCode(clerk, 'tom');
+  await phone.sees('Asthma plan');
+  assert.equal((await phone.lastCall('status')).report.representative, null);
+  await clerk.go('patients');
+  await clerk.page.reload();
+  await clerk.link('Tom Lee').click(); // fails if there are two
+  await clerk.sees('The patient manages their own records');
+}
+
+await runAndReset(net, async () => {
+  try {
+    await net.settle();
+    browsers.push(await openBrowser());
+    const [clerk, physician] = await Promise.all(
+      ['h1', doctor].map((name) => Person.open(browsers[0], net.linkOf(name), wrong, { width: 1000 })),
+    );
+    const phone = await inviteChild(clerk);
+    await addHospitals(phone);
+    await grant(phone, physician);
+    await endRepresentation(clerk, phone);
+    await moveToChild(clerk);
+    assert.deepEqual(wrong, []);
+  } finally {
+    await Promise.all(browsers.map((one) => one.close()));
+  }
+  await net.down();
+});

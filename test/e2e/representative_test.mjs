@@ -1,0 +1,102 @@
+// A carer's access is ended at the front desk, and a parent's by the child's eighteenth birthday.
+//   node representative_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { until } from './newcomers.mjs';
+import { goToDay, untilPublished, writeNote } from './notes.mjs';
+
+const net = new Devnet(forTest('representative'));
+const app = (folder, ...args) => net.of(folder, 'patient', ...args);
+const desk = (...args) => net.of('h1', 'hospital', ...args);
+const doctor = (...args) => net.of('dr-okafor', 'doctor', ...args);
+const start = async (folder, ...args) =>
+  (await app(folder, 'start', (await desk('invite', '--role', 'patient', ...args)).invitation)).identity;
+const representativeIn = async (folder) => (await app(folder, 'status')).representative;
+const recordIn = async (folder, { htxm }) => (await app(folder, 'records')).records.find((one) => one.htxm === htxm);
+const has = (folder, record) => until(`${folder} has the record`, () => recordIn(folder, record), 30_000);
+const grantOf = async (patient, hospital, record) =>
+  share(net, { patient, hospital, records: [(await has(patient, record)).place], time: ['--hours', '240'] });
+const replaceKeys = (old, folder) => app(folder, 'replace-keys', '--old', net.path(old));
+const parent = ['--representative', 'Mary Lee', '--relationship', 'parent'];
+
+async function expectGiver(folder, grant, expected) {
+  for (const { grants } of [await app(folder, 'grants'), await doctor('grants')])
+    assert.deepEqual(grants.find((one) => one.grant === grant).given_by, expected);
+}
+
+async function badInput(patient) {
+  await assert.rejects(desk('invite', '--role', 'patient', '--known-as', 'Tom', ...parent), /date of birth first/);
+  await assert.rejects(desk('represent', '--patient', patient, '--end'), /representation_none/);
+  await assert.rejects(desk('represent', '--patient', patient, '--representative', 'Sam'), /--relationship/);
+  await assert.rejects(desk('represent', '--patient', patient, ...parent, '--until', '2001-01-01'), /future day/);
+  await desk('represent', '--patient', patient, ...parent);
+  assert.equal((await desk('represent', '--patient', patient, '--withdraw')).representative, null);
+}
+
+async function aCarer() {
+  const patient = await start('carer', '--known-as', 'Ida Roe', '--born', '1938-01-01');
+  await badInput(patient);
+  await app('carer', 'visit', '--hospital', 'h2');
+  const record = await writeNote(net, 'dr-chen', 'carer', 'hip');
+  const own = await grantOf('carer', 'h2', record);
+  await desk('represent', '--patient', patient, '--representative', 'Sam Roe', '--relationship', 'carer');
+  const carers = await grantOf('carer', 'h2', record);
+  await expectGiver('carer', own, null);
+  await expectGiver('carer', carers, { name: 'Sam Roe', relationship: 'carer' });
+
+  await desk('represent', '--patient', patient, '--end');
+  const later = await writeNote(net, 'dr-lee', 'carer', 'later');
+  assert.equal((await representativeIn('carer')).ended, true);
+  assert.match((await fetch(net, carers)).err, /representation_ended/);
+  await assert.rejects(replaceKeys('carer', 'carer-again'), /representation_ended/);
+  assert.equal(await recordIn('carer', later), undefined);
+  await start('ida', '--patient', patient, '--reason', 'passport shown');
+  await has('ida', later);
+  assert.equal(await representativeIn('ida'), null);
+}
+
+async function aChild() {
+  const birth = new Date(Date.now() + 2 * 86_400_000);
+  birth.setUTCFullYear(birth.getUTCFullYear() - 18);
+  await start('lost', '--known-as', 'Tom Lee', '--born', birth.toISOString().slice(0, 10), ...parent);
+  await app('lost', 'visit', '--hospital', 'h2');
+  const record = await writeNote(net, 'dr-chen', 'lost', 'asthma');
+  const acting = await representativeIn('lost');
+  assert.ok(acting.at_majority && !acting.ended);
+  await replaceKeys('lost', 'mary');
+  assert.deepEqual(await representativeIn('mary'), acting);
+  await app('mary', 'emergency', 'card', '--out', net.path('card'));
+  await untilPublished(net, 'h2');
+  const grant = await grantOf('mary', 'h2', record);
+  await expectGiver('mary', grant, { name: 'Mary Lee', relationship: 'parent' });
+  verified(await fetch(net, grant), 1);
+  await until('the index is written', () => app('mary', 'sync').then((synced) => !synced.locks_pending && synced.not_in_index === 0));
+
+  // The parent's app is not opened, and h2 was only shown the statement.
+  await net.waitForSup(await goToDay(net, 3));
+  assert.match((await fetch(net, grant)).err, /representation_ended|grant_revoked/);
+  const later = await writeNote(net, 'dr-chen', 'mary', 'private');
+  await assert.rejects(app('mary', 'sync'), /no longer acts for this patient/);
+  await assert.rejects(app('mary', 'grant', '--doctor', 'dr-okafor'), /representation_ended/);
+  assert.equal(await recordIn('mary', later), undefined);
+  assert.equal((await app('mary', 'grants')).grants[0].state, 'ended');
+  await untilPublished(net, 'h2');
+  const opened = await doctor('emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin);
+  const read = await doctor('emergency', 'read', '--case', opened.case, '--all', '--out', net.path('urgent'), ...net.withPin);
+  assert.ok(read.records.some((one) => one.htxm === later.htxm));
+
+  await replaceKeys('mary', 'tom');
+  const { name, representative } = await app('tom', 'status');
+  assert.deepEqual([name, representative], ['Tom Lee', null]);
+  const toms = await grantOf('tom', 'h2', later);
+  await expectGiver('tom', toms, null);
+  verified(await fetch(net, toms), 1);
+}
+
+await runAndReset(net, async () => {
+  await net.up();
+  await aCarer();
+  await aChild();
+  await net.down();
+});

@@ -1,0 +1,141 @@
+// Records who acts for a patient, and ends that.
+import { useState } from "preact/hooks";
+import type { HospitalPatientRow, RepresentativeName } from "../api_types.ts";
+import { ManagedBy } from "../parts/given_by.tsx";
+import { Button, Card, Choice, Dialog, Form, Notice, Select, TextField, Tick } from "../parts/index.ts";
+import { say } from "../words/desk.ts";
+import { say as sayRelationship } from "../words/representative.ts";
+import { useMayChange } from "./account.ts";
+import { call } from "./operations.ts";
+
+export interface Appointment {
+  representative: string;
+  relationship: RepresentativeName["relationship"];
+  until?: string;
+  majority?: number;
+}
+
+const relationships = ["parent", "guardian", "carer", "spouse", "relative", "other"] as const;
+const blank: Appointment = { representative: "", relationship: "parent" };
+const latestMajority = 25;
+
+function AppointmentFields({ born, value, onValue }: { born: string; value: Appointment; onValue: (value: Appointment) => void }) {
+  const set = (change: Partial<Appointment>) => onValue({ ...value, ...change });
+  const isYoung = new Date().getFullYear() - Number.parseInt(born, 10) <= latestMajority;
+  return (
+    <>
+      <TextField
+        label={say("representative_name")}
+        hint={say("representative_hint")}
+        required
+        mostBytes={128}
+        value={value.representative}
+        onValue={(representative) => set({ representative })}
+      />
+      <Select
+        label={say("relationship")}
+        value={value.relationship}
+        options={relationships.map((one) => ({ value: one, label: sayRelationship(one) }))}
+        onValue={(relationship) => set({ relationship })}
+      />
+      <TextField
+        label={say("acts_until")}
+        hint={say("acts_until_hint")}
+        type="date"
+        required={false}
+        value={value.until ?? ""}
+        onValue={(until) => set({ until: until || undefined })}
+      />
+      {(isYoung || value.majority) && (
+        <TextField
+          label={say("majority")}
+          hint={say("majority_hint")}
+          type="number"
+          min={12}
+          max={latestMajority}
+          required={false}
+          value={String(value.majority ?? "")}
+          onValue={(age) => set({ majority: age ? Number(age) : undefined })}
+        />
+      )}
+    </>
+  );
+}
+
+interface OptionalInput {
+  label: string;
+  born: string;
+  value?: Appointment;
+  onValue: (value?: Appointment) => void;
+}
+
+// The part of an invitation's form that names a representative.
+export function OptionalAppointment({ label, born, value, onValue }: OptionalInput) {
+  return (
+    <>
+      <Tick label={label} isTicked={!!value} onTick={(isTicked) => onValue(isTicked ? blank : undefined)} />
+      {value && <AppointmentFields born={born} value={value} onValue={onValue} />}
+    </>
+  );
+}
+
+export function RepresentativeCard({ of }: { of: HospitalPatientRow }) {
+  const mayChange = useMayChange();
+  const [dialog, setDialog] = useState<"record" | "end">();
+  const close = () => setDialog(undefined);
+  const actions = (
+    <>
+      <Button onPress={() => setDialog("record")}>{say(of.representative ? "change_representative" : "record_representative")}</Button>
+      {of.representative && <Button onPress={() => setDialog("end")}>{say("end_representation")}</Button>}
+    </>
+  );
+  return (
+    <Card title={say("representative")} actions={mayChange && actions}>
+      {of.representative ? <ManagedBy of={of.representative} /> : <p>{say("no_representative")}</p>}
+      {of.representative?.ended && <Notice tone="warning">{say("nobody_has_access")}</Notice>}
+      {dialog === "record" && <RecordDialog of={of} close={close} />}
+      {dialog === "end" && <EndDialog patient={of.patient} close={close} />}
+    </Card>
+  );
+}
+
+// Returns the present entry as the form has it, so that correcting a name does not move the end.
+function presentAppointment({ representative: present, born = "" }: HospitalPatientRow): Appointment {
+  if (!present) return blank;
+  const who = { representative: present.name, relationship: present.relationship };
+  if (present.ended || !present.until) return who;
+  if (!present.at_majority) return { ...who, until: present.until };
+  return { ...who, majority: Number.parseInt(present.until, 10) - Number.parseInt(born, 10) || undefined };
+}
+
+function RecordDialog({ of, close }: { of: HospitalPatientRow; close: () => void }) {
+  const [appointment, setAppointment] = useState(() => presentAppointment(of));
+  return (
+    <Dialog title={say("record_representative")} onClose={close}>
+      <Form send={say("save")} onSend={() => call("represent", { patient: of.patient, ...appointment }).then(close)}>
+        <Notice>{say("record_representative_why")}</Notice>
+        <AppointmentFields born={of.born ?? ""} value={appointment} onValue={setAppointment} />
+      </Form>
+    </Dialog>
+  );
+}
+
+function EndDialog({ patient, close }: { patient: string; close: () => void }) {
+  const [how, setHow] = useState<"end" | "withdraw">("end");
+  return (
+    <Dialog title={say("end_representation")} onClose={close}>
+      <Form send={say("end_representation")} kind="danger" onSend={() => call("represent", { patient, [how]: true }).then(close)}>
+        <Choice
+          label={say("reason")}
+          value={how}
+          options={[
+            { value: "end", label: say("no_longer_acts") },
+            { value: "withdraw", label: say("recorded_by_mistake") },
+          ]}
+          onValue={setHow}
+        />
+        <Notice tone="warning">{say(how === "end" ? "end_representation_why" : "withdraw_why")}</Notice>
+      </Form>
+    </Dialog>
+  );
+}

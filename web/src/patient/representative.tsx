@@ -1,0 +1,24 @@
+// Says for whom the user acts, and warns before that ends.
+import { hospitalName } from "../names.ts";
+import { ManagedBy } from "../parts/given_by.tsx";
+import { Notice } from "../parts/index.ts";
+import { say, tell } from "../words/hospitals.ts";
+import { useReport } from "./operations.ts";
+
+const warningTime = 90 * 86_400_000;
+
+export function RepresentativeNotice() {
+  const status = useReport("status", { offline: true }).report;
+  if (!status?.representative) return null;
+  const { until, ended, at_majority: isMajority, recorded_by: recorder } = status.representative;
+  const names = { patient: status.name || say("this_person"), hospital: hospitalName(recorder) };
+  const isSoon = !ended && until !== null && Date.parse(until) - Date.now() < warningTime;
+  return (
+    <Notice tone={ended || isSoon ? "warning" : "info"} title={tell(ended ? "you_acted_for" : "you_act_for", names)}>
+      <ManagedBy of={status.representative} />
+      {isSoon && <p>{isMajority ? say("majority_soon") : tell("term_soon", names)}</p>}
+      {ended && <p>{say("after_end")}</p>}
+      {ended && <p>{isMajority ? say("after_majority") : tell("after_term", names)}</p>}
+    </Notice>
+  );
+}

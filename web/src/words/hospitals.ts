@@ -1,0 +1,70 @@
+// What a patient reads about their hospitals, a front desk's code, and acting for somebody.
+import { wordsOf } from "./table.ts";
+
+export const { say, tell, table } = wordsOf({
+  my_hospitals: ["Your hospitals", "已关联的医院"],
+  more_hospitals: ["Add a hospital", "添加医院"],
+  more_hospitals_why: [
+    "Its doctors can then add to your records. You still choose what to share.",
+    "添加后，该院医生即可为您书写病历。授权给谁仍由您决定。",
+  ],
+  search_hospitals: ["Search by name or address", "按名称或地址搜索"],
+  no_hospital_found: ["No hospital matches.", "没有找到该医院。"],
+  add_one: ["Add", "添加"],
+  add_named: ["Add {hospital}", "添加{hospital}"],
+  was_added: ["{hospital} is now one of your hospitals.", "已关联{hospital}。"],
+
+  desk_code: ["Code from a front desk", "服务台的邀请码"],
+  desk_code_why: ["A code adds that hospital, or brings back your records there.", "用邀请码可以添加该医院，或取回您在该院的病历。"],
+  scan_desk_code: ["Scan the code", "扫描邀请码"],
+  paste_desk_code: ["Paste it instead", "改为粘贴"],
+  code_or_link: ["Code or link", "邀请码或链接"],
+  check_desk_code: ["Continue", "继续"],
+  code_from: ["Hospital", "医院"],
+  code_for: ["The code is for", "邀请码属于"],
+  open_now: ["Records open now", "当前打开的病历"],
+  born_person: ["{name}, born {day}", "{name}，{day}出生"],
+  nameless: ["No name is registered", "未登记姓名"],
+  will_return: ["Any records at this hospital that are missing here will come back.", "该院的病历如有缺失，将自动取回。"],
+  other_person: ["This code seems to be for someone else", "此邀请码似乎属于另一个人"],
+  other_person_why: [
+    "Using it here would mix two people's medical records. If that person is already in this app, switch to them and scan it again.",
+    "在这里使用会把两个人的病历混在一起。如果此人已在本应用中，请先切换到此人，再重新扫码。",
+  ],
+  unsure_person: ["Check whom this code is for", "请核对邀请码属于谁"],
+  unsure_person_why: ["The names cannot be compared. Each person needs their own records.", "无法凭姓名核对。每个人都须使用各自的病历。"],
+  add_other_person: ["Add as another person", "添加为另一位家人"],
+  is_same_person: ["It is the same person", "其实是同一个人"],
+  confirm_person: ["I confirm that the code and these records are the same person's", "我确认邀请码和这份病历属于同一个人"],
+  confirm_first: ["Tick the box first, if it is the same person.", "如果确是同一个人，请先勾选确认。"],
+  use_desk_code: ["Use the code", "使用邀请码"],
+  code_is_used: [
+    "This code has already been used. If it was not by you or your family, tell the front desk.",
+    "此邀请码已被使用。如果不是您或家人使用的，请告知服务台。",
+  ],
+  code_is_expired: ["This code is no longer valid. Ask the front desk for a new one.", "此邀请码已失效，请向服务台索取新的邀请码。"],
+  code_is_yours: ["You have already used this code.", "您已使用过此邀请码。"],
+  leave_code: ["Cancel", "取消"],
+  code_done: ["Done", "完成"],
+
+  this_person: ["this person", "此人"],
+  you_act_for: ["You are acting for {patient}", "您正在代管 {patient} 的病历"],
+  you_acted_for: ["You no longer act for {patient}", "您已不再代管 {patient} 的病历"],
+  majority_soon: [
+    "On that day your access and all sharing end. From then on, move the records to their own phone: see Account, or ask a front desk.",
+    "届时您的访问权限和全部授权都将终止。请从那天起把病历转到其本人的手机上：可在“账户”中操作，或咨询医院服务台。",
+  ],
+  term_soon: [
+    "On that day your access and all sharing end. {hospital} can extend it at the front desk.",
+    "届时您的访问权限和全部授权都将终止。如需延长，请到{hospital}服务台办理。",
+  ],
+  after_end: [
+    "Nothing new arrives here, and sharing has ended. Doctors can still add records and use emergency access.",
+    "这里不会再收到新病历，授权也已终止。医生仍可书写病历，急救访问不受影响。",
+  ],
+  after_majority: [
+    "To move the records to their own phone, see Account, or ask a front desk.",
+    "如需把病历转到其本人的手机上，可在“账户”中操作，或咨询医院服务台。",
+  ],
+  after_term: ["The front desk of {hospital} can move the records to their own phone.", "{hospital}服务台可以把病历转到其本人的手机上。"],
+});
