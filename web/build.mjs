@@ -2,6 +2,7 @@
 // folder of src with a main.tsx. OUTDIR gets a folder a face, and assets.json: what is served at which path. The same
 // sources make the same bytes.
 import { build } from "esbuild";
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -114,8 +115,16 @@ async function buildFace(face, values, plugins = []) {
 
 const workerOf = async (name, values) => (await build({ ...bundled, entryPoints: [`./src/wallet/${name}.ts`], define: defined(values) })).outputFiles[0].contents;
 
+// Returns what src/browser/fhir_definitions.h takes.
+async function fhirDefinitions(out) {
+  const inputs = ["../tools/fhir_schema.mjs", "../tools/node_modules/@medplum/definitions/dist/fhir/r4", "../src/host/fhir/versions.json"];
+  const [schema, tables] = ["schema.json", "tables.json"].map((name) => path.join(out, name));
+  execFileSync(process.execPath, [...inputs, schema, tables], { cwd: here });
+  return `{"schema":${await readFile(schema)},"tables":${await readFile(tables)}}`;
+}
+
 // Adds to its face what makes the wallet an application of a phone. All its pages are kept for times without a network.
-async function buildWallet(module, values) {
+async function buildWallet(module, values, definitions) {
   const WALLET_MODULE = `wallet-${values.WALLET_HASH.slice(0, 16)}.wasm`;
   const beside = (name) => readFile(path.join(path.dirname(module), name));
   const [en, zh] = await Promise.all(["words-en.txt", "words-zh.txt"].map(beside));
@@ -125,7 +134,8 @@ async function buildWallet(module, values) {
   const texts = await textsOfWallet();
   const namesIn = (language) => texts[language].map((part, i) => `${i > 0 ? "later_" : ""}${language}-${sha256(part).slice(0, 16)}.json`);
   const WALLET_TEXTS = { en: namesIn("en"), zh: namesIn("zh") };
-  const { files, forOffline } = await buildFace("wallet", { ...values, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
+  const FHIR_DEFINITIONS = `fhir-${sha256(definitions).slice(0, 16)}.json`;
+  const { files, forOffline } = await buildFace("wallet", { ...values, FHIR_DEFINITIONS, WALLET_WORKER, WALLET_TEXTS }, [withoutTexts({})]);
   const FILES = ["./", "/icon.svg", "manifest.json", WALLET_MODULE, WALLET_WORKER, ...forOffline];
   const icons = [{ src: "/icon.svg", type: types.svg, sizes: "any" }, { src: "icon.png", type: "image/png", sizes: "512x512", purpose: "any maskable" }];
   const manifest = { name: "Caduceus", scope: "./", display: "standalone", theme_color: "#0d6354", icons };
@@ -135,7 +145,7 @@ async function buildWallet(module, values) {
   files.set("offline.js", await workerOf("offline", { FILES, WALLET_WORDS, WALLET_TEXTS, VERSION: sha256(FILES + files.get("index.html")).slice(0, 16) }));
   files.set("push.js", await workerOf("push", {}));
   files.set("licences.txt", `${files.get("licences.txt")}\n\n${await beside("licences.txt")}`);
-  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh);
+  files.set(WALLET_WORDS.en, en).set(WALLET_WORDS.zh, zh).set(FHIR_DEFINITIONS, definitions);
   for (const language of ["en", "zh"]) WALLET_TEXTS[language].forEach((name, i) => files.set(name, texts[language][i]));
   return { files: files.set(WALLET_MODULE, await readFile(module)).set(WALLET_WORKER, worker) };
 }
@@ -148,7 +158,7 @@ async function main(out, module) {
   for (const face of folders.filter((name) => existsSync(path.join(here, "src", name, "main.tsx")))) {
     await rm(path.join(out, face), { recursive: true, force: true }); // older scripts have other names
     await mkdir(path.join(out, face), { recursive: true });
-    const { files } = face === "wallet" ? await buildWallet(module, values) : await buildFace(face, values);
+    const { files } = face === "wallet" ? await buildWallet(module, values, await fhirDefinitions(out)) : await buildFace(face, values);
     for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
       await writeFile(path.join(out, face, name), contents);
       const type = binaryTypes[path.extname(name).slice(1)] ?? `${types[path.extname(name).slice(1)]}; charset=utf-8`;

@@ -52,7 +52,7 @@ export function problemOf(status: number, body: string): CallError {
 export interface Program {
   call(name: string, json: string): Promise<Answer<object>>;
   file(what: string): Promise<File>;
-  backupFile?(password: string): Promise<Blob>;
+  backupFile(password: string): Promise<Blob>;
   upload(file: File): Promise<string>;
   subscriber(): Subscriber; // the shown person
   unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled

@@ -5,3 +5,5 @@ declare module "*.css";
 declare const WALLET_MODULE: string, WALLET_WORKER: string, WALLET_WORDS: { en: string; zh: string }, WALLET_HASH: string;
 // The files of the pages' texts: those of the first screens, and those of the later pages.
 declare const WALLET_TEXTS: Record<"en" | "zh", [first: string, later: string]>;
+// The file with FHIR's schema and tables (src/browser/fhir_definitions.h).
+declare const FHIR_DEFINITIONS: string;

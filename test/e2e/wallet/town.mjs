@@ -151,7 +151,7 @@ export class Tab extends Person {
     await this.choosePassword('Bring everything back');
   }
   async keepOtherDevices() {
-    //KEEP
+    await this.press('No, keep my other devices');
     await this.isOpen();
   }
   async recover(code, way = 'I have a recovery code') {

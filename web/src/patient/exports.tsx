@@ -63,7 +63,7 @@ function BackupOnComputer() {
 function BackupWithPassword({ onMade }: { onMade: () => Promise<void> }) {
   const [stage, setStage] = useState<"asking" | "saved">();
   const backUp = async (password: string) => {
-    save(await inBrowser!.backupFile!(password), backupName());
+    save(await inBrowser!.backupFile(password), backupName());
     setStage("saved");
     await onMade();
   };

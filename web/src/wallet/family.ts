@@ -7,12 +7,17 @@ import { say } from "../words/wallet.ts";
 import { missingFeature } from "./browser.ts";
 import { createFolder, listFolders, readNote, removeFolder } from "./folders.ts";
 import { Fault, type FaultKind } from "./messages.ts";
+import type { ShutOut } from "./shut_out.ts";
 import { WalletWorker } from "./wallet_worker.ts";
 
 export interface Standing {
   invitation: string; // with which the setup began, until it has ended
   has_keys: boolean;
   is_code_due: boolean;
+  // These are known once the records are open.
+  is_question_due?: boolean; // whether a phone was lost
+  is_signed_out?: boolean;
+  shut_out?: ShutOut | null;
 }
 
 // What is still to be asked after a way in, besides the recovery code.

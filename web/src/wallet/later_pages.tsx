@@ -1,2 +1,4 @@
 // What a phone loads while the patient is busy with the first screens.
+export { KeysPage } from "./lost_phone.tsx";
 export { OpenWallet } from "./open_wallet.tsx";
+export { RestorePage } from "./restore_file.tsx";

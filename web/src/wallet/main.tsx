@@ -19,6 +19,7 @@ import { Later, loadLater } from "./later.tsx";
 import { watchNotificationTaps } from "./notification_taps.ts";
 import { wallet } from "./program.ts";
 import { startRounds } from "./rounds.ts";
+import { needsKeysPage } from "./shut_out.ts";
 import { Switcher } from "./switcher.tsx";
 import { loadTexts } from "./texts.ts";
 import { UnlockAgainDialog } from "./unlock_again.tsx";
@@ -48,6 +49,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
   if (!person.standing.has_keys) return plain(<Entrance />);
   if (!family.unlock) return plain(<LockedPage person={person} />);
   if (!isOpen) return personal(person.state === "opening" ? <Loading /> : <UnopenedPage person={person} />);
+  if (needsKeysPage(person)) return personal(<Later draw={(pages) => <pages.KeysPage person={person} />} />);
   if (person.standing.is_code_due) return personal(<FirstCode person={person} />);
   return <Later frame={personal} draw={(pages) => <pages.OpenWallet person={person} frame={personal} newer={newer} />} />;
 }

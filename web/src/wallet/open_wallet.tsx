@@ -10,7 +10,9 @@ import { isInstalled } from "./browser.ts";
 import { deskCode, setDeskCode } from "./desk_code.ts";
 import { keepSteps, lock, type Person } from "./family.ts";
 import { FirstCard } from "./first_card.tsx";
+import { HandOver } from "./hand_over.tsx";
 import { idleMinutes } from "./idle.ts";
+import { ShutOutNotice, ShutOutOthers } from "./lost_phone.tsx";
 import { RemovePerson } from "./remove_person.tsx";
 import { FamilyNews, Switcher, switchToNew } from "./switcher.tsx";
 import { UpdateNotice } from "./update.tsx";
@@ -59,13 +61,21 @@ export function OpenWallet({ person, frame, newer }: Input) {
       </Page>,
     );
   }
+  const account = (
+    <>
+      <HandOver person={person} />
+      <ShutOutOthers person={person} />
+      <ThisDevice />
+    </>
+  );
   const news = (
     <div class="app-news no-print">
       <FamilyNews />
+      <ShutOutNotice person={person} />
       <WorkNews of={adding} />
       <Troubles of={person} />
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );
-  return <PatientPages later={later} news={<><Switcher />{news}</>} safety={<ThisDevice />} />;
+  return <PatientPages later={later} news={<><Switcher />{news}</>} safety={account} />;
 }

@@ -1,6 +1,7 @@
 // Stands for the program on a computer: the patient's pages ask it the same, and the shown person's worker answers.
 import type { Program } from "../api.ts";
 import { hear } from "../live.ts";
+import { say } from "../words/wallet.ts";
 import { family, shownPerson, subscriberOf } from "./family.ts";
 import type { Call, Outcome } from "./messages.ts";
 import { roundNow } from "./rounds.ts";
@@ -27,6 +28,15 @@ export async function ask<Report>(name: string, input: Call["input"] = "", passp
 // A blob is of the page's own origin: only what cannot run keeps its type.
 const harmless = /^(image\/(png|jpeg|gif|webp)|application\/pdf)(?=\s*(;|$))/;
 
+type FileReport = { media_type: string; file_name: string };
+
+// They are large, and only the IPS file needs them.
+async function fhirDefinitions(): Promise<Uint8Array> {
+  const response = await fetch(FHIR_DEFINITIONS).catch(() => undefined);
+  if (!response?.ok) throw new Error(say("no_module"));
+  return new Uint8Array(await response.arrayBuffer());
+}
+
 export const wallet: Program = {
   unlockAgain,
   subscriber: () => subscriberOf(shownPerson()),
@@ -36,9 +46,10 @@ export const wallet: Program = {
     return answerOf(outcome);
   },
   async file(what) {
-    const { report, content = "" } = await ask<{ media_type: string; file_name: string }>("content", what);
+    const { report, content = "" } = await (what === "summary" ? ask<FileReport>("summary-file", await fhirDefinitions()) : ask<FileReport>("content", what));
     return new File([content], report.file_name, { type: harmless.exec(report.media_type.toLowerCase())?.[0] ?? "application/octet-stream" });
   },
+  backupFile: async (password) => (await ask("backup-file", password)).content!,
   async upload(file) {
     const most = 2 << 20; // more than any file that a wallet reads
     return (await ask<{ file: string }>("upload", new Uint8Array(await file.slice(0, most).arrayBuffer()))).report.file;

@@ -7,6 +7,7 @@ import { onPersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
 import { deviceOf } from "./browser.ts";
 import { family, type Person, readStatus, redraw, subscriberOf } from "./family.ts";
+import { resumeShutOut, updateStanding } from "./shut_out.ts";
 
 const pauses = { shown: 5000, other: 20_000, afterStop: 30_000 }; // ms; a new instance of the module is expensive
 
@@ -33,6 +34,7 @@ async function countWaiting(person: Person): Promise<void> {
 async function round(person: Person, state: Rounds): Promise<number> {
   try {
     if (!person.waiting) await countWaiting(person); // which needs no network
+    await resumeShutOut(person);
     if (!state.report) await person.worker.ask("catch-up");
     const input = JSON.stringify({ device: describeDevice() });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
@@ -48,6 +50,8 @@ async function round(person: Person, state: Rounds): Promise<number> {
     person.troubles = [navigator.onLine || hasStopped ? (error as Error).message : say("offline")];
     if (hasStopped) return pauses.afterStop;
   }
+  // Only a failed round can sign this device out, and any later one may undo that.
+  if (person.troubles.length > 0 || person.standing.is_signed_out) await updateStanding(person).catch(() => {});
   return person === family.shown ? pauses.shown : pauses.other;
 }
 

@@ -1,0 +1,64 @@
+// A parent hands a child's records over at majority. The authority still enrols here, so the tokens for new keys are its own.
+//   node majority_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { forTest } from '../../tools/devnet/world.mjs';
+import { runWithPhones, seesRecords } from './wallet/phones.mjs';
+import { Tab, TownWithWallets, until } from './wallet/town.mjs';
+
+const net = new TownWithWallets({ ...forTest('majority'), keepsAuthority: true });
+const statusOf = async (tab) => (await tab.lastCall('status')).report;
+
+async function represent(tab, ...more) {
+  const { identity } = await statusOf(tab);
+  await net.of('h1', 'hospital', 'represent', '--patient', identity, '--representative', 'Ann Lee', '--relationship', 'parent', ...more);
+  await tab.reopen();
+}
+
+async function finishSigningOut(tab) {
+  await tab.sees('Your other devices are signed out');
+  await tab.press('Continue');
+  return tab.writeCodeDown();
+}
+
+await runWithPhones(net, async (newPhone, wrong) => {
+  const born = `${new Date().getFullYear() - 17}-01-01`;
+  const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Kim Lee', '--born', born);
+  const parent = await Tab.enrol(net, await newPhone(), wrong, link);
+  await net.write(parent.card, 'Vaccination.txt', 'Tetanus.');
+  await represent(parent);
+
+  await net.daemon('authority').stop();
+  await parent.to('Account');
+  await parent.press('Sign out all other devices');
+  await parent.unlock();
+  await parent.confirm('Sign them out now');
+  await parent.sees('Your other devices are not signed out yet');
+  await parent.look();
+  await net.startAuthority();
+  await finishSigningOut(parent);
+  await until('the parent still acts for the child', async () => (await statusOf(parent)).representative?.name === 'Ann Lee');
+  console.log('ok      new keys wait for the authority, and do not end a representation');
+
+  await represent(parent, '--majority', '16');
+  await parent.to('Account');
+  await parent.press('Show the hand-over code');
+  await parent.unlock();
+  const handed = await parent.page.locator('dialog code').innerText();
+  await parent.look();
+  const child = await Tab.open(net, await newPhone(), wrong);
+  await child.press('I have a recovery code');
+  await child.enterCode(handed);
+  await child.press('I am taking over');
+  await child.press('Sign them out now');
+  const code = await finishSigningOut(child);
+  await seesRecords(child, 'Vaccination');
+  await until('the child has their name', async () => (await statusOf(child)).name === 'Kim Lee');
+  assert.equal((await statusOf(child)).representative, null);
+  await parent.sees('This device was signed out');
+  console.log('ok      the child has the records, and the parent is signed out');
+
+  const fromCode = ['--code-file', net.file('code', code), '--at', net.network.hospitals.h1.records];
+  assert.deepEqual((await net.of('new', 'patient', 'replace-keys', '--old', net.path('old'), ...fromCode)).hospitals, ['h1']);
+  assert.match(JSON.stringify(await net.of('new', 'patient', 'records')), /Vaccination/);
+  console.log('ok      the command needs no invitation either');
+});

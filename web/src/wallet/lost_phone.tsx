@@ -1,0 +1,175 @@
+// Signing out the other devices: the question after a recovery, what ends, how far it is, and what the old phone shows.
+import { useEffect, useState } from "preact/hooks";
+import { formatList } from "../format.ts";
+import { useProgress } from "../live.ts";
+import { doctorName, hospitalName } from "../names.ts";
+import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Troubles } from "../parts/index.ts";
+import { plainWords } from "../plain_words.ts";
+import { addressOf } from "../route.ts";
+import { say } from "../words/keys.ts";
+import { type Person, redraw, removeOpenPerson } from "./family.ts";
+import { ask } from "./program.ts";
+import { roundNow } from "./rounds.ts";
+import { attemptOf, beginShutOut, type Ending, isUnderWay, updateStanding } from "./shut_out.ts";
+import { unlockAgain } from "./unlock_again.tsx";
+
+interface Input {
+  person: Person;
+}
+
+const hospitalsIn = (all: string[]) => formatList(all.map(hospitalName));
+
+// For a person of whom needsKeysPage() holds.
+export function KeysPage({ person }: Input) {
+  if (person.standing.is_signed_out) return <SignedOutPage />;
+  return person.standing.is_question_due ? <LostPhoneQuestion person={person} /> : <ProgressPage person={person} />;
+}
+
+function LostPhoneQuestion({ person }: Input) {
+  const [reason, setReason] = useState<"lost" | "handed_over">();
+  const representative = person.status?.representative;
+  if (reason)
+    return (
+      <Page key={reason} title={say(reason === "lost" ? "sign_out" : "take_over")} lead={say(reason === "lost" ? "sign_out_why" : "take_over_why")}>
+        {reason === "handed_over" && representative && !representative.ended && <Notice>{say("take_over_early", { name: representative.name })}</Notice>}
+        <Confirmation person={person} />
+        <Button kind="plain" onPress={() => setReason(undefined)}>
+          {say("go_back")}
+        </Button>
+      </Page>
+    );
+  return (
+    <Page title={say("lost_title")} lead={say("lost_why")}>
+      <div class="other-ways">
+        <Button onPress={() => setReason("lost")}>{say("lost_yes")}</Button>
+        <Button onPress={() => updateStanding(person, "keep-devices")}>{say("lost_no")}</Button>
+        <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
+      </div>
+      <p class="hint">{say("lost_later")}</p>
+    </Page>
+  );
+}
+
+function Confirmation({ person }: Input) {
+  const [ending, setEnding] = useState<Ending>();
+  const [error, setError] = useState("");
+  useEffect(() => {
+    ask<Ending>("what-ends").then(
+      ({ report }) => setEnding(report),
+      (reason: Error) => setError(reason.message),
+    );
+  }, []);
+  if (!ending) return error ? <Troubles of={{ error }} /> : <Loading />;
+  return (
+    <>
+      <p>{say("you_keep")}</p>
+      <ul>
+        {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(doctorName)) })}</li>}
+        <li>{say("ends_code")}</li>
+        {ending.had_card && <li>{say("ends_card")}</li>}
+        {ending.had_fingers && <li>{say("ends_fingers")}</li>}
+        <li>{say("ends_requests")}</li>
+      </ul>
+      <p class="hint">{say("not_erased")}</p>
+      <Button kind="danger" onPress={() => beginShutOut(person).then(roundNow)}>
+        {say("sign_out_now")}
+      </Button>
+    </>
+  );
+}
+
+function HeldUp({ person }: Input) {
+  const { stage, waiting } = person.standing.shut_out!;
+  const { troubles } = attemptOf(person);
+  const isPartly = stage === "moving" && waiting.length > 0;
+  return (
+    <Notice tone="warning" title={isPartly ? say("waits_for", { names: hospitalsIn(waiting) }) : say("not_yet")}>
+      <p>{say(isPartly ? "waits_why" : "not_yet_why")}</p>
+      <p>{say("goes_on")}</p>
+      {troubles.length > 0 && (
+        <Details summary={say("held_up_by")}>
+          <Messages of={troubles} />
+        </Details>
+      )}
+    </Notice>
+  );
+}
+
+function ProgressPage({ person }: Input) {
+  const attempt = attemptOf(person);
+  const { stage } = person.standing.shut_out!;
+  const isWorking = stage !== "done" && attempt.troubles.length === 0;
+  const progress = useProgress(isWorking);
+  const leave = () => {
+    attempt.isPageLeft = true;
+    redraw();
+  };
+  return (
+    <Page key={stage === "done"} title={say(stage === "done" ? "all_out" : "signing_out")}>
+      {isWorking ? (
+        <Progress text={plainWords(progress) || say("takes_a_moment")} />
+      ) : (
+        <>
+          {stage !== "done" && <HeldUp person={person} />}
+          {stage !== "enrolling" && <p>{say("new_code_next")}</p>}
+          <Button kind="main" onPress={leave}>
+            {say("go_on")}
+          </Button>
+        </>
+      )}
+    </Page>
+  );
+}
+
+// Stays until every hospital has confirmed, and the patient has read what is left to do.
+export function ShutOutNotice({ person }: Input) {
+  const { shut_out: shutOut } = person.standing;
+  if (!shutOut) return null;
+  const isDone = shutOut.stage === "done";
+  const lacksCard = shutOut.had_card && !person.status?.has_biometrics;
+  return (
+    <>
+      {!isDone && <HeldUp person={person} />}
+      {shutOut.stage !== "enrolling" && (
+        <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
+          {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(doctorName)) })}</p>}
+          <p>{say("show_new_code")}</p>
+          {shutOut.unread.length > 0 && <p>{say("history_gap", { names: hospitalsIn(shutOut.unread) })}</p>}
+          {(lacksCard || shutOut.had_fingers) && (
+            <a class="button" href={addressOf("emergency")}>
+              {say(lacksCard ? "redo_card" : "redo_fingers")}
+            </a>
+          )}
+          {isDone && <Button onPress={() => updateStanding(person, "shut-out-seen")}>{say("understood")}</Button>}
+        </Notice>
+      )}
+    </>
+  );
+}
+
+export function ShutOutOthers({ person }: Input) {
+  const [isAsked, setAsked] = useState(false);
+  return (
+    <Card title={say("lost_card")}>
+      <p>{say(isUnderWay(person) ? "under_way" : "sign_out_why")}</p>
+      {!isUnderWay(person) && <Button onPress={async () => setAsked(await unlockAgain())}>{say("sign_out")}</Button>}
+      {isAsked && (
+        <Dialog title={say("sign_out")} onClose={() => setAsked(false)}>
+          <Confirmation person={person} />
+        </Dialog>
+      )}
+    </Card>
+  );
+}
+
+function SignedOutPage() {
+  return (
+    <Page title={say("signed_out")} lead={say("signed_out_why")}>
+      <Notice tone="warning" title={say("unexpected")}>
+        {say("unexpected_how")}
+      </Notice>
+      <p>{say("signed_out_again")}</p>
+      <Button onPress={removeOpenPerson}>{say("remove_old")}</Button>
+    </Page>
+  );
+}
