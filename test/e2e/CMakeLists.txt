@@ -30,6 +30,7 @@ stories_of(commands bad_input chart confirmation devnet identity index large_rec
 stories_of(web access_end bedside doctor_day door house names officer wallet)
 stories_of(web ask)
 stories_of(web lost_phone majority phone_files)
+stories_of(web submissions)
 stories_of(web notifications notification_settings)
 stories_of(web browsers family first_run firefox)
 caduceus_check(e2e.tour SLICE web ALONE COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/screenshots.mjs ${CMAKE_BINARY_DIR} --check)

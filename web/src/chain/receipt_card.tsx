@@ -5,6 +5,7 @@ import { formatList, formatSize, formatTime } from "../format.ts";
 import { Button, Card, Details, Facts, FileField, Icon, Notice, type Tone } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/check.ts";
+import { say as sayOrigin } from "../words/origin.ts";
 import type { Genesis } from "./check/genesis.ts";
 import type { Outcome, Part } from "./check/receipt.ts";
 import { ask } from "./data.ts";
@@ -155,6 +156,12 @@ function whatHolds(part: Shown, { block, above, signers, standing }: Outcome): s
 
 type Fact = [string, ComponentChildren];
 
+// This checker is independent of the program, so it reads a service signer's name itself (docs/protocol.md §5).
+function authorOf(signer: string): string {
+  const kind = /^(patient-upload|hospital-system)\.[0-9a-f]{16}$/.exec(signer)?.[1];
+  return kind ? sayOrigin(kind === "patient-upload" ? "patient" : "system") : signer;
+}
+
 function factsOf(part: Shown, { record, terms, block, above, commit, committee }: Outcome): Fact[] {
   if (part === "record" && record && terms) {
     return [
@@ -164,7 +171,7 @@ function factsOf(part: Shown, { record, terms, block, above, commit, committee }
   }
   if (part === "proof" && terms) {
     return [
-      [say("written_by"), terms.doctor.name],
+      [say("written_by"), authorOf(terms.doctor.name)],
       [say("at_hospital"), terms.hospital.name],
       [say("written"), formatTime(terms.written)],
       [say("htxm"), code(terms.hash)],

@@ -39,6 +39,7 @@ function Desk() {
   const toReview = useReport("emergencies", { open: true }).report?.emergencies.length ?? 0;
   const { report } = useReport("disputes", {});
   const open = report?.disputes.filter((one) => !one.answered).length ?? 0;
+  const errors = useReport("error-reports", {}).report?.reports.length ?? 0;
   const who = account && (
     <>
       <bdi>{account.person ?? hospitalName(account.identity)}</bdi>
@@ -49,7 +50,7 @@ function Desk() {
     <Shell
       who={who}
       places={[
-        { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview, page: ofToday },
+        { path: "today", label: say("today"), icon: "hospital", waiting: open + toReview + errors, page: ofToday },
         { path: "emergencies", label: sayAudit("emergencies"), icon: "emergency", page: () => <Emergencies /> },
         { path: "patients", label: say("patients"), icon: "people", page: ofPatients },
         { path: "doctors", label: say("doctors"), icon: "safety", page: ([what]) => (what === "invite" ? forClerks(<InviteDoctor />) : <Doctors />) },

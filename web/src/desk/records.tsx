@@ -4,8 +4,8 @@ import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
 import { formatDate, formatSize, formatTime } from "../format.ts";
 import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
-import { doctorName } from "../names.ts";
 import { Button, Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { RecordAuthor } from "../records/origin.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/desk.ts";
 import { useMayChange } from "./account.ts";
@@ -121,7 +121,7 @@ function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people:
       columns={[
         [say("title"), (one) => (one.erased ? <Erased of={one} /> : <bdi>{one.title || say("untitled")}</bdi>)],
         [say("patient"), (one) => <PatientCell patient={one.patient} people={people} />],
-        [say("doctor"), (one) => <bdi>{doctorName(one.doctor)}</bdi>],
+        [say("doctor"), (one) => <RecordAuthor of={one} />],
         [say("written"), (one) => formatDate(one.written), "short"],
         [say("size"), (one) => !one.erased && formatSize(one.size), "short"],
         mayChange && [say("action"), eraser, "action"],
@@ -146,7 +146,7 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
         of={[
           [say("title"), titleOf(record)],
           [say("patient"), nameIn(people, record.patient)],
-          [say("doctor"), doctorName(record.doctor)],
+          [say("doctor"), <RecordAuthor of={record} />],
           [say("written"), formatTime(record.written)],
           [say("reason"), isAsked && reason],
         ]}

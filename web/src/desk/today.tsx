@@ -1,4 +1,4 @@
-// The first page, a list of work: emergencies to review, disputes, licences that end, and unused invitations.
+// The first page, a list of work: emergencies to review, disputes, error reports, licences that end, and unused invitations.
 import type { ComponentChildren } from "preact";
 import type { EndingLicenceRow, UnusedInvitationRow } from "../api_types.ts";
 import { formatAge, formatDate } from "../format.ts";
@@ -7,10 +7,12 @@ import { doctorName } from "../names.ts";
 import { Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
+import { say as sayErrors } from "../words/error_reports.ts";
 import { useMayChange } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { Disputes } from "./disputes.tsx";
 import { EmergencyTable } from "./emergencies.tsx";
+import { ErrorReports } from "./error_reports.tsx";
 import { Health, Warnings } from "./health.tsx";
 import { useReport } from "./operations.ts";
 import { type People, usePeople } from "./people.ts";
@@ -20,6 +22,7 @@ export function Today() {
   const { report, ...rest } = useReport("status", {});
   const emergencies = useReport("emergencies", { open: true });
   const disputes = useReport("disputes", {});
+  const errors = useReport("error-reports", {});
   const people = usePeople();
   const mayChange = useMayChange();
   const [toReview, disputed] = [emergencies.report?.emergencies ?? [], disputes.report?.disputes ?? []];
@@ -44,6 +47,9 @@ export function Today() {
       </Work>
       <Work title={say("disputes")} count={disputed.filter((one) => !one.answered).length} from={disputes}>
         <Disputes of={disputed} people={people} />
+      </Work>
+      <Work title={sayErrors("error_reports")} count={errors.report?.reports.length ?? 0} from={errors}>
+        <ErrorReports of={errors.report?.reports ?? []} people={people} />
       </Work>
       <div class="side-by-side">
         {report && <EndingLicences of={report.ending_licences} />}

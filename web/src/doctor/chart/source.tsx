@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { TimelineRecord } from "../../api_types.ts";
 import { formatTime } from "../../format.ts";
 import { Button, Details, Dialog, Empty, Form, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
+import { OriginNotice } from "../../records/origin.tsx";
 import { RecordContent } from "../../records/record_content.tsx";
 import { say } from "../../words/chart.ts";
 import { say as sayDoctor, tell } from "../../words/doctor.ts";
@@ -65,6 +66,7 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
           .filter(Boolean)
           .join(" · ")}
       </p>
+      <OriginNotice origin={record.origin} />
       {record.file ? (
         <RecordContent
           what={record.file.replace(/^\/+/, "")}

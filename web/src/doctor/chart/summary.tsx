@@ -4,6 +4,7 @@ import type { ChartSection, DoctorSummary, ChartLine as Line } from "../../api_t
 import { Guard, List } from "../../parts/index.ts";
 import { emptyTextOf } from "../../records/chart.ts";
 import { ChartLine } from "../../records/chart_view.tsx";
+import { OriginMark } from "../../records/origin.tsx";
 import { Unread } from "../../records/unread.tsx";
 import { say } from "../../words/chart.ts";
 import { RecordTitle } from "../names.tsx";
@@ -48,7 +49,7 @@ function Files({ of: chart, scope }: { of: DoctorSummary; scope: Scope }) {
         keyOf={(one) => one.record}
         each={(one) => (
           <a href={scope.source(one.record)}>
-            <RecordTitle text={one.text} />
+            <RecordTitle text={one.text} /> <OriginMark origin={one.origin} />
           </a>
         )}
       />

@@ -4,6 +4,7 @@ import type { TimelineRecord } from "../../api_types.ts";
 import { formatClock, formatDate, formatDay } from "../../format.ts";
 import { doctorName, hospitalName } from "../../names.ts";
 import { List, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
+import { OriginMark } from "../../records/origin.tsx";
 import { StatusLabel } from "../../records/status.tsx";
 import { useKept } from "../../route.ts";
 import { say } from "../../words/chart.ts";
@@ -53,7 +54,7 @@ export function Timeline({ scope }: { scope: Scope }) {
 export const titleOf = (record: TimelineRecord) => (record.content === "notice" ? say("withdrawal") : record.title || say("untitled"));
 export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(record.date) : say("undated"));
 export const originOf = (record: TimelineRecord) =>
-  [hospitalName(record.hospital), record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
+  [hospitalName(record.hospital), record.origin === "doctor" && record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
 
 function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
   return (
@@ -64,7 +65,7 @@ function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
       </span>
       <span>
         <bdi class="headline">{titleOf(record)}</bdi>
-        <StatusLabel status={record.status} />{" "}
+        <StatusLabel status={record.status} /> <OriginMark origin={record.origin} />{" "}
         {record.is_own && <span class="label">{say(record.is_delivered ? "yours" : "waits_for_hospital")}</span>}{" "}
         {record.content === "not_fetched" && <span class="label warning">{say("not_fetched")}</span>}
         {record.excerpts.map((one) => (
