@@ -142,6 +142,7 @@ export const { say, tell, table } = wordsOf({
   evicted: ["The browser has removed them. Your recovery code brings everything back.", "浏览器已清除本机的病历。凭恢复码可找回全部内容。"],
   damaged: ["What this browser has stored is damaged. Remove it, and then use the recovery code.", "此浏览器保存的数据已损坏。请先移除，再凭恢复码找回。"],
   newer: ["A newer version of the app has stored them. Close all its tabs, and open it again.", "数据由较新的版本保存。请关闭所有标签页后重新打开。"],
+  file_too_large: ["This file is too large. Choose a smaller one.", "文件过大，请选择较小的文件。"],
   full: ["This device is full. Nothing is lost: make some room, and try again.", "本设备空间已满。数据没有丢失：请腾出空间后重试。"],
   stopped: ["The app had to stop, perhaps because it ran out of memory. Nothing is lost: try again.", "应用被迫中止，可能是内存不足。数据没有丢失：请重试。"],
 });
