@@ -27,6 +27,13 @@ async function begin() {
   for (const name of hospitals.slice(0, 3)) await net.register(name);
 }
 
+// The first upload has the authority enrol one. It has no account, and does not hold the hand-over up.
+async function enrolServiceSigner() {
+  await net.of('ann', 'patient', 'start', (await net.of('h1', 'hospital', 'invite', '--role', 'patient')).invitation);
+  writeFileSync(net.path('letter.pdf'), '%PDF-1.4\n');
+  await net.of('ann', 'patient', 'document', 'add', net.path('letter.pdf'), '--hospital', 'h1', '--title', 'Letter');
+}
+
 async function isRefusedWhileItWouldHarm() {
   expect(!(await shares()).handed_over, 'the hospitals hold shares from the start');
   refused(await handOver(), /pkg serve or pkg hand-over is running/);
@@ -34,6 +41,7 @@ async function isRefusedWhileItWouldHarm() {
   refused(await handOver('--anyway'), /the member h4 has no account/);
   await net.startAuthority();
   await net.register('h4');
+  await enrolServiceSigner();
   await net.daemon('authority').stop();
   refused(await handOver(), /1 have enrolled and have no account yet, among them: dr-lee\.h1\./);
   refused(await handOver('--lang', 'zh'), /还没有账户/);
