@@ -78,3 +78,13 @@ export function useKept<Value>(name: string, first: Value): [Value, (value: Valu
   };
   return [value, keep];
 }
+
+// As useKept, and the value outlasts a reload. The browser may write it to disk, so it must have no medical content.
+export function useHistoryState<Value>(name: string, first: Value): [Value, (value: Value) => void] {
+  const [, redraw] = useState({});
+  const keep = (next: Value) => {
+    history.replaceState({ entry: entry(), ...history.state, [name]: next }, "");
+    redraw({});
+  };
+  return [history.state?.[name] ?? first, keep];
+}

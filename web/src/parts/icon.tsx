@@ -1,5 +1,12 @@
 // Line drawings of 24 by 24. They stand beside words, so nobody has to read them.
 const shapes = {
+  home: "M3.5 11.5 12 4l8.5 7.5M6 10v10h4.5v-5.5h3V20H18V10",
+  heart: "M12 20C1 13 2.5 5 8 5c2 0 3.3 1.2 4 2.5C12.7 6.2 14 5 16 5c5.5 0 7 8-4 15Z",
+  person: "M12 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8ZM4.5 20.5c0-7.5 15-7.5 15 0",
+  medicine: "M5 13l8-8a4.2 4.2 0 0 1 6 6l-8 8a4.2 4.2 0 0 1-6-6ZM9 9l6 6",
+  syringe: "M6 14l8-8 4 4-8 8H6ZM6 18l-3 3M16 8l3-3M17 3l4 4M10 10l2 2",
+  bell: "M4.5 17.5h15l-2-3V10a5.5 5.5 0 0 0-11 0v4.5ZM10 20.5h4",
+  phone: "M7 3h10v18H7ZM11 18h2",
   eye: "M2.5 12S6 5.5 12 5.5 21.5 12 21.5 12 18 18.5 12 18.5 2.5 12 2.5 12ZM12 9a3 3 0 1 0 0 6 3 3 0 0 0 0-6Z",
   records: "M6 3.5h8.5L19 8v12.5H6ZM14 3.5V8.5h5M9 12.5h7M9 16h7",
   share: "M12 14.5V3.5M8 7.5l4-4 4 4M5 12v8.5h14V12",

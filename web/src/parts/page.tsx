@@ -7,6 +7,7 @@ import { Icon } from "./icon.tsx";
 
 interface PageInput {
   title: string;
+  tabTitle?: string; // in place of a title that must stay out of the browser's history
   lead?: ComponentChildren; // what it is for, in a sentence
   up?: Path; // where "back" leads, on a page below another one
   actions?: ComponentChildren;
@@ -17,7 +18,7 @@ let isFirst = true;
 
 // A page's heading and content. Its heading gets the focus when somebody comes to it, so that a screen reader says where
 // one is.
-export function Page({ title, lead, up, actions, children }: PageInput) {
+export function Page({ title, tabTitle = title, lead, up, actions, children }: PageInput) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     scrollBack();
@@ -25,8 +26,8 @@ export function Page({ title, lead, up, actions, children }: PageInput) {
     isFirst = false;
   }, []);
   useEffect(() => {
-    document.title = `${title} · Caduceus`;
-  }, [title]);
+    document.title = `${tabTitle} · Caduceus`;
+  }, [tabTitle]);
   return (
     <div class="page">
       {up && (

@@ -5,7 +5,7 @@ import { inBrowser, me } from "../api.ts";
 import { isThere, leave, onSigned } from "../house/calls.ts";
 import { startEvents, useConnection } from "../live.ts";
 import { onNames, watchNames } from "../names.ts";
-import { addressOf, usePath } from "../route.ts";
+import { addressOf, type Path, usePath } from "../route.ts";
 import { say } from "../words/common.ts";
 import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
 import { Button } from "./button.tsx";
@@ -25,10 +25,12 @@ interface ShellInput {
   places: readonly Place[]; // the first one is the first screen
   who?: ComponentChildren; // whose folder is open
   news?: ComponentChildren; // stands above every page
+  switcher?: ComponentChildren; // a control in place of `who`
+  redirect?: (path: Path) => Path; // for pages that have moved
 }
 
-export function Shell({ places, who, news }: ShellInput) {
-  const [first = places[0]!.path, ...rest] = usePath();
+export function Shell({ places, who, news, switcher, redirect = (path) => path }: ShellInput) {
+  const [first = places[0]!.path, ...rest] = redirect(usePath());
   const connection = useConnection();
   useEffect(watchNames, []);
   const here = places.find((place) => place.path === first);
@@ -43,7 +45,7 @@ export function Shell({ places, who, news }: ShellInput) {
           <Mark />
           Caduceus
         </a>
-        <Who>{who}</Who>
+        {switcher ?? <Who>{who}</Who>}
         <button class="plain" lang={other === "zh" ? "zh-CN" : "en"} onClick={() => setLanguage(other)}>
           {say("other_language")}
         </button>

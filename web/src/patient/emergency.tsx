@@ -1,91 +1,102 @@
-// What happens if she is unconscious, and what happened when she was.
+// The Emergency tab: whether a doctor could open the records now, and the one thing to do next.
+import type { ComponentChildren } from "preact";
 import { inBrowser } from "../api.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Details, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { Button, Card, List, Loading, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
+import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
-import { AccessCard } from "./accesses.tsx";
-import { EmergencyCard } from "./emergency_card.tsx";
+import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
+import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
 import { Fingers } from "./fingers.tsx";
-import { Pending, type Setup } from "./lock_change.tsx";
-import { call, useReport } from "./operations.ts";
-import { recordAddress } from "./summary.tsx";
+import type { Setup } from "./lock_change.tsx";
+import { Menu, MenuLink, Section } from "./menu.tsx";
+import { call, recordAddress, useChart, useReport } from "./operations.ts";
 
 export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
+  const { emergencies } = useHistory();
+  const earlier = emergencies.filter((one) => !one.isWaiting);
+  const wasUsed = emergencies.some(({ accesses }) => accesses.some((one) => one.kind === "opened" && one.time > (status?.locks_changed ?? 0)));
   return (
-    <Page title={say("emergency_title")} lead={say("emergency_lead")}>
+    <Page title={say("emergency")}>
+      {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
-      {status && <Standing status={status} onChange={again} />}
-      {status?.has_biometrics && (
-        <Details summary={say("would_see")}>
-          <Preview />
-        </Details>
+      {status && <State status={status} onChange={again} wasUsed={wasUsed} />}
+      {status?.has_biometrics && <EmergencyCard status={status} onChange={() => again().then(() => scrollTo(0, 0))} />}
+      <Menu>
+        <MenuLink href={addressOf("emergency", "preview")} icon="eye" title={say("would_see")} />
+        <MenuLink href={addressOf("emergency", "finger")} icon="person" title={say("fingers_title")} hint={say("find_title")} />
+        <MenuLink href={addressOf("emergency", "hidden")} icon="safety" title={say("exclusions")} />
+      </Menu>
+      {earlier.length > 0 && (
+        <Section title={say("story")}>
+          <List of={earlier} keyOf={(one) => one.id} each={(one) => <EmergencyAccess of={one} />} />
+        </Section>
       )}
-      {status && <EmergencyCard status={status} onChange={again} />}
-      {status && <Fingers status={status} onChange={again} />}
-      {status && <FindMe status={status} onChange={again} />}
-      {status && <Exclusions hospitals={status.hospitals} />}
-      <Story />
     </Page>
   );
 }
 
-function Preview() {
-  const { report: chart, error } = useReport("summary", { offline: true, emergency: true });
+// Shows only the most urgent state that applies.
+function State({ status, onChange, wasUsed }: Setup & { wasUsed: boolean }) {
+  const warning = (title: string, text: string, step?: ComponentChildren) => (
+    <Card tone="warning" title={title} actions={step}>
+      <p role="status">{text}</p>
+    </Card>
+  );
+  const hospitals = formatList(status.unconfirmed_choices.map(hospitalName));
+  if (hospitals) return warning(say("not_active"), say("choices_wait", { hospitals }));
+  if (status.locks_pending) return warning(say("not_active"), say("not_active_why"));
+  if (!status.has_biometrics) return warning(say("would_see_nothing"), say("first_card_why"), <MakeCard status={status} onChange={onChange} />);
+  if (status.enrol_again) {
+    const step = <a class="button main" href={addressOf("emergency", "finger")}>{say("add_finger")}</a>;
+    return warning(say("enrol_again"), say("enrol_again_why"), step);
+  }
+  if (status.not_in_index > 0) {
+    const step = <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>;
+    return warning(say("almost_ready"), say("not_found_yet", { n: status.not_in_index }), step);
+  }
   return (
-    <>
+    <Card tone="good" title={say("is_set_up")}>
+      <p role="status">{say(wasUsed ? "story_after" : "emergency_lead")}</p>
+    </Card>
+  );
+}
+
+export function PreviewPage() {
+  const { report: chart, error } = useChart({ emergency: true });
+  const isOff = useReport("status", { offline: true }).report?.has_biometrics === false;
+  return (
+    <Page title={say("would_see")} up={["emergency"]} lead={isOff && say("preview_needs_card")}>
       <Troubles of={{ error }} />
       {chart ? <ChartView of={chart} sourceAddress={recordAddress} /> : !error && <Loading />}
-    </>
+    </Page>
   );
 }
 
-function Standing({ status, onChange }: Setup) {
-  const isActive = status.has_biometrics && !status.locks_pending;
+export function FingerPage() {
+  const { report: status, again, error } = useReport("status", { offline: true });
   return (
-    <>
-      {!status.has_biometrics && !status.locks_pending && <Notice tone="warning" title={say("would_see_nothing")}>{say("needs_card")}</Notice>}
-      <Pending status={status} />
-      {status.unconfirmed_choices.length > 0 && (
-        <Notice tone="warning">{say("choices_wait", { hospitals: formatList(status.unconfirmed_choices.map(hospitalName)) })}</Notice>
-      )}
-      {isActive && status.not_in_index > 0 && (
-        <Notice tone="warning" title={say("not_found_yet", { n: status.not_in_index })}>
-          <p>{say("not_found_yet_why")}</p>
-          <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>
-        </Notice>
-      )}
-      {status.enrol_again && <Notice tone="warning" title={say("enrol_again")}>{say("enrol_again_why")}</Notice>}
-      {isActive && !status.enrol_again && (
-        <Notice tone="good">
-          <p>{say("is_set_up")}</p>
-          {status.guarded_together && <p>{say("guarded_together")}</p>}
-        </Notice>
-      )}
-    </>
+    <Page title={say("fingers_title")} up={["emergency"]}>
+      <Troubles of={{ error }} />
+      {status && <Fingers status={status} onChange={again} />}
+      {status?.guarded_together && <p class="hint">{say("guarded_together")}</p>}
+      {status && <FindMe status={status} onChange={again} />}
+    </Page>
   );
 }
 
-// Tells what was done in her emergencies, the newest first.
-function Story() {
-  const { report, again } = useReport("accesses", { offline: true });
-  const emergencies = report?.accesses.filter((one) => one.kind !== "consented").sort((a, b) => b.time - a.time) ?? [];
-  const disputes = new Map(report?.disputes.map((one) => [one.htxu, one]));
+export function HiddenPage() {
+  const { report: status, error } = useReport("status", { offline: true });
   return (
-    <section class="year">
-      <h2>{say("story")}</h2>
-      {report && emergencies.length === 0 && <p class="quiet">{say("story_none")}</p>}
-      {emergencies.some((one) => one.kind !== "looked_up") && <Notice>{say("story_after")}</Notice>}
-      <List
-        of={emergencies}
-        keyOf={(one) => `${one.time} ${one.hospital} ${one.htxu}`}
-        each={(one) => <AccessCard of={one} dispute={disputes.get(one.htxu ?? "")} onChange={again} />}
-      />
-    </section>
+    <Page title={say("exclusions")} up={["emergency"]}>
+      <Troubles of={{ error }} />
+      {status && <Exclusions hospitals={status.hospitals} />}
+    </Page>
   );
 }

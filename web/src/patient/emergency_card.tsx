@@ -4,10 +4,21 @@ import { formatDate } from "../format.ts";
 import { Button, Qr, Troubles } from "../parts/index.ts";
 import { save } from "../save.ts";
 import { say } from "../words/patient.ts";
-import { ConfirmedChange, Pending, type Setup } from "./lock_change.tsx";
+import { ConfirmedChange, type Setup } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
+
+export function MakeCard({ status, onChange }: Setup) {
+  const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
+  if (status.locks.includes("card")) return <ConfirmedChange label={say("new_card")} effect={say("new_card_why")} change={make} />;
+  if (status.enrol_again) return <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />;
+  return (
+    <Button kind="main" onPress={make}>
+      {say("make_card")}
+    </Button>
+  );
+}
 
 export function EmergencyCard({ status, onChange }: Setup) {
   const [card, setCard] = useState<{ code?: string; made?: number; error?: string }>();
@@ -21,29 +32,18 @@ export function EmergencyCard({ status, onChange }: Setup) {
       (reason: Error) => setCard({ error: reason.message }),
     );
   }, [version]);
-  const make = async () => {
-    await call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 });
-    await onChange();
-  };
   const cancel = () => call("emergency-remove", { lock: "card", patience: 0 }).then(onChange);
   return (
     <section class={card?.code || showsNumber ? "year on-paper" : "year"}>
       <h2>{say("emergency_card")}</h2>
-      <p>{say("card_is_key")}</p>
       <Troubles of={{ error: card?.error }} />
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
+      <p>{say("card_is_key")}</p>
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
-      <Pending status={status} />
       <div class="actions">
-        {hasCard && <ConfirmedChange label={say("new_card")} effect={say("new_card_why")} change={make} />}
+        <MakeCard status={status} onChange={onChange} />
         {hasCard && <ConfirmedChange label={say("cancel_card")} effect={say("cancel_card_why")} change={cancel} />}
-        {!hasCard && status.enrol_again && <ConfirmedChange label={say("make_card")} effect={say("replaces_scan")} change={make} />}
-        {!hasCard && !status.enrol_again && (
-          <Button kind="main" onPress={make}>
-            {say("make_card")}
-          </Button>
-        )}
-        {!hasCard && status.has_biometrics && !showsNumber && (
+        {!hasCard && !showsNumber && (
           <Button kind="plain" onPress={() => setShowsNumber(true)}>
             {say("number_card")}
           </Button>

@@ -6,7 +6,7 @@ import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
-import { call, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useHeadings, useReport } from "./operations.ts";
+import { call, datedHeading, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, recordAddress, useRecord, useReport } from "./operations.ts";
 
 // The list of exclusions and the rows of records both change, so every report on the page is asked for again.
 const refresh = () => hear({ news: 0 });
@@ -64,7 +64,7 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
   const ofHospital = report.exclusions.find((one) => !one.record && one.hospital === record.hospital);
   const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record);
   return (
-    <section class="no-print">
+    <section class="year no-print">
       {exclusion ? (
         <Notice
           tone="warning"
@@ -72,7 +72,7 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
         >
           <Confirmation of={exclusion} />
           {ofHospital ? (
-            <a class="button" href={addressOf("emergency")}>
+            <a class="button" href={addressOf("emergency", "hidden")}>
               {say("see_exclusions")}
             </a>
           ) : (
@@ -98,7 +98,6 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
   const included = hospitals.filter((name) => !report.exclusions.some((one) => !one.record && one.hospital === name));
   return (
     <section class="year exclusions">
-      <h2>{say("exclusions")}</h2>
       {report.exclusions.length === 0 ? <p class="quiet">{say("no_exclusions")}</p> : <Notice tone="warning">{report.warning}</Notice>}
       <ul class="entries">
         {report.exclusions.map((one) => (
@@ -114,12 +113,12 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
 
 function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
   const { record, hospital, title } = exclusion;
-  const headingOf = useHeadings();
+  const held = useRecord(record).record;
   return (
     <>
       {record ? (
-        <a class="line" href={addressOf("records", record)}>
-          <strong dir="auto">{headingOf(record) || title || say("untitled_record")}</strong>
+        <a class="line" href={recordAddress(record)}>
+          <strong dir="auto">{held ? datedHeading(held) : title || say("untitled_record")}</strong>
         </a>
       ) : (
         <strong>{tell("all_records_of", { hospital: hospitalName(hospital) })}</strong>

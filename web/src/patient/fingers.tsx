@@ -21,7 +21,6 @@ export function Fingers({ status, onChange }: Setup) {
   const remove = (lock: Lock) => call("emergency-remove", { lock, patience: 0 }).then(onChange);
   return (
     <section class="year">
-      <h2>{say("fingers_title")}</h2>
       <p>{say("fingers_why")}</p>
       {status.locks
         .filter((lock) => lock !== "card")

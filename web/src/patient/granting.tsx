@@ -3,9 +3,10 @@ import { useEffect, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { GivenConsent, PatientRequestRow, ProposedRecord } from "../api_types.ts";
 import { formatDuration } from "../format.ts";
-import { doctorName, hospitalName } from "../names.ts";
+import { doctorName, doctorSpeciality, hospitalName } from "../names.ts";
 import {
   Button,
+  Card,
   Choice,
   Details,
   Dialog,
@@ -22,14 +23,13 @@ import {
   Tick,
   Troubles,
 } from "../parts/index.ts";
-import { addressOf, go, useKept } from "../route.ts";
+import { addressOf, go, useHistoryState } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
 import { Disclosures } from "./disclosures.tsx";
-import { call, isCurrent, nameOfRecord, useReport } from "./operations.ts";
+import { call, useReport } from "./operations.ts";
 import { type Chosen, RecordPicker, RecordWords } from "./record_picker.tsx";
-import { kindOf } from "./records.tsx";
-import { GrantedPage } from "./sharing.tsx";
+import { GrantedPage, namesIn } from "./sharing.tsx";
 
 // Answers a doctor's request, by a grant or by no.
 export function AnswerPage({ question }: { question: string }) {
@@ -57,7 +57,7 @@ function RequestFacts({ of: request }: { of: PatientRequestRow }) {
   return (
     <Facts
       of={[
-        [sayConsent("who_asks"), person(request.doctor, request.works_at)],
+        [sayConsent("who_asks"), <>{person(request.doctor, request.works_at)}<span class="hint">{doctorSpeciality(request.doctor)}</span></>],
         [sayConsent("passed_by"), referrer && person(referrer, request.passed_by_works_at ?? "")],
         [say("asked_for"), scope ? sayConsent("everywhere", { scope }) : tellConsent("records_at", { hospital: hospitalName(request.hospital) })],
         [say("purpose"), request.purpose],
@@ -68,37 +68,56 @@ function RequestFacts({ of: request }: { of: PatientRequestRow }) {
 }
 
 // Returns the proposal at once, and again when records that are too long to be in the wallet have been fetched.
-function useProposal(question: string) {
-  const held = useReport("proposal", { question, offline: true });
-  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? { question } : undefined);
+function useProposal(input: { question: string } | { all: true }) {
+  const held = useReport("proposal", { ...input, offline: true });
+  const whole = useReport("proposal", held.report?.records.some((one) => one.unread) ? input : undefined);
   return whole.report ? whole : held;
+}
+
+// Holds the choice of records. `fields` shows it with its consequences, and `check` throws while it cannot be shared.
+// `owner` is the request or the patient, since a family shares the browser's history.
+function useSelection(owner: string, records: ProposedRecord[], isPreselected: (record: ProposedRecord) => boolean) {
+  const [ownChoice, setChosen] = useHistoryState<Chosen | undefined>(`chosen for ${owner}`, undefined);
+  const [waived, setWaived] = useState<readonly string[]>([]);
+  const picked = records.filter((one) => (ownChoice ? ownChoice.has(one.record) : isPreselected(one)));
+  const chosen = new Set(picked.map((one) => one.record));
+  const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
+  const isWaived = lacking.every((name) => waived.includes(name));
+const check = () => {
+    if (chosen.size === 0) throw new Error(say("choose_some"));
+    if (!isWaived) throw new Error(sayConsent("decide_updates"));
+};
+const fields = (<>
+          <RecordPicker of={records} hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")} chosen={chosen} onChoose={setChosen} />
+          <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
+          {lacking.length > 0 && (
+            <Notice tone="warning" title={sayConsent("outdated")}>
+              <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
+              <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
+            </Notice>
+          )}
+</>);
+return { chosen, lacking, check, fields };
 }
 
 function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: (granted: GivenConsent) => void }) {
   const { hours, question, uses } = request;
   const doctor = doctorName(request.doctor);
-  const { report, ...rest } = useProposal(question);
-  const [ownChoice, setChosen] = useKept<Chosen | undefined>("chosen", undefined);
-  const [waived, setWaived] = useState<readonly string[]>([]);
-  const [terms, setTerms] = useKept<Terms>("terms", { hours, uses });
+  const { report, ...rest } = useProposal({ question });
+  const { chosen, lacking, check, fields } = useSelection(question, report?.records ?? [], (one) => one.proposed);
+  const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
   const isDismissed = useDismissal(question);
-  const records = report?.records ?? [];
-  const picked = records.filter((one) => (ownChoice ? ownChoice.has(one.record) : one.proposed));
-  const chosen = new Set(picked.map((one) => one.record));
-  const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
-  const isWaived = lacking.every((name) => waived.includes(name));
 
   const allow = async () => {
-    if (chosen.size === 0) throw new Error(say("choose_some"));
-    if (!isWaived) throw new Error(sayConsent("decide_updates"));
+    check();
     const input = { question, records: [...chosen].join(","), ...terms, yes: isSure, "without-updates": lacking.length > 0 };
     onGranted((await call("grant", input)).report);
   };
   return (
     <Page title={say("answer_title", { doctor })} up={["sharing"]}>
-      <RequestFacts of={request} />
+      <Card><RequestFacts of={request} /></Card>
       {isDismissed && (
         <Notice tone="warning">
           <p>{tell("dismissed", { doctor, hospital: hospitalName(request.works_at) })}</p>
@@ -113,14 +132,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
           onSend={allow}
           beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
         >
-          <RecordPicker of={records} hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")} chosen={chosen} onChoose={setChosen} />
-          <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
-          {lacking.length > 0 && (
-            <Notice tone="warning" title={sayConsent("outdated")}>
-              <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
-              <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
-            </Notice>
-          )}
+{fields}
           <Details summary={sayConsent("terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
             <TermsFields asked={{ hours, uses }} value={terms} onChange={setTerms} />
           </Details>
@@ -184,29 +196,28 @@ const another = "?"; // no doctor is called so
 // `first` is the record from whose page she came.
 export function GivePage({ first }: { first?: string }) {
   const status = useReport("status", { offline: true });
-  const { report, error } = useReport("records", { offline: true });
+  const { report, error } = useProposal({ all: true });
   const doctors = status.report?.doctors;
   const [doctor, setDoctor] = useState<string>();
   const [file, setFile] = useState<File>();
   const [purpose, setPurpose] = useState(say("usual_purpose"));
-  const [chosen, setChosen] = useState<Chosen>(new Set(first ? [first] : []));
+  const { chosen, check, fields } = useSelection(status.report?.identity ?? "", report?.records ?? [], (one) => one.record === first);
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
   const [granted, setGranted] = useState<GivenConsent[]>([]);
   const [isDone, setDone] = useState(false);
   const to = doctor ?? doctors?.[0] ?? another;
-  const pickable = (report?.records ?? [])
-    .filter(isCurrent)
-    .map((one) => ({ ...one, record: nameOfRecord(one), title: one.heading, kind: kindOf(one), sensitive: one.excluded }));
 
   // A permission is about records of one hospital: for several there are several.
   const allow = async () => {
-    if (chosen.size === 0) throw new Error(say("choose_some"));
+    check();
     const who = to === another ? { card: await upload(file!) } : { doctor: to };
-    const hospitals = new Set([...chosen].map((name) => name.split(":")[0]!));
+    // Another attempt goes on where the last one failed.
+    const done = granted.filter((one) => to === another || one.doctor === to).flatMap(namesIn);
+    const left = [...chosen].filter((name) => !done.includes(name));
+    const hospitals = new Set(left.map((name) => name.split(":")[0]!));
     for (const hospital of hospitals) {
-      const records = [...chosen].filter((name) => name.startsWith(`${hospital}:`));
+      const records = left.filter((name) => name.startsWith(`${hospital}:`));
       const { report: made } = await call("grant", { ...who, hospital, purpose, records: records.join(","), ...terms });
-      setChosen((before) => new Set([...before].filter((name) => !records.includes(name)))); // another attempt goes on here
       setGranted((before) => [...before, made]);
     }
     setDone(true);
@@ -227,7 +238,7 @@ export function GivePage({ first }: { first?: string }) {
           />
           {to === another && <FileField label={say("doctor_file")} required onFiles={([chosenFile]) => setFile(chosenFile)} />}
           <TextField label={say("purpose")} value={purpose} onValue={setPurpose} mostBytes={64} required />
-          <RecordPicker of={pickable} chosen={chosen} onChoose={setChosen} />
+          {fields}
           <TermsFields value={terms} onChange={setTerms} />
           <p>{say("seen_stays")}</p>
         </Form>

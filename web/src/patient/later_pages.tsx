@@ -1,22 +1,42 @@
-// The patient's pages but the first one. A phone loads them while she is busy with the first screens.
+// The pages of every tab but Home, by the rest of their addresses. Home does not wait for them to load.
 import type { ComponentChildren } from "preact";
-import { EmergencyPage } from "./emergency.tsx";
+import type { Path } from "../route.ts";
+import { AccountPage, DevicesPage, NotificationsPage, RecoveryPage } from "./account.tsx";
+import { AddDocumentPage } from "./add_document.tsx";
+import { EmergencyPage, FingerPage, HiddenPage, PreviewPage } from "./emergency.tsx";
 import { AnswerPage, GivePage } from "./granting.tsx";
+import { HealthPage, TopicPage, topics } from "./health.tsx";
+import { HistoryPage } from "./history.tsx";
 import { RecordPage } from "./record.tsx";
 import { RecordsPage } from "./records.tsx";
-import { SafetyPage } from "./safety.tsx";
-import { SharingPage } from "./sharing.tsx";
+import { ResultsPage } from "./results.tsx";
+import { OwnCardPage, SharingPage } from "./sharing.tsx";
 import { SummaryPage } from "./summary.tsx";
 
-export function records([name]: readonly string[]) {
-  if (!name) return <RecordsPage />;
-  return name === "summary" ? <SummaryPage /> : <RecordPage name={name} />;
+export function health([what, which]: Path) {
+  if (what === "records") return which ? <RecordPage name={which} /> : <RecordsPage />;
+  if (what === "results") return <ResultsPage chosen={which} />;
+  if (what === "summary") return <SummaryPage />;
+  if (what === "add") return <AddDocumentPage />;
+  const topic = topics.find((one) => one === what);
+  return topic ? <TopicPage topic={topic} /> : <HealthPage />;
 }
 
-export function sharing([what, which]: readonly string[]) {
+export function sharing([what, which]: Path) {
   if (what === "answer" && which) return <AnswerPage question={which} />;
+  if (what === "history") return <HistoryPage />;
+  if (what === "card") return <OwnCardPage />;
   return what === "give" ? <GivePage first={which} /> : <SharingPage />;
 }
 
-export const emergency = () => <EmergencyPage />;
-export const safety = (more: ComponentChildren) => <SafetyPage more={more} />;
+export function emergency([what]: Path) {
+  if (what === "preview") return <PreviewPage />;
+  if (what === "finger") return <FingerPage />;
+  return what === "hidden" ? <HiddenPage /> : <EmergencyPage />;
+}
+
+export function account([what]: Path, more: { account?: ComponentChildren; devices?: ComponentChildren }) {
+  if (what === "notifications") return <NotificationsPage />;
+  if (what === "devices") return <DevicesPage more={more.devices} />;
+  return what === "recovery" ? <RecoveryPage /> : <AccountPage more={more.account} />;
+}

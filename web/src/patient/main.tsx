@@ -1,7 +1,17 @@
-// The patient's pages, as the program on her computer serves them.
+// The patient's app, as `caduceus patient serve` serves it.
 import "./style.css";
-import { start } from "../parts/index.ts";
-import * as later from "./later_pages.tsx";
-import { PatientPages } from "./pages.tsx";
+import { useEffect, useState } from "preact/hooks";
+import { Notice, start } from "../parts/index.ts";
+import { speakToPatient } from "../plain_words.ts";
+import { say } from "../words/patient.ts";
+import { type LaterPages, PatientPages } from "./pages.tsx";
 
-start(() => <PatientPages later={later} />);
+function App() {
+  const [later, setLater] = useState<LaterPages>();
+  const [hasFailed, setFailed] = useState(false);
+  useEffect(() => void import("./later_pages.tsx").then(setLater, () => setFailed(true)), []);
+  return <PatientPages later={later} news={hasFailed && <Notice tone="warning">{say("reload")}</Notice>} />;
+}
+
+speakToPatient();
+start(() => <App />);

@@ -4,6 +4,7 @@ import { client } from "../api.ts";
 import type * as Api from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { reports } from "../live.ts";
+import { addressOf } from "../route.ts";
 
 export type Status = Api.PatientStatusOutput;
 export type HeldRecord = Api.PatientRecordRow;
@@ -27,13 +28,22 @@ export function datedHeading(record: HeldRecord): string {
   return `${record.heading}, ${formatDay(record.date)}`;
 }
 
-// Returns the same by a record's name, such as "h2:1.2", once the list of records is there.
-export function useHeadings(): (name: string) => string | undefined {
-  const records = useReport("records", { offline: true }).report?.records;
-  return (name) => {
-    const found = records?.find((one) => nameOfRecord(one) === name);
-    return found && datedHeading(found);
-  };
+export const recordAddress = (record: string) => addressOf("health", "records", record);
+
+// The input of `records` for rows that say what they contain.
+export const described = { offline: true, describe: true };
+
+export function useRecord(name: string) {
+  const live = useReport("records", name ? { ...described, only: [name] } : undefined);
+  return { ...live, record: live.report?.records[0] };
+}
+
+// Returns the chart at once, and again when the records that are too long to be kept here have been fetched.
+export function useChart(input: { emergency?: boolean } = {}) {
+  const held = useReport("summary", { ...input, offline: true });
+  const needsNetwork = !!held.report?.left_out.some((one) => one.reason === "not_fetched");
+  const whole = useReport("summary", needsNetwork ? input : undefined);
+  return { ...(whole.report ? whole : held), needsNetwork };
 }
 
 // Whether nothing of hers is lost with this device.

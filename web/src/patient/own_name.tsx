@@ -1,41 +1,38 @@
-// Her name as people know her. The wallet has none: it is for the paper that she prints, and stays in this browser.
+// The patient's name: as a front desk registered it, or else as the patient typed it.
 import { useEffect, useState } from "preact/hooks";
-import { TextField } from "../parts/index.ts";
+import { Details, Form, TextField } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
-
-const key = "name";
-const listeners = new Set<(name: string) => void>();
-
-function remembered(): string {
-  try {
-    return localStorage.getItem(key) ?? "";
-  } catch {
-    return ""; // a browser may forbid it
-  }
-}
-
-function remember(name: string): void {
-  try {
-    localStorage.setItem(key, name);
-  } catch {
-    // It holds until the page is closed.
-  }
-  for (const listener of listeners) listener(name);
-}
+import { call, useReport } from "./operations.ts";
 
 export function useOwnName(): string {
-  const [name, set] = useState(remembered);
+  const status = useReport("status", { offline: true }).report;
+  return status?.name || status?.own_name || "";
+}
+
+// Earlier releases had one patient in a browser, and kept the name unencrypted. It moves to the first one who unlocks.
+export function useEarlierName(): void {
   useEffect(() => {
-    listeners.add(set);
-    return () => void listeners.delete(set);
+    const move = async () => {
+      const name = localStorage.getItem("name");
+      localStorage.removeItem("name");
+      if (name) await call("name", { name });
+    };
+    move().catch(() => {}); // it can be typed again
   }, []);
-  return name;
 }
 
 export function OwnNameField() {
+  const status = useReport("status", { offline: true }).report;
+  const [typed, setTyped] = useState<string>();
+  if (!status || status.name) return null;
+  const name = typed ?? status.own_name;
   return (
     <div class="no-print">
-      <TextField label={say("own_name")} hint={say("own_name_why")} value={useOwnName()} onValue={remember} />
+      <Details summary={say("own_name_change")}>
+        <Form send={say("own_name_save")} onSend={() => call("name", { name })}>
+          <TextField label={say("own_name")} value={name} onValue={setTyped} mostBytes={256} />
+        </Form>
+      </Details>
     </div>
   );
 }

@@ -1,31 +1,45 @@
-// The patient's pages.
+// The patient's five tabs.
 import type { ComponentChildren } from "preact";
-import { Shell } from "../parts/index.ts";
+import { Loading, Shell } from "../parts/index.ts";
+import type { Path } from "../route.ts";
 import { say } from "../words/patient.ts";
-import { AccessesPage } from "./accesses.tsx";
-import { useReport } from "./operations.ts";
-import { useOwnName } from "./own_name.tsx";
+import { HomePage, useWaiting } from "./home.tsx";
+import { useEarlierName, useOwnName } from "./own_name.tsx";
 
 export type LaterPages = typeof import("./later_pages.tsx");
 
 interface Input {
-  later: LaterPages;
-  news?: ComponentChildren; // stands above every page
-  safety?: ComponentChildren; // is one more card of that page
+  later?: LaterPages; // once they have loaded
+  news?: ComponentChildren; // above every page
+  account?: ComponentChildren; // more content for the Account page
+  devices?: ComponentChildren; // more content for the Devices page
+  switcher?: ComponentChildren; // in the header, in place of the name
 }
 
-export function PatientPages({ later, news, safety }: Input) {
-  const waiting = useReport("requests", { offline: true }).report?.requests.length;
+// Keeps bookmarks of earlier releases working.
+export function currentPath(path: Path): Path {
+  const [first, second] = path;
+  if (first === "accesses") return ["home"];
+  if (first === "safety") return ["account", "recovery"];
+  if (first === "records") return second === "summary" ? ["health", "summary"] : ["health", ...path];
+  return path;
+}
+
+export function PatientPages({ later, news, switcher, ...more }: Input) {
+  useEarlierName();
+  const page = (tab: keyof LaterPages) => (rest: Path) => (later ? later[tab](rest, more) : <Loading />);
   return (
     <Shell
       who={useOwnName()}
+      switcher={switcher}
       news={news}
+      redirect={currentPath}
       places={[
-        { path: "accesses", label: say("accesses"), icon: "eye", waiting, page: () => <AccessesPage /> },
-        { path: "records", label: say("records"), icon: "records", page: later.records },
-        { path: "sharing", label: say("sharing"), icon: "share", page: later.sharing },
-        { path: "emergency", label: say("emergency"), icon: "emergency", page: later.emergency },
-        { path: "safety", label: say("safety"), icon: "safety", page: () => later.safety(safety) },
+        { path: "home", label: say("home"), icon: "home", waiting: useWaiting(), page: () => <HomePage /> },
+        { path: "health", label: say("health"), icon: "heart", page: page("health") },
+        { path: "sharing", label: say("sharing"), icon: "people", page: page("sharing") },
+        { path: "emergency", label: say("emergency"), icon: "emergency", page: page("emergency") },
+        { path: "account", label: say("account"), icon: "person", page: page("account") },
       ]}
     />
   );

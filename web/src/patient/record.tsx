@@ -1,9 +1,10 @@
 // One record: what is in it, and how it is protected.
-import { useState } from "preact/hooks";
-import { content } from "../api.ts";
+import { useEffect, useState } from "preact/hooks";
+import { content, inBrowser } from "../api.ts";
 import { formatDay } from "../format.ts";
 import { doctorName, hospitalName } from "../names.ts";
 import { Button, Details, Empty, Icon, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { OriginMark } from "../records/origin.tsx";
 import { RecordContent } from "../records/record_content.tsx";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
@@ -11,52 +12,42 @@ import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
 import { say as sayReceipt } from "../words/receipt.ts";
 import { RecordExclusion } from "./exclusions.tsx";
-import { call, type HeldRecord, isCurrent, nameOfRecord, useReport } from "./operations.ts";
-import { recent } from "./records.tsx";
+import { call, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useRecord } from "./operations.ts";
+import { ReportError } from "./report_error.tsx";
 
 export function RecordPage({ name }: { name: string }) {
-  const first = useReport("records", recent);
-  const known = first.report?.records.find((one) => nameOfRecord(one) === name);
-  const whole = useReport("records", first.report && !known ? { offline: true } : undefined);
-  const record = known ?? whole.report?.records.find((one) => nameOfRecord(one) === name);
+  const { record, report, error } = useRecord(name);
+  useEffect(() => {
+    if (record?.is_new) call("seen", { records: [name] }).catch(() => {}); // it stays new
+  }, [record?.is_new]);
   if (record) return <Known of={record} />;
   return (
-    <Page title={say("records")} up={["records"]}>
-      <Troubles of={{ error: first.error || whole.error }} />
-      {whole.report ? <Empty title={say("no_such_record")} /> : <Loading />}
+    <Page title={say("record")} up={["health", "records"]}>
+      <Troubles of={{ error }} />
+      {report ? <Empty title={say("no_such_record")} /> : !error && <Loading />}
     </Page>
   );
 }
 
 function Known({ of: record }: { of: HeldRecord }) {
-  const name = nameOfRecord(record);
+  const hospital = hospitalName(record.hospital);
+  const author = record.origin === "doctor" ? tell("by_doctor", { doctor: doctorName(record.doctor), hospital }) : hospital;
   return (
-    <Page
-      title={record.heading}
-      up={["records"]}
-      lead={
-        <>
-          {formatDay(record.date)} · {tell("by_doctor", { doctor: doctorName(record.doctor), hospital: hospitalName(record.hospital) })}
-        </>
-      }
-      actions={
-        <>
-          {isCurrent(record) && (
-            <a class="button" href={addressOf("sharing", "give", name)}>
-              <Icon name="share" />
-              {say("give_this")}
-            </a>
-          )}
-          {record.media_type !== "application/pdf" && ( // its viewer prints it
-            <Button icon="print" onPress={() => print()}>
-              {sayCommon("print")}
-            </Button>
-          )}
-        </>
-      }
-    >
+    <Page title={record.heading} tabTitle={say("record")} up={["health", "records"]} lead={<>{formatDay(record.date)} · {author} <OriginMark origin={record.origin} /></>}>
       {record.state === "erased" ? <Notice tone="warning">{say("erased")}</Notice> : <Content of={record} />}
+      <div class="actions">
+        {isCurrent(record) && (
+          <a class="button" href={addressOf("sharing", "give", nameOfRecord(record))}>
+            <Icon name="share" />
+            {say("give_this")}
+          </a>
+        )}
+        {record.media_type !== "application/pdf" && ( // its viewer prints it
+          <Button icon="print" onPress={() => print()}>{sayCommon("print")}</Button>
+        )}
+      </div>
       {(isCurrent(record) || record.excluded) && <RecordExclusion of={record} />}
+      <ReportError record={record} />
       <Proof of={record} />
       {(record.state === "in a block" || record.state === "anchored") && <Receipt of={record} />}
     </Page>
@@ -65,7 +56,7 @@ function Known({ of: record }: { of: HeldRecord }) {
 
 const largestKept = 768 * 1024; // bytes; a larger record is not in the wallet, and comes from its hospital
 
-function Content({ of: record }: { of: HeldRecord }) {
+export function Content({ of: record }: { of: HeldRecord }) {
   const name = nameOfRecord(record);
   return (
     <RecordContent
@@ -73,7 +64,7 @@ function Content({ of: record }: { of: HeldRecord }) {
       title={record.heading}
       mediaType={record.media_type}
       status={record.status}
-      correctionAddress={record.replaced_by ? addressOf("records", record.replaced_by) : undefined}
+      correctionAddress={record.replaced_by ? recordAddress(record.replaced_by) : undefined}
       interpret={() => call("show", record.size > largestKept ? { record: name } : { record: name, offline: true })}
     />
   );
@@ -88,7 +79,7 @@ function Proof({ of: record }: { of: HeldRecord }) {
   const sentence = done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: hospitalName(record.hospital) });
   return (
     <div class="no-print">
-      <Details summary={say("proof")} isOpen={done < 3}>
+      <Details summary={say("proof")}>
         <ol class="ladder">
           {steps.map((step, i) => (
             <li key={step} class={i < done ? "done" : ""}>
@@ -114,12 +105,13 @@ function Receipt({ of: record }: { of: HeldRecord }) {
     setSaved(sayReceipt(report.standing === "open" ? "saved_open" : "saved"));
   };
   return (
-    <section class="no-print">
+    <section class="year no-print">
       <Button icon="safety" onPress={make}>
         {sayReceipt("save")}
       </Button>
       <p class="hint">{sayReceipt("save_why")}</p>
       {saved && <Notice tone="good">{saved}</Notice>}
+      {inBrowser && <a class="button plain" href="/chain" target="_blank" rel="noopener">{sayReceipt("check")}</a>}
     </section>
   );
 }

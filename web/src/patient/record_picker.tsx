@@ -1,42 +1,34 @@
-// Ticks records: all at once, by kind, by year, or one by one. A sensitive record is only ever ticked by itself.
+// Ticks records: all at once, by topic, by year, or one by one. A sensitive record is only ever ticked by itself.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { ProposedRecord } from "../api_types.ts";
 import { formatDay } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Details, Dialog, Loading, TextField, Tick } from "../parts/index.ts";
-import { RecordContent } from "../records/record_content.tsx";
+import { Details, Dialog, Loading, TextField, Tick, Troubles } from "../parts/index.ts";
+import { OriginMark } from "../records/origin.tsx";
 import { say as sayConsent } from "../words/consent.ts";
+import { say as sayHealth } from "../words/health.ts";
 import { say } from "../words/patient.ts";
-import { call, nameOfRecord, useReport } from "./operations.ts";
-import { kinds } from "./records.tsx";
+import { nameOfRecord, useRecord, useReport } from "./operations.ts";
+import { Content } from "./record.tsx";
+import { useQuery } from "./records.tsx";
+import { isApart, TopicChoice } from "./topic_choice.tsx";
 
 export type Chosen = ReadonlySet<string>; // names of records
 
-export type Pickable = Pick<ProposedRecord, "record" | "hospital" | "title" | "date" | "sensitive"> &
-  Partial<ProposedRecord> & { kind?: (typeof kinds)[number] };
-
 interface PickerInput {
-  of: readonly Pickable[];
+  of: readonly ProposedRecord[];
   hint?: string;
   chosen: Chosen;
   onChoose: (chosen: Chosen) => void;
 }
 
-const kindNames = {
-  visit: "kind_visit",
-  results: "kind_results",
-  letter: "kind_letter",
-  picture: "kind_picture",
-  other: "kind_other",
-} as const;
-
 const few = 12; // records, which need neither folds nor a search
 
-export function RecordWords({ of: record }: { of: Pickable }) {
+export function RecordWords({ of: record }: { of: ProposedRecord }) {
   return (
     <>
-      <bdi>{record.title}</bdi>
+      <bdi class="headline">{record.title}</bdi>
       {[`${formatDay(record.date)} · ${hospitalName(record.hospital)}`, record.contents, record.note].filter(Boolean).map((line) => (
         <span key={line} class="hint" dir="auto">
           {line}
@@ -46,34 +38,33 @@ export function RecordWords({ of: record }: { of: Pickable }) {
   );
 }
 
-function Preview({ of: { record, title } }: { of: Pickable }) {
-  const held = useReport("records", { offline: true }).report?.records.find((one) => nameOfRecord(one) === record);
-  if (!held) return <Loading />;
-  return (
-    <RecordContent
-      what={record}
-      title={title}
-      mediaType={held.media_type}
-      status={held.status}
-      interpret={() => call("show", { record })}
-    />
-  );
+function Preview({ of: { record: name } }: { of: ProposedRecord }) {
+  const { record } = useRecord(name);
+  return record ? <Content of={record} /> : <Loading />;
 }
 
 export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInput) {
   const [text, setText] = useState("");
-  const [opened, setOpened] = useState<Pickable>();
-  const found = records
-    .filter((one) => [one.title, one.contents, hospitalName(one.hospital)].join(" ").toLowerCase().includes(text.trim().toLowerCase()))
-    .sort((a, b) => b.date.localeCompare(a.date));
-  const isApart = (one: Pickable) => one.sensitive || one.unread;
+  const [opened, setOpened] = useState<ProposedRecord>();
+  const search = useQuery(text);
+  const { report: matches, error } = useReport("records", search ? { offline: true, search } : undefined);
+  const matched = new Set(matches?.records.map(nameOfRecord));
+  const isSearching = search !== text.trim() || (!!search && !matches);
+  const found = isSearching ? [] : records.filter((one) => !search || matched.has(one.record));
+  const origins = new Map(useReport("records", { offline: true }).report?.records.map((one) => [nameOfRecord(one), one.origin]));
+  const chooseOnly = (some: ProposedRecord[]) =>
+    onChoose(new Set([...some, ...records.filter((one) => isApart(one) && chosen.has(one.record))].map((one) => one.record)));
   const apart = found.filter(isApart);
   const usual = found.filter((one) => !isApart(one));
-  const years = [...new Set(usual.map((one) => one.date.slice(0, 4)))];
+  // A short proposal is listed by itself, so that nothing that is ticked hides in a fold.
+  const proposed = usual.filter((one) => one.proposed);
+  const first = proposed.length <= few ? proposed : [];
+  const others = usual.filter((one) => !first.includes(one));
+  const years = [...new Set(others.map((one) => one.date.slice(0, 4)))];
   const hasProposal = records.some((one) => one.proposed);
 
-  const count = (some: readonly Pickable[]) => some.filter((one) => chosen.has(one.record)).length;
-  const tick = (key: string, label: ComponentChildren, some: readonly Pickable[]) => {
+  const count = (some: readonly ProposedRecord[]) => some.filter((one) => chosen.has(one.record)).length;
+  const tick = (key: string, label: ComponentChildren, some: readonly ProposedRecord[]) => {
     const n = count(some);
     const choose = (isChosen: boolean) => {
       const next = new Set(chosen);
@@ -84,21 +75,17 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
       some.length > 0 && <Tick key={key} label={label} isTicked={n === some.length} isMixed={n > 0 && n < some.length} onTick={choose} />
     );
   };
-  const each = (some: readonly Pickable[]) =>
+  const each = (some: readonly ProposedRecord[]) =>
     some.map((one) => (
       <div key={one.record} class="pickable">
-        {tick(one.record, <RecordWords of={one} />, [one])}
-        <button type="button" class="plain" onClick={() => setOpened(one)}>
+        {tick(one.record, <><RecordWords of={one} /><OriginMark origin={origins.get(one.record) ?? "doctor"} /></>, [one])}
+        <button type="button" class="plain" aria-label={`${sayConsent("preview")}: ${one.title}`} onClick={() => setOpened(one)}>
           {sayConsent("preview")}
         </button>
       </div>
     ));
-  const ofKind = (kind: keyof typeof kindNames) => {
-    const some = usual.filter((one) => one.kind === kind);
-    return tick(kind, say(kindNames[kind], { n: some.length }), some);
-  };
   const ofYear = (number: string, i: number) => {
-    const some = usual.filter((one) => one.date.startsWith(number));
+    const some = others.filter((one) => one.date.startsWith(number));
     const year = formatDay(number);
     return (
       <Details
@@ -120,12 +107,19 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
       {records.length > few && (
         <TextField type="search" label={sayConsent("find")} hint={sayConsent("find_hint")} value={text} onValue={setText} />
       )}
-      {found.length === 0 && <p>{text ? say("nothing_found", { text }) : say("no_records")}</p>}
-      <div class="kinds">
-        {usual.length > 1 && tick("all", <strong>{sayConsent("all_shown", { n: usual.length })}</strong>, usual)}
-        {kinds.map(ofKind)}
-      </div>
-      {usual.length <= few ? each(usual) : years.map(ofYear)}
+      <Troubles of={{ error }} />
+      {isSearching && !error && <Loading />}
+      {!isSearching && found.length === 0 && <p>{text ? sayHealth("nothing_found", { text }) : sayHealth("no_records")}</p>}
+      {!text && usual.length > 1 && (
+        <Details summary={sayConsent("by_topic")}>
+          <TopicChoice of={records} onMatch={chooseOnly} />
+        </Details>
+      )}
+      {usual.length > 1 && tick("all", <strong>{sayConsent("all_shown", { n: usual.length })}</strong>, usual)}
+      {each(first)}
+      {usual.length <= few ? each(others) : first.length === 0 ? years.map(ofYear) : (
+        <Details summary={sayConsent("other_records", { n: count(others), all: others.length })}>{years.map(ofYear)}</Details>
+      )}
       {apart.length > 0 && (
         <Details
           key={apart.length <= few}

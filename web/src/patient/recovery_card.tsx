@@ -18,6 +18,7 @@ export function RecoveryCard({ of: status, onChange }: Input) {
   const [recovery, setRecovery] = useState<Recovery>();
   const [troubles, setTroubles] = useState<string[]>([]);
   const show = async (input: { new?: boolean }) => {
+    if (inBrowser && !(await inBrowser.unlockAgain())) return;
     const answer = await call("recovery", input);
     setRecovery(answer.report);
     setTroubles(answer.troubles);
@@ -70,13 +71,13 @@ export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
       <h2>{say("recovery_title")}</h2>
       <p>{say("recovery_keep")}</p>
       <div class="paper-card">
-        <Qr text={recovery.qr} />
+        <Qr text={recovery.qr} label={say("recovery_head")} />
         <div>
           <h3>{say("recovery_head")}</h3>
           <p>
             <code>{recovery.code}</code>
           </p>
-          {addresses.length > 0 && <p>{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
+          {addresses.length > 0 && <p class="hint">{say("recovery_addresses", { addresses: addresses.join(" · ") })}</p>}
           <p class="hint">{inBrowser ? say("recovery_use_at", { link: `${location.origin}/wallet` }) : say("recovery_use")}</p>
         </div>
       </div>

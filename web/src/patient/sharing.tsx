@@ -1,15 +1,18 @@
-// Who may read now, and how she takes it back.
+// The Sharing tab: one card for each person who may read records.
 import { useEffect, useState } from "preact/hooks";
 import type { GivenConsent, GivenGrant, PatientGrantRow } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
-import { doctorName, hospitalName } from "../names.ts";
-import { Button, Card, Details, Empty, Icon, List, Loading, Notice, Page, Qr, Troubles } from "../parts/index.ts";
+import { doctorName, doctorSpeciality, hospitalName, listedDoctor, loggedName } from "../names.ts";
+import { GivenBy } from "../parts/given_by.tsx";
+import { Button, Card, Details, Empty, List, Loading, Notice, Page, Qr, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
-import { RequestCard } from "./accesses.tsx";
-import { call, datedHeading, nameOfRecord, useReport } from "./operations.ts";
+import { Menu, MenuLink } from "./menu.tsx";
+import { type Access, call, useReport } from "./operations.ts";
+import { NamedRecords } from "./record_list.tsx";
+import { Requests } from "./requests.tsx";
 
 // The grants of one answer: one doctor and one set of terms, at any number of hospitals. There is at least one.
 type Answer = readonly PatientGrantRow[];
@@ -43,84 +46,87 @@ function useDismissed(isWanted: boolean): readonly string[] {
   return doctors;
 }
 
+export const namesIn = (grant: GivenGrant) => grant.records.map((place) => `${grant.hospital}:${place}`);
+
 export function SharingPage() {
-  const requests = useReport("requests", { offline: true });
   const { report, again, error } = useReport("grants", { offline: true });
-  const [taken, setTaken] = useState<Answer>();
-  const answers = report && answersOf(report.grants);
-  const open = answers?.filter(isOpen);
-  const over = answers?.filter((answer) => !isOpen(answer)) ?? [];
-  const dismissed = useDismissed(!!open?.length);
-  const takeBack = async (answer: Answer) => {
-    try {
-      await call("revoke", { grant: answer[0]!.grant }); // revokes the whole answer
-      setTaken(answer);
-    } finally {
-      await again(); // without the hospital's answer the list says that it waits
-    }
+  const [stopped, setStopped] = useState<readonly PatientGrantRow[]>();
+  const answers = answersOf(report?.grants ?? []).reverse();
+  const open = answers.filter(isOpen);
+  const over = answers.filter((answer) => !isOpen(answer));
+  const doctors = [...new Set(open.map(([first]) => first!.doctor))];
+  const accesses = useReport("accesses", open.length > 0 ? { offline: true } : undefined).report?.accesses;
+  const dismissed = useDismissed(open.length > 0);
+  // A hospital that does not answer must not keep the other answers in force.
+  const stop = async (some: readonly Answer[]) => {
+    const failures: unknown[] = [];
+    setStopped(undefined);
+    for (const [first] of some) await call("revoke", { grant: first!.grant }).catch((reason) => failures.push(reason));
+    await again();
+    if (failures.length > 0) throw failures[0];
+    setStopped(some.flat());
+    scrollTo(0, 0);
   };
   return (
-    <Page
-      title={say("sharing_title")}
-      lead={say("sharing_lead")}
-      actions={
-        <a class="button" href={addressOf("sharing", "give")}>
-          <Icon name="share" />
-          {say("give_unasked")}
-        </a>
-      }
-    >
-      {requests.report?.requests.map((request) => (
-        <RequestCard key={request.question} of={request} />
-      ))}
+    <Page title={say("sharing")}>
+      {stopped && <Notice tone="good">{tell("taken_back", factsOf(stopped))}</Notice>}
+      <Requests />
       <Troubles of={{ error }} />
-      {taken && <Notice tone="good">{tell("taken_back", factsOf(taken))}</Notice>}
       {!report && !error && <Loading />}
-      {open?.length === 0 && (
+      {report && open.length === 0 && (
         <Empty title={say("no_grants")}>
           <p>{say("no_grants_why")}</p>
         </Empty>
       )}
-      {open && <List of={open} keyOf={keyOf} each={(one) => <AnswerCard of={one} dismissed={dismissed} onTakeBack={takeBack} />} />}
+      {doctors.map((doctor) => (
+        <PersonCard key={doctor} doctor={doctor} answers={open.filter(([first]) => first!.doctor === doctor)} reads={accesses?.filter((one) => one.doctor === doctor && one.kind === "consented")} hasLeft={dismissed.includes(doctor)} onStop={stop} />
+      ))}
+      <Menu>
+        <MenuLink href={addressOf("sharing", "give")} icon="share" title={say("give_title")} />
+        <MenuLink href={addressOf("sharing", "card")} icon="person" title={say("own_card")} hint={say("own_card_hint")} />
+        <MenuLink href={addressOf("sharing", "history")} icon="eye" title={say("accesses_title")} />
+      </Menu>
       {over.length > 0 && (
         <Details summary={say("ended_grants", { n: over.length })}>
           <List of={over} keyOf={keyOf} name="over" each={(one) => <Ended of={one} />} />
         </Details>
       )}
-      <Details summary={say("own_card")}>
-        <OwnCard />
-      </Details>
-      <p class="quiet">{say("sharing_why")}</p>
+      <p class="hint">{say("sharing_why")}</p>
     </Page>
   );
 }
 
-interface CardInput {
-  of: Answer;
-  dismissed: readonly string[];
-  onTakeBack: (answer: Answer) => Promise<void>;
+interface PersonInput {
+  doctor: string;
+  answers: readonly Answer[];
+  reads?: readonly Access[]; // the oldest first
+  hasLeft: boolean;
+  onStop: (answers: readonly Answer[]) => Promise<void>;
 }
 
-function AnswerCard({ of: answer, dismissed, onTakeBack }: CardInput) {
-  const { doctor, uses } = answer[0]!;
-  const waiting = answer.filter((grant) => grant.state === "being_revoked");
-  const hasLeft = dismissed.includes(doctor);
+function PersonCard({ doctor, answers, reads, hasLeft, onStop }: PersonInput) {
+  const grants = answers.flat();
+  const waiting = grants.filter((grant) => grant.state === "being_revoked");
+  const last = reads?.at(-1);
   return (
     <Card
+      title={<bdi>{loggedName(doctor)}</bdi>}
       tone={hasLeft || waiting.length > 0 ? "warning" : undefined}
-      actions={
-        answer.some(isRevocable) && (
-          <Button kind="danger" onPress={() => onTakeBack(answer)}>
-            {say("take_back")}
-          </Button>
-        )
-      }
+      actions={grants.some(isRevocable) && <Button kind="danger" onPress={() => onStop(answers)}>{say("take_back")}</Button>}
     >
-      {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(answer))}</Notice>}
-      <GrantWords of={answer} />
-      {waiting.length > 0 && <p>{tell("being_revoked", factsOf(waiting))}</p>}
-      <p class="quiet">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses })}</p>
-      {!hasLeft && answer.some((grant) => grant.state === "used_up") && <p>{tellConsent("keeps_copies", factsOf(answer))}</p>}
+      <p class="quiet">{[doctorSpeciality(doctor), hospitalName(listedDoctor(doctor)?.hospital ?? "")].filter(Boolean).join(" · ")}</p>
+      {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(grants))}</Notice>}
+      {waiting.length > 0 && <Notice tone="warning">{tell("being_revoked", factsOf(waiting))}</Notice>}
+      {reads && <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>}
+      {answers.map((answer) => (
+        <div key={keyOf(answer)} class="grant">
+          <GrantWords of={answer} />
+          <GivenBy of={answer[0]!.given_by} />
+          <p class="hint">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses: answer[0]!.uses })}</p>
+          {!hasLeft && answer.some((grant) => grant.state === "used_up") && <p>{tellConsent("keeps_copies", factsOf(answer))}</p>}
+          {answers.length > 1 && answer.some(isRevocable) && <Button kind="plain" onPress={() => onStop([answer])}>{say("stop_one")}</Button>}
+        </div>
+      ))}
     </Card>
   );
 }
@@ -128,46 +134,30 @@ function AnswerCard({ of: answer, dismissed, onTakeBack }: CardInput) {
 function Ended({ of: answer }: { of: Answer }) {
   const why = answer.every((grant) => grant.revoked) ? tell("revoked", factsOf(answer)) : say("ended");
   return (
-    <p>
-      {tell("grant_over", factsOf(answer))} <span class="quiet">({why})</span>
-    </p>
-  );
-}
-
-// Says what was granted: in one sentence, with the records' titles below it.
-function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
-  const { expires, purpose, uses } = grants[0]!;
-  const { report } = useReport("records", { offline: true });
-  const names = new Set(grants.flatMap((grant) => grant.records.map((place) => `${grant.hospital}:${place}`)));
-  const titles = (report?.records ?? [])
-    .filter((record) => names.has(nameOfRecord(record)))
-    .map((record) => (
-      <li key={nameOfRecord(record)} dir="auto">
-        {datedHeading(record)}
-      </li>
-    ));
-  const times = uses === 1 ? say("once") : say("times", { n: uses });
-  return (
     <>
-      <h2>{tellConsent("shared", factsOf(grants))}</h2>
-      <p>{tell("grant_how", { purpose, time: formatTime(expires), times })}</p>
-      <p>{tellConsent("from_hospitals", { hospitals: factsOf(grants).hospital })}</p>
-      <ul class="plain">{titles.slice(0, few)}</ul>
-      {titles.length > few && (
-        <Details summary={say("and_more", { n: titles.length - few })}>
-          <ul class="plain">{titles.slice(few)}</ul>
-        </Details>
-      )}
+      <p>{tell("grant_over", factsOf(answer))} <span class="quiet">({why})</span></p>
+      <GivenBy of={answer[0]!.given_by} />
     </>
   );
 }
 
-const few = 3; // titles: nobody reads a hundred
+function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
+  const { expires, purpose } = grants[0]!;
+  return (
+    <>
+      <p>{tellConsent("shared", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
+      <p>{tell("for_purpose", { purpose })}</p>
+      <Details summary={say("which_records")}>
+        <NamedRecords names={grants.flatMap(namesIn)} />
+      </Details>
+    </>
+  );
+}
 
 export function GrantedPage({ consents }: { consents: readonly GivenConsent[] }) {
   return (
     <Page title={say("allowed")} up={["sharing"]} lead={say("allowed_back")}>
-      <Card tone="good">
+      <Card tone="good" title={<bdi>{doctorName(consents[0]!.doctor)}</bdi>}>
         <GrantWords of={consents.flatMap((one) => one.grants)} />
       </Card>
       {consents.some((one) => !one.sent) && <Notice tone="warning">{say("allowed_unsent")}</Notice>}
@@ -181,14 +171,14 @@ export function GrantedPage({ consents }: { consents: readonly GivenConsent[] })
 }
 
 // Her card, for whoever has not met her: as a code to scan, and as a file.
-function OwnCard() {
+export function OwnCardPage() {
   const { report: status, error } = useReport("status", { offline: true });
   if (!status) return error ? <Troubles of={{ error }} /> : <Loading />;
   const code = status.card_code.toUpperCase(); // a capital takes less room in a QR code than a small letter
   const digits = code.match(/../g) ?? [];
   const saveFile = () => save(new Blob([Uint8Array.from(digits, (two) => parseInt(two, 16))]), "card");
   return (
-    <>
+    <Page title={say("own_card")} up={["sharing"]}>
       <p>{say("own_card_why")}</p>
       <div class="own-card">
         <Qr text={code} label={say("own_card")} />
@@ -196,6 +186,6 @@ function OwnCard() {
       <Button icon="download" onPress={saveFile}>
         {say("own_card_file")}
       </Button>
-    </>
+    </Page>
   );
 }

@@ -79,7 +79,7 @@ function PatientBanner({ of: patient }: { of: Chart["patient"] }) {
   );
 }
 
-function Completeness({ of: chart }: { of: Chart }) {
+export function Completeness({ of: chart }: { of: Chart }) {
   const gaps = chart.gaps ?? [];
   const rest = chart.completeness.filter((sentence) => !gaps.includes(sentence));
   const paragraphs = (sentences: string[]) => sentences.map((sentence) => <p dir="auto">{sentence}</p>);

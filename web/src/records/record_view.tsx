@@ -1,5 +1,6 @@
 // Draws what the program shows of one FHIR record. Results with a value appear in tables.
 import { Details, Facts, Guard } from "../parts/index.ts";
+import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import { AttachmentView } from "./attachment_view.tsx";
 import type { Shown, ViewEntry } from "./chart.ts";
@@ -87,6 +88,17 @@ function EntryDetails({ of: entry, isResult }: { of: ViewEntry; isResult: boolea
   );
 }
 
+// The recorded name stays, since it may say more than its code does.
+function TestName({ of: { name, plain_name: plain } }: { of: ViewEntry }) {
+  if (!plain || !isForPatient() || name.toLowerCase().endsWith(plain.toLowerCase())) return <bdi>{name}</bdi>;
+  return (
+    <>
+      {plain}
+      <bdi class="hint">{name}</bdi>
+    </>
+  );
+}
+
 function Results({ of: results }: { of: readonly ViewEntry[] }) {
   const hasRange = results.some((one) => one.range);
   return (
@@ -102,7 +114,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
         <tbody class={result.tone}>
           <tr>
             <th scope="row">
-              <bdi>{result.name}</bdi>
+              <TestName of={result} />
               <span class="hint">{result.when || result.date}</span>
             </th>
             <td>
@@ -110,7 +122,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
               <Labels of={result} />
             </td>
             {hasRange && (
-              <td class="quiet">
+              <td class="quiet" data-label={result.range ? say("range") : undefined}>
                 <bdi>{result.range}</bdi>
               </td>
             )}

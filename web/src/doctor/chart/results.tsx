@@ -1,8 +1,9 @@
 // The chart's results: a table of all tests, and one test over time.
-import type { ResultSeries, ResultValue } from "../../api_types.ts";
+import type { ResultSeries } from "../../api_types.ts";
 import { hospitalName } from "../../names.ts";
 import { Empty, Loading, TextField, Troubles } from "../../parts/index.ts";
-import { Labels, Warnings, whenOf } from "../../records/line.tsx";
+import { Warnings, whenOf } from "../../records/line.tsx";
+import { toneOf, Value } from "../../records/result_value.tsx";
 import { Sparkline, Trend } from "../../records/trend.tsx";
 import { useKept } from "../../route.ts";
 import { say } from "../../words/chart.ts";
@@ -23,22 +24,6 @@ export function Results({ scope, chosen }: { scope: Scope; chosen?: string }) {
       {found.length === 0 && <Empty title={say("no_results")} />}
       <Latest title={say("tests")} of={found.filter((one) => !one.is_vital_sign)} scope={scope} />
       <Latest title={say("vital_signs")} of={found.filter((one) => one.is_vital_sign)} scope={scope} />
-    </>
-  );
-}
-
-const toneOf = ({ flag }: ResultValue) => (flag.startsWith("critical") ? "danger" : flag ? "warning" : "");
-
-function Value({ of: value }: { of: ResultValue }) {
-  return (
-    <>
-      <bdi class="headline">{value.value}</bdi>
-      <Labels of={{ ...value, tone: toneOf(value) }} />
-      {value.remarks.map((remark) => (
-        <span class="hint" dir="auto">
-          {remark}
-        </span>
-      ))}
     </>
   );
 }

@@ -1,0 +1,29 @@
+// Every access to the patient's records, the newest first.
+import { Empty, List, Loading, Page, Troubles } from "../parts/index.ts";
+import { useKept } from "../route.ts";
+import { say } from "../words/patient.ts";
+import { AccessCard, Completeness } from "./accesses.tsx";
+import { EmergencyAccess, recentAccesses, useHistory } from "./emergency_access.tsx";
+
+export function HistoryPage() {
+  const [newest, setNewest] = useKept("newest", recentAccesses);
+  const { report, again, error, emergencies, consented } = useHistory(newest);
+  const cutAt = report?.accesses[newest - 1]?.time ?? 0;
+  const entries = [
+    ...consented.map((one) => ({ time: one.time, id: `${one.time} ${one.grant}`, card: <AccessCard of={one} /> })),
+    ...emergencies.map((one) => ({ time: one.accesses.at(-1)!.time, id: one.id, card: <EmergencyAccess of={one} /> })),
+  ].filter((one) => one.time >= cutAt).sort((a, b) => b.time - a.time);
+  return (
+    <Page title={say("accesses_title")} up={["sharing"]}>
+      <Completeness onAsked={again} />
+      <Troubles of={{ error }} />
+      {!report && !error && <Loading />}
+      {report && entries.length === 0 && (
+        <Empty title={say("nobody_read")}>
+          <p>{say("nobody_read_why")}</p>
+        </Empty>
+      )}
+      <List of={entries} keyOf={(one) => one.id} each={(one) => one.card} onMore={cutAt ? () => setNewest(newest * 5) : undefined} />
+    </Page>
+  );
+}

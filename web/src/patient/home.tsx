@@ -1,0 +1,91 @@
+// The Home tab: what waits for the patient, what is new, and who read lately.
+import { Button, Loading, Page, Troubles } from "../parts/index.ts";
+import { addressOf } from "../route.ts";
+import { say } from "../words/patient.ts";
+import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
+import { formatTime } from "../format.ts";
+import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
+import { Menu, MenuLink, Section } from "./menu.tsx";
+import { call, described, isSafe, nameOfRecord, useReport } from "./operations.ts";
+import { useOwnName } from "./own_name.tsx";
+import { RecordList } from "./record_list.tsx";
+import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
+import { RepresentativeNotice } from "./representative.tsx";
+import { Requests } from "./requests.tsx";
+
+const few = 3;
+
+// Counts what waits for an answer or has to be read.
+export function useWaiting(): number {
+  const requests = useReport("requests", { offline: true }).report?.requests ?? [];
+  return requests.length + useHistory().emergencies.filter((one) => one.isWaiting).length + useUnreadErrorAnswers();
+}
+
+export function HomePage() {
+  const { emergencies, consented } = useHistory();
+  const name = useOwnName();
+  const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
+  return (
+    <Page title={say("home")} lead={name && <bdi>{name}</bdi>}>
+      {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
+      <Requests />
+      <ErrorAnswers />
+      {reported.map((one) => <EmergencyAccess key={one.id} of={one} />)}
+      {consented.filter(isAlarm).map((one) => <AccessCard of={one} />)}
+      <RepresentativeNotice />
+      <ToDo />
+      <NewRecords />
+      <RecentReaders />
+    </Page>
+  );
+}
+
+function ToDo() {
+  const { report: status } = useReport("status", { offline: true });
+  if (!status) return null;
+  const emergency = status.locks_pending ? "not_active" : !status.has_biometrics ? "would_see_nothing" : status.enrol_again && "enrol_again";
+  return (
+    <Menu>
+      {emergency && <MenuLink href={addressOf("emergency")} icon="emergency" title={say("prepare")} hint={say(emergency)} />}
+      {!isSafe(status) && <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("protect")} hint={say("protect_why")} />}
+    </Menu>
+  );
+}
+
+function NewRecords() {
+  const { report, error } = useReport("records", { ...described, new: true, newest: few + 1 });
+  const markAll = async () => {
+    const { records } = (await call("records", { offline: true, new: true })).report;
+    if (records.length > 0) await call("seen", { records: records.map(nameOfRecord) });
+  };
+  const records = report?.records ?? [];
+  return (
+    <Section title={say("new_records")}>
+      <Troubles of={{ error }} />
+      {!report && !error && <Loading />}
+      {report && records.length === 0 && <p class="quiet">{say("nothing_new")}</p>}
+      <RecordList of={records.slice(0, few)} />
+      {records.length > 0 && (
+        <div class="actions">
+          {records.length > few && <a class="button plain" href={addressOf("health", "records")}>{say("see_more")}</a>}
+          <Button kind="plain" onPress={markAll}>{say("mark_all")}</Button>
+        </div>
+      )}
+    </Section>
+  );
+}
+
+function RecentReaders() {
+  const { report, error, again, emergencies, consented } = useHistory();
+  const recent = [...consented, ...emergencies.map((one) => one.whole)].sort((a, b) => b.time - a.time).slice(0, few);
+  return (
+    <Section title={say("accesses_title")}>
+      <Troubles of={{ error }} />
+      {report && recent.length === 0 && <p class="quiet">{say("nobody_read")}</p>}
+      <Menu>
+        {recent.map((one) => <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={formatTime(one.time)} />)}
+      </Menu>
+      <Completeness onAsked={again} />
+    </Section>
+  );
+}

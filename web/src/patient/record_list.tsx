@@ -1,0 +1,47 @@
+// Records as links that say what each contains.
+import { useState } from "preact/hooks";
+import { formatDay } from "../format.ts";
+import { hospitalName } from "../names.ts";
+import { Button, Loading, Troubles } from "../parts/index.ts";
+import { OriginMark } from "../records/origin.tsx";
+import { say as sayCommon } from "../words/common.ts";
+import { say } from "../words/patient.ts";
+import { Menu, MenuLink } from "./menu.tsx";
+import { described, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useReport } from "./operations.ts";
+
+const isWithdrawnUpload = (record: HeldRecord) => record.origin === "patient" && record.state === "erased";
+
+export function RecordList({ of: records }: { of: readonly HeldRecord[] }) {
+  return <Menu>{records.map((record) => !isWithdrawnUpload(record) && <RecordLink key={record.htxm} of={record} />)}</Menu>;
+}
+
+function RecordLink({ of: record }: { of: HeldRecord }) {
+  const ending = record.state === "erased" ? "erased" : record.status === "withdrawn" ? "withdrawn" : "replaced";
+  return (
+    <MenuLink href={recordAddress(nameOfRecord(record))} title={record.heading} tone={isCurrent(record) ? "" : "ended"} hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}>
+      {!isCurrent(record) && <span class="tag warning">{say(ending)}</span>}
+      {record.excluded && <span class="tag warning">{say("excluded")}</span>}
+      <OriginMark origin={record.origin} />
+      {(record.excerpts.length > 0 ? record.excerpts : [record.contents]).map((text) => (
+        <span key={text} class="contents" dir="auto">{text}</span>
+      ))}
+    </MenuLink>
+  );
+}
+
+// Lists the records of a grant or an access, the newest first.
+export function NamedRecords({ names }: { names: readonly string[] }) {
+  const [newest, setNewest] = useState(20);
+  const only = [...new Set(names)];
+  const { report, error } = useReport("records", { ...described, only, newest });
+  if (!report) return error ? <Troubles of={{ error }} /> : <Loading />;
+  const n = only.length - report.records.length;
+  const isCut = report.records.length === newest;
+  return (
+    <>
+      <RecordList of={report.records} />
+      {n > 0 && isCut && <Button onPress={() => setNewest(newest * 5)}>{sayCommon("show_more", { n })}</Button>}
+      {n > 0 && !isCut && <p>{say("records_gone", { n })}</p>}
+    </>
+  );
+}

@@ -1,0 +1,100 @@
+// Test results and measurements: the latest of each, and one of them over time.
+import type { ResultSeries } from "../api_types.ts";
+import { hospitalName } from "../names.ts";
+import { Details, Empty, Loading, Page, Troubles } from "../parts/index.ts";
+import { Completeness } from "../records/chart_view.tsx";
+import { Warnings, whenOf } from "../records/line.tsx";
+import { toneOf, Value } from "../records/result_value.tsx";
+import { Sparkline, Trend } from "../records/trend.tsx";
+import { addressOf } from "../route.ts";
+import { say } from "../words/health.ts";
+import { tell as tellRecords } from "../words/records.ts";
+import { Menu, MenuLink, Section } from "./menu.tsx";
+import { recordAddress, useChart, useReport } from "./operations.ts";
+
+function useResults() {
+  const held = useReport("results", { offline: true });
+  const { report: chart, needsNetwork } = useChart();
+  const whole = useReport("results", needsNetwork ? {} : undefined);
+  return { all: (whole.report ?? held.report)?.series, error: held.error, chart };
+}
+
+// Addresses stay in the browser's history after the app locks, so they name a record and a position instead of a test.
+function keyOf(series: ResultSeries, all: readonly ResultSeries[]): string {
+  const origin = (one: ResultSeries) => one.values.at(-1)!.record;
+  const ids = all.filter((one) => origin(one) === origin(series)).map((one) => one.id);
+  return `${origin(series)}-${ids.sort().indexOf(series.id)}`;
+}
+
+function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; shows: (series: ResultSeries) => boolean }) {
+  const shown = all.filter(shows);
+  if (shown.length === 0) return null;
+  return (
+    <Section title={title}>
+      <Menu>
+        {shown.map((one) => (
+          <MenuLink key={one.id} href={addressOf("health", "results", keyOf(one, all))} title={one.plain_name} tone={toneOf(one.latest)} hint={whenOf(one.latest)}>
+            <span class="measured">
+              <span><Value of={one.latest} /></span>
+              <Sparkline of={one} />
+            </span>
+            <Warnings of={one.warnings} />
+          </MenuLink>
+        ))}
+      </Menu>
+    </Section>
+  );
+}
+
+export function MatchingResults({ search }: { search: string }) {
+  const { all = [] } = useResults();
+  return <Latest title={say("results")} all={all} shows={(one) => one.search_words.toLowerCase().includes(search.toLowerCase())} />;
+}
+
+export function ResultsPage({ chosen }: { chosen?: string }) {
+  const { all, error, chart } = useResults();
+  const series = chosen && all?.find((one) => keyOf(one, all) === chosen);
+  if (series) return <OverTime of={series} />;
+  return (
+    <Page title={say("results")} up={["health"]}>
+      <Troubles of={{ error }} />
+      {!all && !error && <Loading />}
+      {all?.length === 0 && <Empty title={say("none_recorded")} />}
+      {all && <Latest title={say("measurements")} all={all} shows={(one) => one.is_vital_sign} />}
+      {all && <Latest title={say("laboratory")} all={all} shows={(one) => !one.is_vital_sign} />}
+      {chart && <Completeness of={chart} />}
+    </Page>
+  );
+}
+
+function OverTime({ of: series }: { of: ResultSeries }) {
+  const otherNames = [series.name, ...series.other_names].filter((name) => name !== series.plain_name);
+  return (
+    <Page title={series.plain_name} tabTitle={say("results")} up={["health", "results"]}>
+      <section class="card">
+        <p class="latest">
+          <Value of={series.latest} />
+          <span class="hint">{whenOf(series.latest)}</span>
+        </p>
+        <Warnings of={series.warnings} />
+        {series.latest.flag && <p>{say(toneOf(series.latest) === "danger" ? "critical_advice" : "flagged_advice")}</p>}
+        {series.values.length > 1 && <Trend of={{ ...series, name: series.plain_name }} />}
+      </section>
+      {otherNames.length > 0 && (
+        <Details summary={say("recorded_as")}>
+          {otherNames.map((name) => <p dir="auto">{name}</p>)}
+        </Details>
+      )}
+      <Section title={say("all_values")}>
+        <Menu>
+          {series.values.map((one) => (
+            <MenuLink href={recordAddress(one.record)} title={whenOf(one)} tone={toneOf(one)} hint={hospitalName(one.hospital)}>
+              <Value of={one} />
+              {one.range && <span class="contents">{tellRecords("range_is", { range: one.range })}</span>}
+            </MenuLink>
+          ))}
+        </Menu>
+      </Section>
+    </Page>
+  );
+}
