@@ -171,7 +171,7 @@ async function answersForAThousand() {
 async function takesBackAUsedUpConsent(person) {
   await person.follow('Sharing');
   await person.sees('can still read the copies');
-  await person.press('Take back');
+  await person.press('Stop sharing');
   await person.sees('can no longer read it.');
   await until('the chart is gone', async () => (await doctor('chart', ...card)).summary.read === 0);
 }
@@ -216,9 +216,9 @@ async function answersAReferralOnAPage(browser) {
   await assert.rejects(doctor(...asking, '--colleague', 'dr-chen.h2'), /no other doctor/);
   await person.follow('See who may read');
   await person.sees('has left their hospital');
-  assert.equal(await person.button('Take back').count(), 1);
+  assert.equal(await person.button('Stop sharing').count(), 1);
   await look('sharing');
-  await person.press('Take back');
+  await person.press('Stop sharing');
   await person.sees('can no longer read it.');
   assert((await patient('grants')).grants.every((one) => one.revoked));
   assert.deepEqual(wrong, []);

@@ -75,9 +75,11 @@ async function enrolFinger(clerk, patient) {
   showToCameras((await photograph(clerk.page.locator('.finger-code .qr'))).text);
   await look(clerk, 'finger-code');
   expectNoUploads(desk);
+  await patient.follow('Fingerprint');
   await patient.press('Add a fingerprint');
   await patient.sees('Added: left index finger');
   console.log(`the phone enrols a finger in ${Math.round((await patient.lastCall('emergency finger')).ms)} ms`);
+  await patient.to('Emergency');
   await patient.sees('Emergency access is set up.');
 }
 
@@ -130,12 +132,15 @@ async function story(phone, browser) {
   const atWork = (name) => Person.open(browser, net.linkOf(name), wrong, { width: 1280, permissions: ['camera'] });
   const patient = await firstRun(phone);
   await enrolFinger(await atWork(desk), patient);
+  await patient.follow('Fingerprint');
   await patient.press('Let doctors find me');
   await fillInName(patient, 'Rosa Marin');
   await look(patient, 'find-me');
   await patient.confirm('Let doctors find me');
   await patient.sees('Doctors can find you by your name');
+  await patient.to('Emergency');
   await openThreeWays(await atWork(doctor), patient);
+  await patient.unfold('See what happened');
   for (const text of ['by the emergency card', 'by the left index finger', 'searched for you']) await patient.sees(text);
   await look(patient, 'afterwards');
   assert.deepEqual(wrong, []);

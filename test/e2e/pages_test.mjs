@@ -44,7 +44,10 @@ async function openPages() {
 }
 
 const pagesOf = (her) => ({
-  [patient]: [['accesses'], ['records'], ['records', 'h1:1.1'], ['records', 'summary'], ['sharing'], ['sharing', 'give'], ['emergency'], ['safety']],
+  [patient]: [
+    ['home'], ['health'], ['health', 'records'], ['health', 'records', 'h1:1.1'], ['health', 'summary'], ['health', 'results'], ['sharing'],
+    ['sharing', 'give'], ['sharing', 'history'], ['emergency'], ['account'],
+  ],
   [doctor]: [['patients'], ['patients', her], ['patients', her, 'results'], ['patients', her, 'ask'], ['patients', her, 'write'], ['emergency'], ['you']],
   [desk]: [
     ['today'], ['patients'], ['patients', her], ['patients', 'invite'], ['patients', 'readmit', her], ['doctors'], ['doctors', 'invite'], ['records'], ['log'],

@@ -1,33 +1,51 @@
 // What the patient's pages work out by themselves, and what her wallet keeps in a browser.
 import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { load } from "./load.mjs";
 
-const { byYear, kindOf, search } = await load("patient/records.tsx");
+const { wholeOf } = await load("patient/emergency_access.tsx");
+const { currentPath } = await load("patient/pages.tsx");
+const { matching } = await load("patient/topic_choice.tsx");
+const { plainWords, speakToPatient } = await load("plain_words.ts");
 const { datedHeading } = await load("patient/operations.ts");
 const { tooLong } = await load("parts/form.tsx");
 const { Log } = await load("wallet/log.ts");
 
-const record = (date, title, more) => ({ date, title, doctor: "dr-lee", hospital: "h1", written: 0, kind: null, media_type: "", ...more });
-
-test("records are found by all words, in any order", () => {
-  const records = [record("2024-03-01", "MRI of the knee"), record("2025-01-02", "MRI of the hand"), record("2025-01-02", "过敏：青霉素")];
-  const found = (text) => search(records, text).map((one) => one.title);
-  assert.deepEqual(found("knee mri"), ["MRI of the knee"]);
-  assert.deepEqual(found("2025 DR-LEE"), ["MRI of the hand", "过敏：青霉素"]);
-  assert.deepEqual(found("青霉素"), ["过敏：青霉素"]);
-  assert.equal(found("  ").length, 3);
+test("a topic or a period never selects a sensitive or unread record", () => {
+  const records = [
+    { record: "a", date: "2026-03-01", topics: ["results"] },
+    { record: "b", date: "2025-05-31", topics: ["results", "medicines"] },
+    { record: "c", date: "2025-06-01", topics: ["documents"] },
+    { record: "s", date: "2026-03-01", topics: ["results"], sensitive: true },
+    { record: "u", date: "2026-03-01", topics: [], unread: true },
+  ];
+  const chosen = (topics, years) => matching(records, topics, years, new Date("2026-06-01")).map((one) => one.record).join("");
+  assert.deepEqual([chosen(["results"], 0), chosen(["results"], 1), chosen([], 1), chosen([], 0)], ["ab", "a", "ac", ""]);
 });
 
-test("the newest year comes first, and in it the newest record", () => {
-  const records = [record("2024-03-01", "a"), record("2025-01-02", "b", { written: 1 }), record("2025-01-02", "c", { written: 2 })];
-  const years = byYear(records).map(([year, some]) => [year, some.map((one) => one.title).join("")]);
-  assert.deepEqual(years, [["2025", "cb"], ["2024", "a"]]);
+test("an emergency counts each record that was read once, and none that was only asked for", () => {
+  const step = (kind, in_log, ...records) => ({ kind, in_log, records });
+  const steps = [step("looked_up", true), step("opened", true), step("read", true, "a", "b"), step("read", true, "a"), step("read", false, "c")];
+  assert.deepEqual(wholeOf(steps), step("read", true, "a", "b"));
+  assert.equal(wholeOf(steps.slice(0, 2)).kind, "opened");
 });
 
-test("a record's kind is what it looks like", () => {
-  const kinds = [{ kind: "Encounter" }, { kind: "Observation" }, { kind: "Unheard" }, { media_type: "image/heic" }, { media_type: "application/pdf" }];
-  assert.deepEqual(kinds.map((more) => kindOf(record("", "", more))), ["visit", "results", "other", "picture", "letter"]);
+test("the addresses of earlier releases lead to today's pages", () => {
+  const moved = { accesses: "home", safety: "account/recovery", "records/summary": "health/summary", "records/h1:1.2": "health/records/h1:1.2" };
+  for (const [before, now] of Object.entries(moved)) assert.equal(currentPath(before.split("/")).join("/"), now);
+});
+
+test("no message of the patient's program needs jargon, and medical words stay", () => {
+  speakToPatient();
+  const folder = new URL("../../src/client/patient/", import.meta.url);
+  const sources = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8")).join();
+  const used = new Set(sources.match(/(?<=Phrase::)\w+/g));
+  const entries = [...readFileSync(new URL("../../po/zh_CN.po", import.meta.url), "utf8").matchAll(/^msgctxt "(?:refusal|phrase (\w+))"\nmsgid "(.+)"\nmsgstr "(.+)"/gm)];
+  const texts = entries.filter(([, phrase]) => !phrase || used.has(phrase)).flatMap((entry) => entry.slice(2));
+  assert.ok(texts.length > 500);
+  assert.deepEqual(texts.map(plainWords).filter((text) => /wallet|chain|keyslot|sealed|passphrase|钱包|口令|链(?!接)/i.test(text)), []);
+  assert.equal(plainWords("light chain disease, 链霉素"), "light chain disease, 链霉素");
 });
 
 test("a title's date is written for people", () => {

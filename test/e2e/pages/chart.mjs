@@ -39,20 +39,20 @@ function allergyRecord() {
 export async function withdrawnRecord(net, { she: patient }) {
   const asDoctor = (command, ...more) => net.of('dr-lee', 'doctor', command, '--patient', net.card, ...more);
   const [{ place }] = (await asDoctor('write', net.file('allergy.json', allergyRecord()))).records;
-  await patient.go('records', 'summary');
+  await patient.go('health', 'summary');
   await chartSection(patient, 'allergies').getByRole('link', { name: withdrawnAllergy }).click();
   await patient.page.locator('.record').waitFor();
   await asDoctor('withdraw', '--record', place, '--reason', 'written for another patient');
   await patient.sees('This record was withdrawn.');
   await patient.look();
-  await patient.go('records', 'summary');
+  await patient.go('health', 'summary');
   await seesBanner(patient);
   await chartSection(patient, 'allergies').getByRole('link', { name: withdrawnAllergy }).waitFor({ state: 'detached' });
 }
 
 // Leaves the record `hiddenTitle` hidden.
 export async function exclusions(_net, { she: patient }) {
-  await patient.follow('Records');
+  await patient.go('health', 'records');
   await patient.follow(hiddenTitle);
   await patient.press('Hide in emergencies');
   await patient.page.getByRole('dialog').locator('.notice.warning').waitFor();
@@ -61,7 +61,8 @@ export async function exclusions(_net, { she: patient }) {
   await patient.sees('This record is hidden in emergencies');
   await patient.sees('has confirmed this.');
 
-  await patient.link('Emergency', patient.page.getByRole('navigation')).click();
+  await patient.to('Emergency');
+  await patient.follow('Hidden in emergencies');
   await patient.unfold('Hide all records of a hospital');
   await patient.field('Which hospital?').selectOption('h1');
   await patient.press('Continue');

@@ -40,7 +40,7 @@ async function scanCard(he) {
 
 async function photographCard(net, she, he) {
   await she.follow('Sharing');
-  await she.unfold('Show your card');
+  await she.follow('Show your card');
   const photo = net.file('photo.png', '');
   await she.page.locator('.own-card .qr').screenshot({ path: photo });
   await she.look();
@@ -53,8 +53,8 @@ async function photographCard(net, she, he) {
 }
 
 async function saveSummary(net, she) {
-  await she.follow('Records');
-  await she.follow('One-page summary');
+  await she.follow('Health');
+  await she.follow('Health summary');
   await seesBanner(she);
   await she.page.locator('.glance').getByRole('link', { name: 'Penicillin' }).first().click();
   await chartSection(she, 'allergies').locator('a:focus', { hasText: 'Penicillin' }).waitFor();
@@ -64,7 +64,7 @@ async function saveSummary(net, she) {
   expect(name.replace(/ \d{4}-\d\d-\d\d\.json$/, '') === she.reads('Health summary'), name);
   const { accepted, refused, records } = await net.call('emr', 'import', path, '--out', net.path('imported'));
   expect(accepted > 5 && refused.length === 0 && records.length === 1, JSON.stringify({ accepted, refused, records }));
-  await she.follow('Who read');
+  await she.follow('Home');
 }
 
 // What she hands over: her card, which a doctor scans, and a summary for a doctor elsewhere.
@@ -127,6 +127,8 @@ async function allow(she) {
   await she.type(box(markup), 'Space');
   await she.page.locator('.notice.warning', { hasText: 'Penicillin' }).waitFor();
   for (let i = 0; i < 2; ++i) await she.reportOf('proposal', () => she.page.locator('header button[lang]').click()); // keeps the choice
+  await she.page.reload();
+  expect((await box(markup).isChecked()) && !(await box('First visit, allergy').isChecked()), 'a reload selects the proposal again');
   await she.page.locator('.pickable', { hasText: markup }).getByRole('button').click();
   await she.sees('She sleeps badly.');
   await she.page.keyboard.press('Escape');
@@ -154,11 +156,11 @@ async function read(he) {
 }
 
 async function takeBack(net, she, he) {
-  await she.follow('Who read');
+  await she.follow('Home');
   await she.sees('read 2 records');
   await she.follow('Sharing');
   await she.look();
-  await she.press('Take back');
+  await she.press('Stop sharing');
   await she.sees('can no longer read it.');
   const { grants } = await net.of(doctor, 'doctor', 'grants', '--offline');
   expect(grants.length === 1, JSON.stringify(grants));
@@ -170,7 +172,7 @@ async function takeBack(net, she, he) {
 
 // Her page stays open while its server is gone, and a doctor asks meanwhile.
 async function goesOn(net, she, he) {
-  await she.follow('Who read');
+  await she.follow('Home');
   await net.daemon(patient).stop();
   await she.sees('does not answer');
   await openHerPage(he);

@@ -40,7 +40,7 @@ export function beginAsPatient(net, clerk, photo) {
     await she.press('Begin here');
     await she.sees('Who read your records');
     await she.look();
-    await she.follow('Records');
+    await she.go('health', 'records');
     await net.of('dr-new', 'doctor', 'write', '--patient', net.path('newcomer', 'card'), net.file('First check-up.txt', 'All is well.\n'));
     await she.sees('First check-up');
   });
@@ -74,7 +74,7 @@ export function recover(net, before, { code, address }) {
     await she.look();
     await she.press('Bring everything back');
     await she.sees('Who read your records');
-    await she.follow('Records');
+    await she.go('health', 'records');
     for (const title of ['First visit, allergy', formula]) await she.sees(title);
   });
 }

@@ -7,16 +7,17 @@ import { long, markup } from './person.mjs';
 import { patient } from './town.mjs';
 
 async function setUp(she, scan) {
-  await she.follow('Emergency');
+  await she.to('Emergency');
+  await she.follow('Fingerprint');
   await she.press('I have pictures from a reader');
   await she.field('Pictures of the finger').setInputFiles(scan);
   await she.look();
   const { version } = await she.reportOf('biometrics-enrol', () => she.confirm('Set up'));
   expect(version === 4, `the keyslot has version ${version}`);
-  await she.sees('Emergency access is set up.');
   await she.sees('It takes several hospitals together');
-  await she.seesNoMore('would not be found yet');
-  await she.unfold('What a doctor would see first');
+  await she.to('Emergency');
+  await she.sees('Emergency access is set up.');
+  await she.follow('What a doctor would see first');
   await seesBanner(she);
   await she.look();
 }
@@ -62,14 +63,15 @@ async function open(he, scan, pin) {
 }
 
 async function object(she) {
-  await she.follow('Who read');
+  await she.to('Home');
+  await she.unfold('See what happened');
   await she.sees('asked for emergency access by the right index finger');
   await she.sees('you were unconscious');
   await she.look();
-  await she.press('This was not right');
+  await she.press('Report it');
   await she.press('Send to the hospital');
   await she.sees('Please fill this in.');
-  await she.fill('Your words', `I was awake. ${long}`);
+  await she.fill('What was wrong?', `I was awake. ${long}`);
   await she.press('Send to the hospital');
   await she.sees('has not answered yet');
 }
@@ -86,13 +88,14 @@ async function answer(clerk) {
 
 // Both ways to another computer: the code on paper, and a file elsewhere.
 async function loseNothing(net, she) {
-  await she.follow('Safety');
+  await she.to('Account');
+  await she.follow('Recovery and backup');
   await she.press('Make a recovery code');
   const code = await she.page.locator('main code').innerText();
   await she.look();
   const [address] = /[\d.]+:\d+/.exec(await she.page.locator('.paper-card').innerText());
   await she.press('Hide the code');
-  await she.sees('All that must not be lost is kept safe');
+  await she.sees('Backed up on');
   await she.press('Make a backup now');
   const { name, path } = await she.saves(() => she.follow('Save the file'));
   expect(name.endsWith('.backup'), name);

@@ -40,6 +40,7 @@ export class Person {
 
   reads(english) { return this.words?.[english] ?? english; }
   go(...path) { return this.page.goto(`${this.origin}/#/${path.map(encodeURIComponent).join('/')}`); }
+  to(tab) { return this.link(tab === 'Emergency' && this.words?.Home ? '紧急授权' : tab, this.page.getByRole('navigation')).click(); } // a patient's
   button(name, within = this.page) { return within.getByRole('button', { name: this.reads(name) }); }
   link(name, within = this.page) { return within.getByRole('link', { name: this.reads(name) }); }
   field(name) { return this.page.getByLabel(this.reads(name)); }

@@ -94,16 +94,17 @@ export async function consent(net, { tab: she, card, figures }) {
   const grant = await until('he has the grant', async () => (await net.grantsFor('a second opinion'))[0]);
   for (const into of ['read', 'read again']) await net.fetch(grant, into);
   expect(readdirSync(net.path('read')).some((name) => readFileSync(net.path('read', name), 'utf8') === 'All is well.\n'), 'he has not read it');
-  await she.to('Who read');
+  await she.to('Home');
   await she.sees('read 1 record');
   await she.to('Sharing');
-  await she.press('Take back');
+  await she.press('Stop sharing');
   await she.sees('can no longer read it.');
   expectRefusal(await net.fetch(grant, 'too late'), 'grant_revoked');
 }
 
 export async function openRecord(she, title) {
-  await she.to('Records');
+  await she.to('Health');
+  await she.follow('All records');
   await she.follow(title);
 }
 
@@ -128,7 +129,7 @@ export async function records(net, her) {
   await she.press('Stop hiding');
   await she.button('Hide in emergencies').waitFor();
 
-  await until('all records are confirmed', async () => (await she.lastCall('sync')).report?.anchored === (await she.lastCall('records')).report.records.length);
+  await until('all records are confirmed', async () => (await she.lastCall('sync')).report?.anchored === (await she.lastCall('status')).report.records);
   await openRecord(she, 'First check-up');
   const receipt = await she.saves(() => she.press('receipt'));
   const checked = await run(net.program, ['verify', receipt.path, '--genesis', net.path('genesis'), '--json']);
@@ -164,15 +165,15 @@ export async function emergency(net, her) {
   await she.reopen();
   await she.to('Emergency');
   await she.sees('Emergency access is set up.');
-  await she.seesNoMore('would not be found yet');
   const opened = await openInEmergency(net, her, second);
   expect(JSON.stringify(opened).includes('First check-up'), JSON.stringify(opened));
-  await she.press('This was not right');
-  await she.fill('Your words', 'I was awake.');
+  await she.press('Report it');
+  await she.fill('What was wrong?', 'I was awake.');
   await she.press('Send to the hospital');
   await she.sees('has not answered yet');
   expect(JSON.stringify(await net.of('h4', 'hospital', 'disputes')).includes('I was awake.'), 'his hospital has no dispute');
-  await she.to('Safety');
+  await she.to('Account');
+  await she.follow('Recovery and backup');
   await she.press('Make a backup now');
   const { path } = await she.saves(() => she.press('Save the file'));
   writeFileSync(net.path('hers'), she.passphrase, { mode: 0o600 });

@@ -41,7 +41,7 @@ export function NoRecords() {
 }
 
 // Keeps the order of the records.
-export function byYear(records: readonly HeldRecord[]): [year: string, records: HeldRecord[]][] {
+function byYear(records: readonly HeldRecord[]): [year: string, records: HeldRecord[]][] {
   const years = new Set(records.map((record) => record.date.slice(0, 4)));
   return [...years].map((year) => [year, records.filter((record) => record.date.startsWith(year))]);
 }

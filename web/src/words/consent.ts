@@ -64,7 +64,6 @@ export const { say, tell, table } = wordsOf({
   terms: ["For {duration}, {n} {n|time|times} (change)", "有效期 {duration}，可查看 {n} 次（更改）"],
   as_asked: ["{duration}, as asked", "{duration}（按医生请求）"],
   shared: ["You shared {n} {n|record|records} until {time}.", "您已共享 {n} 份病历，有效期至 {time}。"],
-  from_hospitals: ["From {hospitals}", "来自 {hospitals}"],
   keeps_copies: [
     "{doctor} can still read the copies, until your consent ends or you take it back.",
     "在授权到期或被您收回之前，{doctor} 仍可查看已调取的副本。",

@@ -3,19 +3,15 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   // The menu.
-  accesses: ["Who read", "谁看过"],
   home: ["Home", "首页"],
   health: ["Health", "健康"],
-  records: ["Records", "病历"],
   sharing: ["Sharing", "授权"],
   emergency: ["Emergency", "紧急授权"],
   account: ["Account", "账户"],
   reload: ["Part of the app did not load. Please reload the page.", "应用未能完整加载，请刷新页面。"],
-  safety: ["Safety", "安全"],
 
   // Home, and who read what.
   accesses_title: ["Who read your records", "谁看过您的病历"],
-  accesses_lead: ["See who opened your records, when and why.", "查看谁在何时、因何原因打开了您的病历。"],
   asks_now: ["{doctor} of {hospital} asks to read your records", "{hospital} 的 {doctor} 请求查看您的病历"],
   request_passed_by: ["Passed on by {doctor}", "由 {doctor} 转交"],
   for_purpose: ["For: {purpose}", "用途：{purpose}"],
@@ -27,8 +23,6 @@ export const { say, tell, table } = wordsOf({
   nothing_new: ["You have no new records", "没有新病历"],
   see_more: ["See all", "查看全部"],
   mark_all: ["Mark all as read", "全部标为已读"],
-  to_do: ["What you should do", "需要您处理"],
-  look_after: ["Go there", "前往处理"],
   agreeing: ["A request from {doctor} is on its way. It will appear here.", "{doctor} 的请求正在送达，稍后会显示在这里。"],
   looking: ["Asking the hospitals…", "正在询问各医院…"],
   all_asked: ["Checked with all your hospitals at {time}.", "已于 {time} 与您的所有医院核对。"],
@@ -45,12 +39,9 @@ export const { say, tell, table } = wordsOf({
     "{doctor} of {hospital} asked for {n} {n|record|records} in an emergency",
     "{hospital} 的 {doctor} 在紧急情况下请求查看 {n} 份病历",
   ],
-  with_consent: ["with your permission, for: {purpose}", "经您同意，用途：{purpose}"],
   because: ["Reason: {reason}", "原因：{reason}"],
   records_gone: ["{n} of them {n|is|are} not on this device.", "其中 {n} 份不在本设备上。"],
   signed: ["signed by the doctor", "医生已签名"],
-  kept_at: ["Kept at {hospital}", "存放于 {hospital}"],
-  record_gone: ["a record that you do not have", "您没有的一份病历"],
 
   // Why doctors read in emergencies: the numbers of the consortium's list.
   reason_1: ["you were unconscious", "昏迷"],
@@ -98,7 +89,6 @@ export const { say, tell, table } = wordsOf({
   ],
 
   // Disputes.
-  not_right: ["This was not right", "这不对"],
   what_happened: ["See what happened", "查看经过"],
   was_right: ["That was right", "情况属实"],
   report_it: ["Report it", "提出异议"],
@@ -114,21 +104,6 @@ export const { say, tell, table } = wordsOf({
   no_reply: ["{hospital} has not answered yet.", "{hospital} 尚未答复。"],
 
   // Records.
-  records_title: ["Your records", "您的病历"],
-  search: ["Search in titles, doctors, hospitals", "搜索标题、医生或医院"],
-  search_inside: ["Titles are searched, not what is in the records.", "仅搜索标题，不搜索病历内容。"],
-  summary: ["One-page summary", "一页摘要"],
-  no_records: ["You have no records here yet", "您这里还没有病历"],
-  no_records_why: [
-    "A hospital sends them after your first visit, once it knows this wallet.",
-    "首次就诊后，医院认识您的钱包，就会把病历发给您。",
-  ],
-  nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
-  other_hospital: ["Add a hospital", "添加医院"],
-  other_hospital_why: ["Choose a hospital that treats you. It will send your records to this app.", "请选择您就诊的医院，它会把您的病历发送到本应用。"],
-  hospital_name: ["The hospital's name", "医院名称"],
-  connect: ["Add this hospital", "添加这家医院"],
-  connected: ["You have added {hospital}. Any records it has of you will arrive in a few minutes.", "已添加{hospital}。如果该院有您的病历，几分钟内即可送达。"],
   no_such_record: ["This record is not here", "这里没有这份病历"],
   record: ["Record", "病历"],
   untitled_record: ["Untitled record", "无标题病历"],
@@ -137,13 +112,6 @@ export const { say, tell, table } = wordsOf({
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
   withdrawn: ["Withdrawn by the doctor", "医生已撤回"],
   erased: ["Erased by the hospital", "医院已删除"],
-
-  // Kinds of records.
-  kind_visit: ["{n} {n|visit|visits}", "{n} 次就诊"],
-  kind_results: ["{n} {n|result|results}", "{n} 份检查结果"],
-  kind_letter: ["{n} {n|letter or note|letters and notes}", "{n} 份文书"],
-  kind_picture: ["{n} {n|picture|pictures}", "{n} 张图片"],
-  kind_other: ["{n} other", "{n} 份其他病历"],
 
   // Whether anybody could change a record unseen.
   proof: ["Can this record be changed in secret?", "这份病历会被暗中修改吗？"],
@@ -161,37 +129,28 @@ export const { say, tell, table } = wordsOf({
   own_name: ["Your name", "您的姓名"],
   own_name_change: ["Change the printed name", "更改打印的姓名"],
   own_name_save: ["Save the name", "保存姓名"],
-  own_name_why: ["It stays in this browser.", "仅保存在此浏览器中。"],
 
   // The summary.
   summary_title: ["Health summary", "健康摘要"],
   summary_of: ["Summary of {name}, {day}", "{name} 的摘要，{day}"],
   summary_lead: ["This comes from what doctors wrote in your records, and may be incomplete. Check it before you hand it over.", "根据医生写入病历的内容整理，可能不完整。交给他人之前请先核对。"],
-  save_ips: ["Save as a file (IPS)", "保存为文件（IPS）"],
-  save_ips_elsewhere: ["The program on a computer also makes a file of this for other hospitals.", "电脑上的程序还可将其生成文件，供其他医院使用。"],
   save_ips_why: [
     "The file is for a doctor elsewhere, also in another country: hospitals' programs read it. It has the records behind these lines.",
     "该文件供其他地方（包括国外）的医生使用，医院的程序可以读取；其中包含这些条目所依据的病历。",
   ],
 
   // Sharing.
-  sharing_title: ["Who may read", "谁可以查看"],
-  sharing_lead: ["Nobody else reads your records, except in an emergency.", "除紧急情况外，其他人都不能查看您的病历。"],
   sharing_why: ["The hospital that stores a record and the doctor who wrote it also have it. Only the doctor you choose can open what you share.", "保存病历的医院和书写病历的医生也持有该病历。您共享的内容只有您选定的医生能打开。"],
   own_card: ["Show your card", "出示就诊卡"],
   own_card_hint: ["For a doctor or a front desk to scan", "供医生或前台扫描"],
   own_card_why: ["With this card a doctor can ask for your records and write new ones, but cannot read any.", "医生可凭就诊卡向您请求查看病历或为您书写病历，但无法凭它打开任何内容。"],
   own_card_file: ["Save as a file", "保存为文件"],
-  give_unasked: ["Let a doctor read something", "主动授权医生"],
-  in_force: ["In force now", "当前有效"],
   no_grants: ["You are not sharing any records", "您目前没有共享病历"],
   no_grants_why: ["When a doctor asks, you decide what they may read.", "医生提出请求时，由您决定对方可以查看什么。"],
   used: ["Opened {used} of {uses} allowed {uses|time|times}", "已查看 {used} 次，最多 {uses} 次"],
   last_read: ["Last read {time}", "最近查看：{time}"],
   not_read: ["Not read yet", "尚未查看"],
-  grant_how: ["until {time}, {times}, for: {purpose}", "{time} 之前，共 {times}，用途：{purpose}"],
   grant_over: ["{doctor}: {n} {n|record|records} of {hospital}", "{doctor}：{hospital} 的 {n} 份病历"],
-  and_more: ["and {n} more", "以及另外 {n} 份"],
   take_back: ["Stop sharing", "停止共享"],
   stop_one: ["End only this one", "仅停止这一项"],
   taken_back: ["Sharing stopped: {doctor} can no longer read it. Confirmed by {hospital}. What the doctor has already seen or saved stays with them. Emergency access, and any sharing still listed here, continue.", "已停止共享，{doctor} 不能再查看，{hospital} 已确认。医生已经看过或另存的内容无法收回。紧急授权及此处仍列出的授权不受影响。"],
@@ -247,7 +206,6 @@ export const { say, tell, table } = wordsOf({
   usual_purpose: ["treatment", "治疗"],
 
   // Emergencies.
-  emergency_title: ["If you are unconscious", "如果您昏迷不醒"],
   new_card_why: ["Your old card, and every photo of it, stops working at once. Keep this app open for a few minutes afterwards: until it has finished, the new card does not work either. Then print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。之后请保持本应用打开几分钟：设置完成之前，新卡也无法使用。完成后请重新打印并更换锁屏。您的指纹不受影响。"],
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital} 的 {doctor} 通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
@@ -255,7 +213,6 @@ export const { say, tell, table } = wordsOf({
   card_later: ["Not now", "暂不"],
   emergency_lead: ["A doctor can scan your card or finger to read your records. You will see who did.", "医生扫描您的急救卡或指纹即可查看病历，事后您会看到是谁。"],
   looked_up: ["{doctor} of {hospital} searched for you in an emergency", "{hospital} 的 {doctor} 在急诊中查找了您"],
-  needs_card: ["Make an emergency card. It takes one tap.", "请生成急救卡，点按一下即可。"],
   not_active: ["Your change is not active yet", "您的更改尚未生效"],
   not_active_why: ["Keep this app open until this notice goes. That takes a few minutes, and longer if you have many records.", "请保持本应用打开，直到此提示消失。通常需要几分钟，病历较多时会更久。"],
   choices_wait: ["{hospitals} did not confirm your last change, so a cancelled card or your earlier choice about being found may still count there. This app keeps trying while it is open.", "{hospitals} 尚未确认您的最新更改，已注销的卡或此前的查找设置在该院可能仍然有效。本应用打开期间会继续尝试。"],
@@ -302,7 +259,6 @@ export const { say, tell, table } = wordsOf({
   is_set_up: ["Emergency access is set up.", "紧急授权已设置。"],
   almost_ready: ["Almost ready", "即将就绪"],
   not_found_yet: ["{n} new {n|record is|records are} still being made available for emergencies. Keep this app open for a few minutes.", "还有 {n} 份新病历正在加入紧急授权，请保持本应用打开几分钟。"],
-  not_found_yet_why: ["They are added by themselves, usually within some minutes.", "通常几分钟内会自动加入。"],
   add_now: ["Add them now", "立即加入"],
   purse_head: ["In an emergency", "紧急情况"],
   purse_text: [
@@ -312,7 +268,6 @@ export const { say, tell, table } = wordsOf({
   print_card: ["Print the card", "打印卡片"],
   save_picture: ["Picture for the lock screen", "保存锁屏图片"],
   story: ["Past emergencies", "以往的紧急访问"],
-  story_none: ["Nobody has used emergency access.", "尚无人使用过急诊访问。"],
 
   // Exclusions from emergency access.
   exclusions: ["Hidden in emergencies", "急诊时隐藏的病历"],
@@ -339,7 +294,6 @@ export const { say, tell, table } = wordsOf({
   ],
 
   // Account.
-  safety_title: ["So that nothing is lost", "以防丢失"],
   notifications: ["Notifications", "通知"],
   devices: ["Devices", "设备"],
   recovery: ["Recovery and backup", "恢复与备份"],
@@ -366,28 +320,7 @@ export const { say, tell, table } = wordsOf({
   recovery_seen: ["Has somebody seen it?", "有人看到过它？"],
   recovery_seen_why: ["Then take another code. The old one opens nothing any more.", "请更换恢复码，旧的将立即失效。"],
   recovery_replace: ["Take another code", "更换恢复码"],
-  backup_title: ["Backup in a file", "文件备份"],
-  backup_spare: [
-    "There is none. Your recovery code is enough; a file helps if you lose that.",
-    "尚无文件备份。有恢复码就够了；万一恢复码丢失，可以用文件找回。",
-  ],
-  backup_none: [
-    "There is no backup. If this device is lost, so are your keys to the hospitals.",
-    "尚无备份。设备一旦丢失，您在各医院的密钥也会丢失。",
-  ],
-  backup_last: ["The last one is of {time} ({age}).", "上次备份：{time}（{age}）。"],
-  backup_lacks: ["It lacks what you agreed on since then with: {names}.", "其中缺少此后与以下各方商定的内容：{names}。"],
-  backup_good: ["It has all that must not be lost.", "其中包含所有不能丢失的内容。"],
-  backup_now: ["Make a backup now", "立即备份"],
-  backup_made: [
-    "The backup is made. Keep the file somewhere else than this device, such as a USB stick.",
-    "备份已完成。请将文件保存在本设备以外的地方，例如 U 盘。",
-  ],
-  backup_save: ["Save the file", "保存文件"],
-  backup_open: ["It opens with the passphrase that you have now.", "需用您当前的口令打开。"],
-  current_title: ["News from the hospitals", "与医院同步"],
   current_as_of: ["Last updated {time}", "上次更新：{time}"],
   current_never: ["Not updated yet", "尚未更新"],
   fetch_now: ["Check for new records", "检查新病历"],
-  your_hospitals: ["Your hospitals", "您的医院"],
 });
