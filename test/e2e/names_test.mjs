@@ -74,12 +74,10 @@ async function onPages(browser) {
   await reader.sees(`${markup} (account: Okafor) of Quay Hospital read 1 record`);
   await reader.look();
 
-  await reader.go('records');
-  await reader.unfold('Add a hospital');
-  await reader.field("The hospital's name").selectOption({ label: profiles.h3.name });
+  await reader.go('account');
   await reader.sees(profiles.h3.address);
-  await reader.press('Add this hospital');
-  await reader.sees(`You have added ${profiles.h3.name}`);
+  await reader.press(`Add ${profiles.h3.name}`);
+  await reader.sees(`${profiles.h3.name} is now one of your hospitals`);
   await reader.look();
 
   await net.daemon('h3').stop();

@@ -28,7 +28,9 @@ const forPatients: [RegExp, string][] = [
 ];
 
 let isPatientsApp = false;
-export const speakToPatient = () => void (isPatientsApp = true);
+export function speakToPatient(): void {
+  isPatientsApp = true;
+}
 export const isForPatient = () => isPatientsApp || !!inBrowser;
 
 function inPlainWords(term: string, before: string | undefined, role: string | undefined, id: string, place?: string): string {

@@ -4,11 +4,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { doctor } from '../../../tools/devnet/world.mjs';
 import { until } from '../newcomers.mjs';
 
-const fixture = '../../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json';
+export const fixture = new URL(
+  '../../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json',
+  import.meta.url,
+);
 
 // Returns a bundle of at least so many visits. The packaged patient has 23, so they are repeated with new ids, over twelve more years.
 export function repeatedHistory(visits) {
-  const { entry } = JSON.parse(readFileSync(new URL(fixture, import.meta.url), 'utf8'));
+  const { entry } = JSON.parse(readFileSync(fixture, 'utf8'));
   const shared = entry.filter(({ resource }) => ['Patient', 'Organization', 'Practitioner'].includes(resource.resourceType));
   const events = JSON.stringify(entry.filter((one) => !shared.includes(one)));
   const rounds = Math.ceil(visits / 23);

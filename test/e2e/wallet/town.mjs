@@ -106,7 +106,6 @@ export class Tab extends Person {
     return Object.assign(tab, { code: await tab.writeCodeDown(), card: await tab.showCard() });
   }
 
-  to(place) { return this.link(place, this.page.getByRole('navigation')).click(); }
   async firstCall(name) {
     return (await this.page.waitForFunction((wanted) => calls.find((one) => one.name === wanted), name)).jsonValue();
   }

@@ -74,6 +74,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
       {outcome && basis && (
         <>
           <Conclusion of={outcome} />
+          <WhichRecord of={outcome} />
           {outcome.standing === "open" && <AskAgain text={text} of={outcome} check={(newer) => check(newer, basis)} />}
           <Steps of={outcome} />
         </>
@@ -102,6 +103,20 @@ function Conclusion({ of: outcome }: { of: Outcome }) {
     <Notice tone={tones[outcome.standing]} title={say(outcome.standing)}>
       {why()}
     </Notice>
+  );
+}
+
+// A receipt does not name its patient or its file type: only the record in it says whose it is.
+function WhichRecord({ of: { standing, terms, record } }: { of: Outcome }) {
+  if (standing === "refused" || !terms || !record) return null;
+  const start = String.fromCharCode(...record.subarray(0, 4));
+  const ending = Object.entries({ pdf: "%PDF", png: "\x89PNG", jpg: "\xff\xd8" }).find(([, magic]) => start.startsWith(magic))?.[0];
+  const name = `record.${ending ?? (record.includes(0) ? "bin" : "txt")}`;
+  return (
+    <>
+      <p>{say("which_record", { doctor: authorOf(terms.doctor.name), hospital: terms.hospital.name, time: formatTime(terms.written) })}</p>
+      <Button onPress={() => save(new Blob([record.slice()]), name)}>{say("save_record")}</Button>
+    </>
   );
 }
 

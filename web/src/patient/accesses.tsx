@@ -67,12 +67,15 @@ export function Concerns({ of: accesses }: { of: readonly Access[] }) {
   const distinct = new Map(accesses.map((one) => [`${one.concern} ${one.hospital}`, one]));
   return (
     <>
-      {[...distinct].map(([key, one]) => one.concern && (
-        <Notice key={key} tone={isAlarm(one) ? "bad" : "info"}>
-          <p>{tell(one.concern, { hospital: hospitalName(one.hospital) })}</p>
-          {isAlarm(one) && <HospitalContact hospital={one.hospital} />}
-        </Notice>
-      ))}
+      {[...distinct].map(
+        ([key, one]) =>
+          one.concern && (
+            <Notice key={key} tone={isAlarm(one) ? "bad" : "info"}>
+              <p>{tell(one.concern, { hospital: hospitalName(one.hospital) })}</p>
+              {isAlarm(one) && <HospitalContact hospital={one.hospital} />}
+            </Notice>
+          ),
+      )}
     </>
   );
 }
@@ -81,7 +84,9 @@ export function Concerns({ of: accesses }: { of: readonly Access[] }) {
 export function AccessCard({ of: access }: { of: Access }) {
   return (
     <Card tone={isAlarm(access) ? "bad" : undefined} title={sentenceOf(access)}>
-      <p class="quiet">{[doctorSpeciality(access.doctor), formatTime(access.time), access.signed && say("signed")].filter(Boolean).join(" · ")}</p>
+      <p class="quiet">
+        {[doctorSpeciality(access.doctor), formatTime(access.time), access.signed && say("signed")].filter(Boolean).join(" · ")}
+      </p>
       <p>{tell("for_purpose", { purpose: access.purpose })}</p>
       <Concerns of={[access]} />
       {access.records.length > 0 && (

@@ -20,11 +20,20 @@ export function AccountPage({ more }: { more?: ComponentChildren }) {
       <Menu>
         <MenuLink href={addressOf("account", "notifications")} icon="bell" title={say("notifications")} />
         <MenuLink href={addressOf("account", "devices")} icon="phone" title={say("devices")} />
-        <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("recovery")} hint={status && !isSafe(status) && say("protect_why")} />
+        <MenuLink
+          href={addressOf("account", "recovery")}
+          icon="safety"
+          title={say("recovery")}
+          hint={status && !isSafe(status) && say("protect_why")}
+        />
       </Menu>
       <Hospitals />
       {more}
-      {status && <p class="hint">{status.last_sync === null ? say("current_never") : say("current_as_of", { time: formatTime(status.last_sync) })}</p>}
+      {status && (
+        <p class="hint">
+          {status.last_sync === null ? say("current_never") : say("current_as_of", { time: formatTime(status.last_sync) })}
+        </p>
+      )}
       <div class="actions">
         <Button onPress={() => call("sync", {}).then(again)}>{say("fetch_now")}</Button>
       </div>

@@ -20,7 +20,9 @@ export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
   const { emergencies } = useHistory();
   const earlier = emergencies.filter((one) => !one.isWaiting);
-  const wasUsed = emergencies.some(({ accesses }) => accesses.some((one) => one.kind === "opened" && one.time > (status?.locks_changed ?? 0)));
+  const wasUsed = emergencies.some(({ accesses }) =>
+    accesses.some((one) => one.kind === "opened" && one.time > (status?.locks_changed ?? 0)),
+  );
   return (
     <Page title={say("emergency")}>
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
@@ -52,9 +54,14 @@ function State({ status, onChange, wasUsed }: Setup & { wasUsed: boolean }) {
   const hospitals = formatList(status.unconfirmed_choices.map(hospitalName));
   if (hospitals) return warning(say("not_active"), say("choices_wait", { hospitals }));
   if (status.locks_pending) return warning(say("not_active"), say("not_active_why"));
-  if (!status.has_biometrics) return warning(say("would_see_nothing"), say("first_card_why"), <MakeCard status={status} onChange={onChange} />);
+  if (!status.has_biometrics)
+    return warning(say("would_see_nothing"), say("first_card_why"), <MakeCard status={status} onChange={onChange} />);
   if (status.enrol_again) {
-    const step = <a class="button main" href={addressOf("emergency", "finger")}>{say("add_finger")}</a>;
+    const step = (
+      <a class="button main" href={addressOf("emergency", "finger")}>
+        {say("add_finger")}
+      </a>
+    );
     return warning(say("enrol_again"), say("enrol_again_why"), step);
   }
   if (status.not_in_index > 0) {

@@ -14,15 +14,22 @@ import { NamedRecords } from "./record_list.tsx";
 // Sums up an emergency as its furthest step. Records that were only asked for do not count as read.
 export function wholeOf(accesses: readonly Access[]): Access {
   const rank = (one: Access) => (one.kind === "read" ? 2 + Number(one.in_log) : Number(one.kind === "opened"));
-  const furthest = Math.max(...accesses.map(rank));
-  const steps = accesses.filter((one) => rank(one) === furthest);
-  return { ...steps.at(-1)!, records: [...new Set(steps.flatMap((one) => one.records))] };
+  const furthest = accesses.reduce((best, one) => (rank(one) >= rank(best) ? one : best));
+  const steps = accesses.filter((one) => rank(one) === rank(furthest));
+  return { ...furthest, records: [...new Set(steps.flatMap((one) => one.records))] };
 }
 
 function emergencyOf(row: PatientEmergencyRow, all: readonly Dispute[]) {
-  const ids = row.accesses.map((one) => one.htxu!);
+  const ids = row.accesses.flatMap((one) => one.htxu ?? []);
   const disputes = all.filter((one) => ids.includes(one.htxu));
-  return { ...row, id: ids[0]!, ids, disputes, whole: wholeOf(row.accesses), isWaiting: !row.is_seen || disputes.some((one) => one.is_reply_new) };
+  return {
+    ...row,
+    id: ids[0] ?? "",
+    ids,
+    disputes,
+    whole: wholeOf(row.accesses),
+    isWaiting: !row.is_seen || disputes.some((one) => one.is_reply_new),
+  };
 }
 export type Emergency = ReturnType<typeof emergencyOf>;
 
@@ -32,7 +39,11 @@ export const recentAccesses = 50;
 export function useHistory(newest = recentAccesses) {
   const live = useReport("accesses", { offline: true, newest });
   const { accesses = [], emergencies = [], disputes = [] } = live.report ?? {};
-  return { ...live, consented: accesses.filter((one) => one.kind === "consented"), emergencies: emergencies.map((one) => emergencyOf(one, disputes)) };
+  return {
+    ...live,
+    consented: accesses.filter((one) => one.kind === "consented"),
+    emergencies: emergencies.map((one) => emergencyOf(one, disputes)),
+  };
 }
 
 const reasons = ["reason_1", "reason_2", "reason_3", "reason_4", "reason_5", "reason_6", "reason_7", "reason_8", "reason_9"] as const;
@@ -43,7 +54,7 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
   const answers = disputes.filter((one) => one.is_reply_new).map((one) => one.htxu);
   const markSeen = () => call("seen", { emergencies: emergency.ids, ...(answers.length > 0 && { answers }) });
   const report = async (words: string) => {
-    await call("dispute", { htxu: htxu!, words });
+    await call("dispute", { htxu: htxu ?? "", words });
     await markSeen();
     setReporting(false);
   };
@@ -53,12 +64,18 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
     <Card
       tone={accesses.some(isAlarm) ? "bad" : isWaiting ? "warning" : undefined}
       title={sentenceOf(whole)}
-      actions={(isWaiting || canReport) && (
-        <>
-          {isWaiting && <Button onPress={markSeen}>{say(canReport ? "was_right" : "mark_read")}</Button>}
-          {canReport && <Button kind="danger" onPress={() => setReporting(true)}>{say("report_it")}</Button>}
-        </>
-      )}
+      actions={
+        (isWaiting || canReport) && (
+          <>
+            {isWaiting && <Button onPress={markSeen}>{say(canReport ? "was_right" : "mark_read")}</Button>}
+            {canReport && (
+              <Button kind="danger" onPress={() => setReporting(true)}>
+                {say("report_it")}
+              </Button>
+            )}
+          </>
+        )
+      }
     >
       <p class="quiet">{[doctorSpeciality(whole.doctor), formatTime(whole.time)].filter(Boolean).join(" · ")}</p>
       <p>{tell("because", { reason: [...why].join(" · ") })}</p>
@@ -69,13 +86,18 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
           {accesses.map((one) => (
             <li>
               {sentenceOf(one)}
-              <span class="hint">{formatTime(one.time)}{one.signed && ` · ${say("signed")}`}</span>
+              <span class="hint">
+                {formatTime(one.time)}
+                {one.signed && ` · ${say("signed")}`}
+              </span>
             </li>
           ))}
         </ol>
         {whole.records.length > 0 && <NamedRecords names={whole.records} />}
       </Details>
-      {disputes.map((one) => <DisputeView key={one.dispute} of={one} />)}
+      {disputes.map((one) => (
+        <DisputeView key={one.dispute} of={one} />
+      ))}
       {isReporting && <ReportDialog onClose={() => setReporting(false)} onSend={report} />}
     </Card>
   );
@@ -87,7 +109,9 @@ function DisputeView({ of: { reply, words, hospital: id, is_reply_new: isNew } }
   return (
     <>
       <blockquote>{tell("you_said", { words })}</blockquote>
-      {reply === null ? <Notice>{tell("no_reply", { hospital })}</Notice> : (
+      {reply === null ? (
+        <Notice>{tell("no_reply", { hospital })}</Notice>
+      ) : (
         <>
           {isNew && <span class="tag warning">{say("new_answer")}</span>}
           <blockquote>{tell("hospital_said", { hospital, words: reply })}</blockquote>

@@ -6,7 +6,17 @@ import { hospitalName } from "../names.ts";
 import { Button, Details, Dialog, Form, Loading, Notice, Select, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
-import { call, datedHeading, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, recordAddress, useRecord, useReport } from "./operations.ts";
+import {
+  call,
+  datedHeading,
+  type Exclusion,
+  type ExclusionTarget,
+  type HeldRecord,
+  nameOfRecord,
+  recordAddress,
+  useRecord,
+  useReport,
+} from "./operations.ts";
 
 // The list of exclusions and the rows of records both change, so every report on the page is asked for again.
 const refresh = () => hear({ news: 0 });

@@ -57,9 +57,18 @@ function RequestFacts({ of: request }: { of: PatientRequestRow }) {
   return (
     <Facts
       of={[
-        [sayConsent("who_asks"), <>{person(request.doctor, request.works_at)}<span class="hint">{doctorSpeciality(request.doctor)}</span></>],
+        [
+          sayConsent("who_asks"),
+          <>
+            {person(request.doctor, request.works_at)}
+            <span class="hint">{doctorSpeciality(request.doctor)}</span>
+          </>,
+        ],
         [sayConsent("passed_by"), referrer && person(referrer, request.passed_by_works_at ?? "")],
-        [say("asked_for"), scope ? sayConsent("everywhere", { scope }) : tellConsent("records_at", { hospital: hospitalName(request.hospital) })],
+        [
+          say("asked_for"),
+          scope ? sayConsent("everywhere", { scope }) : tellConsent("records_at", { hospital: hospitalName(request.hospital) }),
+        ],
         [say("purpose"), request.purpose],
         [say("his_words"), request.words],
       ]}
@@ -83,21 +92,28 @@ function useSelection(owner: string, records: ProposedRecord[], isPreselected: (
   const chosen = new Set(picked.map((one) => one.record));
   const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
   const isWaived = lacking.every((name) => waived.includes(name));
-const check = () => {
+  const check = () => {
     if (chosen.size === 0) throw new Error(say("choose_some"));
     if (!isWaived) throw new Error(sayConsent("decide_updates"));
-};
-const fields = (<>
-          <RecordPicker of={records} hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")} chosen={chosen} onChoose={setChosen} />
-          <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
-          {lacking.length > 0 && (
-            <Notice tone="warning" title={sayConsent("outdated")}>
-              <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
-              <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
-            </Notice>
-          )}
-</>);
-return { chosen, lacking, check, fields };
+  };
+  const fields = (
+    <>
+      <RecordPicker
+        of={records}
+        hint={sayConsent(records.some((one) => one.proposed) ? "suggested" : "none_suggested")}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
+      <Disclosures of={records} chosen={chosen} onChoose={setChosen} />
+      {lacking.length > 0 && (
+        <Notice tone="warning" title={sayConsent("outdated")}>
+          <LackingUpdates names={lacking} among={records} onAdd={(names) => setChosen(new Set([...chosen, ...names]))} />
+          <Tick label={sayConsent("without_updates")} isTicked={isWaived} onTick={(isTicked) => setWaived(isTicked ? lacking : [])} />
+        </Notice>
+      )}
+    </>
+  );
+  return { chosen, lacking, check, fields };
 }
 
 function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: (granted: GivenConsent) => void }) {
@@ -117,7 +133,9 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   };
   return (
     <Page title={say("answer_title", { doctor })} up={["sharing"]}>
-      <Card><RequestFacts of={request} /></Card>
+      <Card>
+        <RequestFacts of={request} />
+      </Card>
       {isDismissed && (
         <Notice tone="warning">
           <p>{tell("dismissed", { doctor, hospital: hospitalName(request.works_at) })}</p>
@@ -132,7 +150,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
           onSend={allow}
           beside={<Button onPress={() => setDenying(true)}>{say("say_no")}</Button>}
         >
-{fields}
+          {fields}
           <Details summary={sayConsent("terms", { duration: formatDuration(terms.hours), n: terms.uses })}>
             <TermsFields asked={{ hours, uses }} value={terms} onChange={setTerms} />
           </Details>
@@ -153,7 +171,11 @@ function LackingUpdates({ names, among, onAdd }: { names: string[]; among: Propo
       <ul class="updates">
         {names.map((name) => (
           <li key={name}>
-            {offered.has(name) ? <RecordWords of={offered.get(name)!} /> : tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0]!) })}
+            {offered.has(name) ? (
+              <RecordWords of={offered.get(name)!} />
+            ) : (
+              tellConsent("at_other_hospital", { hospital: hospitalName(name.split(":")[0]!) })
+            )}
           </li>
         ))}
       </ul>

@@ -73,22 +73,32 @@ function Overview() {
       <Troubles of={{ error: error || recent.error }} />
       {chart && <Warnings of={chart.patient.warnings} />}
       <Menu>
-        {topics.map((topic) => <TopicLink key={topic} topic={topic} chart={chart} />)}
+        {topics.map((topic) => (
+          <TopicLink key={topic} topic={topic} chart={chart} />
+        ))}
       </Menu>
       <Menu>
         <MenuLink href={addressOf("health", "records")} icon="search" title={say("all_records")} />
         <MenuLink href={addressOf("health", "summary")} icon="print" title={sayPatient("summary_title")} hint={say("summary_hint")} />
         <MenuLink href={addressOf("health", "add")} icon="camera" title={say("add_document")} />
       </Menu>
-      {recent.report?.records.length === 0 ? <NoRecords /> : (
-        <Section title={say("latest_records")}>{recent.report ? <RecordList of={recent.report.records} /> : !recent.error && <Loading />}</Section>
+      {recent.report?.records.length === 0 ? (
+        <NoRecords />
+      ) : (
+        <Section title={say("latest_records")}>
+          {recent.report ? <RecordList of={recent.report.records} /> : !recent.error && <Loading />}
+        </Section>
       )}
     </>
   );
 }
 
 function TopicLink({ topic, chart }: { topic: Topic; chart?: Chart }) {
-  const lines = chart ? sectionsOf(chart, topic).filter((one) => topic === "alerts" || isCurrentList(one)).flatMap(({ key }) => chart[key]) : [];
+  const lines = chart
+    ? sectionsOf(chart, topic)
+        .filter((one) => topic === "alerts" || isCurrentList(one))
+        .flatMap(({ key }) => chart[key])
+    : [];
   if (topic === "alerts" && lines.length === 0) return null;
   const named = lines.slice(0, 2);
   const more = lines.length - named.length;

@@ -11,8 +11,10 @@ export function HistoryPage() {
   const cutAt = report?.accesses[newest - 1]?.time ?? 0;
   const entries = [
     ...consented.map((one) => ({ time: one.time, id: `${one.time} ${one.grant}`, card: <AccessCard of={one} /> })),
-    ...emergencies.map((one) => ({ time: one.accesses.at(-1)!.time, id: one.id, card: <EmergencyAccess of={one} /> })),
-  ].filter((one) => one.time >= cutAt).sort((a, b) => b.time - a.time);
+    ...emergencies.map((one) => ({ time: one.whole.time, id: one.id, card: <EmergencyAccess of={one} /> })),
+  ]
+    .filter((one) => one.time >= cutAt)
+    .sort((a, b) => b.time - a.time);
   return (
     <Page title={say("accesses_title")} up={["sharing"]}>
       <Completeness onAsked={again} />

@@ -1,9 +1,10 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
+
+import { formatTime } from "../format.ts";
 import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
-import { formatTime } from "../format.ts";
 import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isSafe, nameOfRecord, useReport } from "./operations.ts";
@@ -30,8 +31,12 @@ export function HomePage() {
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
       <ErrorAnswers />
-      {reported.map((one) => <EmergencyAccess key={one.id} of={one} />)}
-      {consented.filter(isAlarm).map((one) => <AccessCard of={one} />)}
+      {reported.map((one) => (
+        <EmergencyAccess key={one.id} of={one} />
+      ))}
+      {consented.filter(isAlarm).map((one) => (
+        <AccessCard of={one} />
+      ))}
       <RepresentativeNotice />
       <ToDo />
       <NewRecords />
@@ -43,11 +48,17 @@ export function HomePage() {
 function ToDo() {
   const { report: status } = useReport("status", { offline: true });
   if (!status) return null;
-  const emergency = status.locks_pending ? "not_active" : !status.has_biometrics ? "would_see_nothing" : status.enrol_again && "enrol_again";
+  const emergency = status.locks_pending
+    ? "not_active"
+    : !status.has_biometrics
+      ? "would_see_nothing"
+      : status.enrol_again && "enrol_again";
   return (
     <Menu>
       {emergency && <MenuLink href={addressOf("emergency")} icon="emergency" title={say("prepare")} hint={say(emergency)} />}
-      {!isSafe(status) && <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("protect")} hint={say("protect_why")} />}
+      {!isSafe(status) && (
+        <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("protect")} hint={say("protect_why")} />
+      )}
     </Menu>
   );
 }
@@ -67,8 +78,14 @@ function NewRecords() {
       <RecordList of={records.slice(0, few)} />
       {records.length > 0 && (
         <div class="actions">
-          {records.length > few && <a class="button plain" href={addressOf("health", "records")}>{say("see_more")}</a>}
-          <Button kind="plain" onPress={markAll}>{say("mark_all")}</Button>
+          {records.length > few && (
+            <a class="button plain" href={addressOf("health", "records")}>
+              {say("see_more")}
+            </a>
+          )}
+          <Button kind="plain" onPress={markAll}>
+            {say("mark_all")}
+          </Button>
         </div>
       )}
     </Section>
@@ -83,7 +100,9 @@ function RecentReaders() {
       <Troubles of={{ error }} />
       {report && recent.length === 0 && <p class="quiet">{say("nobody_read")}</p>}
       <Menu>
-        {recent.map((one) => <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={formatTime(one.time)} />)}
+        {recent.map((one) => (
+          <MenuLink href={addressOf("sharing", "history")} title={sentenceOf(one)} hint={formatTime(one.time)} />
+        ))}
       </Menu>
       <Completeness onAsked={again} />
     </Section>

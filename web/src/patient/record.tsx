@@ -33,7 +33,16 @@ function Known({ of: record }: { of: HeldRecord }) {
   const hospital = hospitalName(record.hospital);
   const author = record.origin === "doctor" ? tell("by_doctor", { doctor: doctorName(record.doctor), hospital }) : hospital;
   return (
-    <Page title={record.heading} tabTitle={say("record")} up={["health", "records"]} lead={<>{formatDay(record.date)} · {author} <OriginMark origin={record.origin} /></>}>
+    <Page
+      title={record.heading}
+      tabTitle={say("record")}
+      up={["health", "records"]}
+      lead={
+        <>
+          {formatDay(record.date)} · {author} <OriginMark origin={record.origin} />
+        </>
+      }
+    >
       {record.state === "erased" ? <Notice tone="warning">{say("erased")}</Notice> : <Content of={record} />}
       <div class="actions">
         {isCurrent(record) && (
@@ -43,7 +52,9 @@ function Known({ of: record }: { of: HeldRecord }) {
           </a>
         )}
         {record.media_type !== "application/pdf" && ( // its viewer prints it
-          <Button icon="print" onPress={() => print()}>{sayCommon("print")}</Button>
+          <Button icon="print" onPress={() => print()}>
+            {sayCommon("print")}
+          </Button>
         )}
       </div>
       {(isCurrent(record) || record.excluded) && <RecordExclusion of={record} />}
@@ -76,7 +87,8 @@ const steps = ["step_hospital", "step_block", "step_anchored"] as const;
 function Proof({ of: record }: { of: HeldRecord }) {
   if (record.state === "erased") return null;
   const done = { "not on chain": 1, "in a block": 2, anchored: 3 }[record.state];
-  const sentence = done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: hospitalName(record.hospital) });
+  const sentence =
+    done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: hospitalName(record.hospital) });
   return (
     <div class="no-print">
       <Details summary={say("proof")}>
@@ -111,7 +123,11 @@ function Receipt({ of: record }: { of: HeldRecord }) {
       </Button>
       <p class="hint">{sayReceipt("save_why")}</p>
       {saved && <Notice tone="good">{saved}</Notice>}
-      {inBrowser && <a class="button plain" href="/chain" target="_blank" rel="noopener">{sayReceipt("check")}</a>}
+      {inBrowser && (
+        <a class="button plain" href="/chain" target="_blank" rel="noopener">
+          {sayReceipt("check")}
+        </a>
+      )}
     </section>
   );
 }

@@ -18,12 +18,19 @@ export function RecordList({ of: records }: { of: readonly HeldRecord[] }) {
 function RecordLink({ of: record }: { of: HeldRecord }) {
   const ending = record.state === "erased" ? "erased" : record.status === "withdrawn" ? "withdrawn" : "replaced";
   return (
-    <MenuLink href={recordAddress(nameOfRecord(record))} title={record.heading} tone={isCurrent(record) ? "" : "ended"} hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}>
+    <MenuLink
+      href={recordAddress(nameOfRecord(record))}
+      title={record.heading}
+      tone={isCurrent(record) ? "" : "ended"}
+      hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}
+    >
       {!isCurrent(record) && <span class="tag warning">{say(ending)}</span>}
       {record.excluded && <span class="tag warning">{say("excluded")}</span>}
       <OriginMark origin={record.origin} />
       {(record.excerpts.length > 0 ? record.excerpts : [record.contents]).map((text) => (
-        <span key={text} class="contents" dir="auto">{text}</span>
+        <span key={text} class="contents" dir="auto">
+          {text}
+        </span>
       ))}
     </MenuLink>
   );

@@ -78,7 +78,14 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
   const each = (some: readonly ProposedRecord[]) =>
     some.map((one) => (
       <div key={one.record} class="pickable">
-        {tick(one.record, <><RecordWords of={one} /><OriginMark origin={origins.get(one.record) ?? "doctor"} /></>, [one])}
+        {tick(
+          one.record,
+          <>
+            <RecordWords of={one} />
+            <OriginMark origin={origins.get(one.record) ?? "doctor"} />
+          </>,
+          [one],
+        )}
         <button type="button" class="plain" aria-label={`${sayConsent("preview")}: ${one.title}`} onClick={() => setOpened(one)}>
           {sayConsent("preview")}
         </button>
@@ -117,7 +124,11 @@ export function RecordPicker({ of: records, hint, chosen, onChoose }: PickerInpu
       )}
       {usual.length > 1 && tick("all", <strong>{sayConsent("all_shown", { n: usual.length })}</strong>, usual)}
       {each(first)}
-      {usual.length <= few ? each(others) : first.length === 0 ? years.map(ofYear) : (
+      {usual.length <= few ? (
+        each(others)
+      ) : first.length === 0 ? (
+        years.map(ofYear)
+      ) : (
         <Details summary={sayConsent("other_records", { n: count(others), all: others.length })}>{years.map(ofYear)}</Details>
       )}
       {apart.length > 0 && (

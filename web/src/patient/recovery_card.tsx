@@ -8,6 +8,7 @@ import { Button, Card, Details, Qr, Troubles } from "../parts/index.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/patient.ts";
 import { call, type Recovery, type Status } from "./operations.ts";
+import { useOwnName } from "./own_name.tsx";
 
 interface Input {
   of: Status;
@@ -65,6 +66,7 @@ interface PaperInput {
 }
 
 export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
+  const name = useOwnName();
   const addresses = recovery.qr.match(/\S+:\d+/g) ?? [];
   return (
     <section class="year on-paper">
@@ -74,6 +76,7 @@ export function RecoveryPaper({ of: recovery, children, below }: PaperInput) {
         <Qr text={recovery.qr} label={say("recovery_head")} />
         <div>
           <h3>{say("recovery_head")}</h3>
+          {name && <p dir="auto">{name}</p>}
           <p>
             <code>{recovery.code}</code>
           </p>

@@ -41,4 +41,3 @@ function RequestCard({ of: request }: { of: DoctorsRequest }) {
     </Card>
   );
 }
-

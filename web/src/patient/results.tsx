@@ -21,7 +21,7 @@ function useResults() {
 
 // Addresses stay in the browser's history after the app locks, so they name a record and a position instead of a test.
 function keyOf(series: ResultSeries, all: readonly ResultSeries[]): string {
-  const origin = (one: ResultSeries) => one.values.at(-1)!.record;
+  const origin = (one: ResultSeries) => one.values.at(-1)?.record;
   const ids = all.filter((one) => origin(one) === origin(series)).map((one) => one.id);
   return `${origin(series)}-${ids.sort().indexOf(series.id)}`;
 }
@@ -33,9 +33,17 @@ function Latest({ title, all, shows }: { title: string; all: ResultSeries[]; sho
     <Section title={title}>
       <Menu>
         {shown.map((one) => (
-          <MenuLink key={one.id} href={addressOf("health", "results", keyOf(one, all))} title={one.plain_name} tone={toneOf(one.latest)} hint={whenOf(one.latest)}>
+          <MenuLink
+            key={one.id}
+            href={addressOf("health", "results", keyOf(one, all))}
+            title={one.plain_name}
+            tone={toneOf(one.latest)}
+            hint={whenOf(one.latest)}
+          >
             <span class="measured">
-              <span><Value of={one.latest} /></span>
+              <span>
+                <Value of={one.latest} />
+              </span>
               <Sparkline of={one} />
             </span>
             <Warnings of={one.warnings} />
@@ -82,7 +90,9 @@ function OverTime({ of: series }: { of: ResultSeries }) {
       </section>
       {otherNames.length > 0 && (
         <Details summary={say("recorded_as")}>
-          {otherNames.map((name) => <p dir="auto">{name}</p>)}
+          {otherNames.map((name) => (
+            <p dir="auto">{name}</p>
+          ))}
         </Details>
       )}
       <Section title={say("all_values")}>

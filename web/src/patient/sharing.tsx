@@ -79,7 +79,14 @@ export function SharingPage() {
         </Empty>
       )}
       {doctors.map((doctor) => (
-        <PersonCard key={doctor} doctor={doctor} answers={open.filter(([first]) => first!.doctor === doctor)} reads={accesses?.filter((one) => one.doctor === doctor && one.kind === "consented")} hasLeft={dismissed.includes(doctor)} onStop={stop} />
+        <PersonCard
+          key={doctor}
+          doctor={doctor}
+          answers={open.filter(([first]) => first!.doctor === doctor)}
+          reads={accesses?.filter((one) => one.doctor === doctor && one.kind === "consented")}
+          hasLeft={dismissed.includes(doctor)}
+          onStop={stop}
+        />
       ))}
       <Menu>
         <MenuLink href={addressOf("sharing", "give")} icon="share" title={say("give_title")} />
@@ -112,7 +119,13 @@ function PersonCard({ doctor, answers, reads, hasLeft, onStop }: PersonInput) {
     <Card
       title={<bdi>{loggedName(doctor)}</bdi>}
       tone={hasLeft || waiting.length > 0 ? "warning" : undefined}
-      actions={grants.some(isRevocable) && <Button kind="danger" onPress={() => onStop(answers)}>{say("take_back")}</Button>}
+      actions={
+        grants.some(isRevocable) && (
+          <Button kind="danger" onPress={() => onStop(answers)}>
+            {say("take_back")}
+          </Button>
+        )
+      }
     >
       <p class="quiet">{[doctorSpeciality(doctor), hospitalName(listedDoctor(doctor)?.hospital ?? "")].filter(Boolean).join(" · ")}</p>
       {hasLeft && <Notice tone="warning">{tellConsent("has_left", factsOf(grants))}</Notice>}
@@ -124,7 +137,11 @@ function PersonCard({ doctor, answers, reads, hasLeft, onStop }: PersonInput) {
           <GivenBy of={answer[0]!.given_by} />
           <p class="hint">{say("used", { used: Math.max(...answer.map((grant) => grant.used)), uses: answer[0]!.uses })}</p>
           {!hasLeft && answer.some((grant) => grant.state === "used_up") && <p>{tellConsent("keeps_copies", factsOf(answer))}</p>}
-          {answers.length > 1 && answer.some(isRevocable) && <Button kind="plain" onPress={() => onStop([answer])}>{say("stop_one")}</Button>}
+          {answers.length > 1 && answer.some(isRevocable) && (
+            <Button kind="plain" onPress={() => onStop([answer])}>
+              {say("stop_one")}
+            </Button>
+          )}
         </div>
       ))}
     </Card>
@@ -135,7 +152,9 @@ function Ended({ of: answer }: { of: Answer }) {
   const why = answer.every((grant) => grant.revoked) ? tell("revoked", factsOf(answer)) : say("ended");
   return (
     <>
-      <p>{tell("grant_over", factsOf(answer))} <span class="quiet">({why})</span></p>
+      <p>
+        {tell("grant_over", factsOf(answer))} <span class="quiet">({why})</span>
+      </p>
       <GivenBy of={answer[0]!.given_by} />
     </>
   );

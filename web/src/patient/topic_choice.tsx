@@ -4,7 +4,18 @@ import type { ProposedRecord } from "../api_types.ts";
 import { Choice, Tick } from "../parts/index.ts";
 import { say } from "../words/consent.ts";
 
-const allTopics = ["allergies", "alerts", "medicines", "problems", "results", "vitals", "procedures", "immunizations", "documents", "other"] as const;
+const allTopics = [
+  "allergies",
+  "alerts",
+  "medicines",
+  "problems",
+  "results",
+  "vitals",
+  "procedures",
+  "immunizations",
+  "documents",
+  "other",
+] as const;
 
 // Such a record is only ever ticked by itself.
 export const isApart = (record: ProposedRecord) => record.sensitive || record.unread;
@@ -27,9 +38,16 @@ export function TopicChoice({ of: records, onMatch }: { of: readonly ProposedRec
     <>
       <p class="hint">{say("by_topic_hint")}</p>
       <div class="kinds">
-        {allTopics.filter((topic) => matching(records, [topic], 0).length > 0).map((topic) => (
-          <Tick key={topic} label={say(`topic_${topic}`)} isTicked={topics.includes(topic)} onTick={(isTicked) => choose(isTicked ? [...topics, topic] : topics.filter((one) => one !== topic), years)} />
-        ))}
+        {allTopics
+          .filter((topic) => matching(records, [topic], 0).length > 0)
+          .map((topic) => (
+            <Tick
+              key={topic}
+              label={say(`topic_${topic}`)}
+              isTicked={topics.includes(topic)}
+              onTick={(isTicked) => choose(isTicked ? [...topics, topic] : topics.filter((one) => one !== topic), years)}
+            />
+          ))}
       </div>
       <Choice label={say("period")} value={String(years)} options={periods} onValue={(value) => choose(topics, Number(value))} />
     </>

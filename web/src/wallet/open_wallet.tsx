@@ -77,5 +77,5 @@ export function OpenWallet({ person, frame, newer }: Input) {
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );
-  return <PatientPages later={later} news={<><Switcher />{news}</>} safety={account} />;
+  return <PatientPages later={later} news={news} switcher={<Switcher />} account={account} />;
 }

@@ -33,7 +33,10 @@ export const { say, tell, table } = wordsOf({
   preview: ["Preview", "预览"],
   other_records: ["Other records: {n} of {all} chosen", "其他病历：已选 {n}/{all}"],
   by_topic: ["Choose by topic or period", "按类别或时间选择"],
-  by_topic_hint: ["This replaces the selection below. A record is shared whole, with any other topics in it.", "这会替换下方的勾选。病历整份共享，其中其他类别的内容也包括在内。"],
+  by_topic_hint: [
+    "This replaces the selection below. A record is shared whole, with any other topics in it.",
+    "这会替换下方的勾选。病历整份共享，其中其他类别的内容也包括在内。",
+  ],
   topic_allergies: ["Allergies", "过敏"],
   topic_alerts: ["Alerts", "警示"],
   topic_medicines: ["Medicines", "用药"],

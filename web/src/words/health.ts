@@ -22,14 +22,26 @@ export const { say, tell, table } = wordsOf({
   latest_records: ["Latest records", "最近的病历"],
   search: ["Search your records", "搜索病历"],
   nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
-  not_searched: ["{n} other {n|record|records} could not be fully searched, such as PDFs and pictures.", "另有 {n} 份病历（如 PDF、图片）无法完整检索。"],
+  not_searched: [
+    "{n} other {n|record|records} could not be fully searched, such as PDFs and pictures.",
+    "另有 {n} 份病历（如 PDF、图片）无法完整检索。",
+  ],
   no_records: ["You have no records yet", "您还没有病历"],
-  no_records_why: ["They appear here after a visit to one of the hospitals under Account.", "在“账户”中已关联的医院就诊后，病历会显示在这里。"],
+  no_records_why: [
+    "They appear here after a visit to one of the hospitals under Account.",
+    "在“账户”中已关联的医院就诊后，病历会显示在这里。",
+  ],
 
   measurements: ["Measurements", "身体指标"],
   laboratory: ["Tests", "化验与检查"],
   recorded_as: ["Medical name", "医学名称"],
   all_values: ["All results", "历次结果"],
-  flagged_advice: ["This result is marked as outside the usual range. Ask your doctor what it means for you.", "此结果被标为异常，具体意义请咨询医生。"],
-  critical_advice: ["This result is marked as critical. If no doctor has discussed it with you, contact the hospital now.", "此结果被标为危急值。如果医生尚未与您沟通，请立即联系医院。"],
+  flagged_advice: [
+    "This result is marked as outside the usual range. Ask your doctor what it means for you.",
+    "此结果被标为异常，具体意义请咨询医生。",
+  ],
+  critical_advice: [
+    "This result is marked as critical. If no doctor has discussed it with you, contact the hospital now.",
+    "此结果被标为危急值。如果医生尚未与您沟通，请立即联系医院。",
+  ],
 });

@@ -1,0 +1,327 @@
+// A patient reaches each everyday goal on a phone 360 pixels wide, within a limit of taps and without typing an id. A field
+// counts as one tap. Every screen on the way is checked for accessibility and legibility.
+//   node goals_test.mjs BUILD [en-GB|zh-CN] [FOLDER]    screenshots go to the folder
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { desk, doctor, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { openWithPin } from './pages/emergency.mjs';
+import { checkLegibility } from './pages/legibility.mjs';
+import { fixture } from './pages/long_history.mjs';
+import { Person } from './pages/person.mjs';
+import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
+
+const net = new TownWithWallets(forTest('goals'));
+const [locale = 'en-GB', pictures] = process.argv.slice(3);
+const chinese = JSON.parse(readFileSync(new URL('wallet/goals_chinese.json', import.meta.url), 'utf8'));
+const wrong = [];
+const phones = [];
+let taps = []; // for a field, what was typed
+let app, card, code;
+
+// Runs in every page, so that what a helper presses is counted, too.
+function reportTaps() {
+  const tapped = 'a, button, summary, [type=checkbox], [type=radio]';
+  addEventListener('click', ({ isTrusted, target }) => isTrusted && target.closest(tapped) && globalThis.onTap(''), true);
+  addEventListener('input', ({ target }) => !target.matches(tapped) && globalThis.onTap(target.type === 'file' ? '' : target.value), true);
+}
+
+async function newPhone(link) {
+  const phone = await openPhone(net, { locale, profile: net.path(`phone-${phones.length}`) });
+  phones.push(phone);
+  await phone.exposeFunction('onTap', (typed) => taps.push(typed));
+  await phone.addInitScript(reportTaps);
+  app = await Tab.open(net, phone, wrong, link);
+  if (locale === 'zh-CN') app.words = { ...app.words, ...chinese };
+}
+
+async function staff(name) {
+  const link = net.linkOf(name);
+  const person = Object.assign(new Person(await phones[0].newPage(), wrong, new URL(link).origin), { words: app.words });
+  await person.page.goto(link);
+  return person;
+}
+
+async function goal(name, limit, work) {
+  taps = [];
+  await work();
+  console.log(`${taps.length} of ${limit} taps: ${name}`);
+  if (taps.length === 0 || taps.length > limit) wrong.push(`${name} takes ${taps.length} taps, and may take ${limit}`);
+  for (const typed of taps) assert.doesNotMatch(typed, /^h\d|^dr-|patient:|[0-9a-f]{16}/, name);
+}
+
+async function look(name) {
+  const take = (size) => pictures && app.page.screenshot({ path: join(pictures, `${size}-${name}.png`), fullPage: true });
+  await app.look();
+  await take(100);
+  await checkLegibility(app, () => take(200));
+}
+
+const main = () => app.page.locator('main');
+const badge = () => app.page.locator('nav .count');
+const box = (name) => app.page.getByRole('checkbox', { name: app.reads(name) });
+const open = (title) => main().locator('a strong').getByText(app.reads(title), { exact: true }).first().click();
+const invite = async (...args) => (await net.of('h1', 'hospital', 'invite', '--role', 'patient', ...args)).link;
+
+async function begin() {
+  await newPhone(await invite('--known-as', 'Luna McCullough', '--born', '2008-11-06'));
+  await goal('set up the app', 4, async () => {
+    await look('welcome');
+    await app.choosePassword();
+    await app.button('I have kept it').waitFor();
+    await look('recovery-sheet');
+    code = await app.confirmCode();
+    await app.button('Make my emergency card').waitFor();
+  });
+  await look('first-card');
+  await app.finishSetup();
+  card = await app.showCard();
+  for (const tab of ['Health', 'Sharing', 'Emergency', 'Account', 'Home']) {
+    await app.to(tab);
+    await app.heading(await app.page.locator('nav [aria-current] span').first().innerText()).waitFor();
+    await look(`empty-${tab}`);
+  }
+  await app.to('Emergency');
+  await app.press('Make my emergency card');
+  await app.page.locator('.paper-card').waitFor();
+}
+
+// Synthea's 23 visits, a sensitive diagnosis, a letter that mentions it, an allergy and a photo.
+async function writeRecords() {
+  await net.call('emr', 'import', fileURLToPath(fixture), '--out', net.path('history'));
+  await net.of('dr-lee', 'doctor', 'write', '--patient', card, '--emr', net.path('history'));
+  const subject = { reference: 'Patient/1' };
+  await net.write(
+    card,
+    'condition.json',
+    JSON.stringify({ resourceType: 'Condition', meta: { security: [{ code: 'R' }] }, subject, code: { text: 'Depression' } }),
+  );
+  await net.write(
+    card,
+    'allergy.json',
+    JSON.stringify({ resourceType: 'AllergyIntolerance', patient: subject, code: { text: 'Penicillin' }, criticality: 'high' }),
+  );
+  await net.write(card, 'School letter.txt', 'Absent because of depression.\n');
+  await net.write(card, 'Rash.png', readFileSync(new URL('../../web/icon.png', import.meta.url)));
+}
+
+async function read() {
+  await app.page.goto(`${net.origin}/wallet/`);
+  await look('unlock');
+  await goal('unlock', 2, () => app.unlock().then(() => app.isOpen()));
+  await app.sees('Rash');
+  await look('home-new');
+  await goal('open a photo', 2, async () => {
+    await app.to('Health');
+    await look('health');
+    await app.follow('Rash');
+    await app.page.waitForFunction(() => document.querySelector('.content img')?.naturalWidth > 0);
+  });
+  await look('photo');
+  await app.to('Home');
+  await app.sees('School letter');
+  await app.seesNoMore('Rash');
+  await app.press('Mark all as read');
+  await app.sees('You have no new records');
+  await goal('see weight over time', 3, async () => {
+    await app.to('Health');
+    await open('Test results');
+    await look('results');
+    await open('Weight');
+    await look('weight');
+  });
+  assert.equal(await app.page.locator('.trend circle').count(), 15);
+  await app.to('Health');
+  for (const word of ['blood', 'sinus', 'otitis', 'weight', 'vaccin', '体重', 'hemoglobin']) {
+    await app.fill('Search your records', 'xylophone');
+    await main().locator('.empty').waitFor();
+    await app.fill('Search your records', word);
+    await main().locator('a[href*="/records/"] .contents').first().waitFor();
+  }
+  await look('search');
+  await main().locator('a[href*="/records/"]').first().click();
+  await main().locator('.record').waitFor();
+  await look('record');
+}
+
+async function confirm(purpose) {
+  await main().locator('form > .actions > .main').click();
+  await app.sees('You can take it back at any time.');
+  return until('the doctor has the grant', async () => (await net.grantsFor(purpose))[0]);
+}
+
+async function share() {
+  await app.to('Home');
+  await net.ask(card, 'blood tests', ['--topics', 'results,problems']);
+  await badge().waitFor();
+  await look('home-request');
+  let asked, all;
+  await goal('grant what was asked for', 3, async () => {
+    await app.follow('Answer');
+    await app.sees('it mentions Depression');
+    assert(
+      await box(/sinusitis/i)
+        .first()
+        .isChecked(),
+    );
+    assert(!(await box(/^Depression/).isChecked()));
+    await look('request');
+    asked = await confirm('blood tests');
+  });
+  await look('granted');
+  await app.to('Home');
+  await net.ask(card, 'a second opinion');
+  await goal('grant all visits', 3, async () => {
+    await app.follow('Answer');
+    await box('Select all').check();
+    all = await confirm('a second opinion');
+  });
+  assert.equal(all.records.length, (await app.lastCall('status')).report.records - 2, 'all but the two sensitive records');
+  assert(asked.records.length < all.records.length / 2);
+  await net.fetch(asked, 'read');
+  await goal('see that the doctor read', 1, () => app.to('Sharing').then(() => app.sees('Last read')));
+  assert.equal(await main().locator('.card').count(), 1);
+  await look('sharing');
+  await chooseWithoutRequest();
+  await app.to('Home');
+  await goal('stop sharing', 2, async () => {
+    await app.to('Sharing');
+    await app.press('Stop sharing');
+    await app.sees('can no longer read it.');
+  });
+  await look('stopped');
+  for (const grant of [asked, all]) assert.match((await net.fetch(grant, 'too late')).err, /grant_revoked/);
+}
+
+async function chooseWithoutRequest() {
+  await open('Share with a doctor');
+  await app.unfold('Choose by topic or period');
+  await box(new RegExp(`^${app.reads('Documents')}$`)).check();
+  const ticks = () => Promise.all([/^Rash/, /^School letter/, /^Depression/].map((name) => box(name).isChecked()));
+  assert.deepEqual(await ticks(), [true, false, false]);
+  await look('give');
+  await box('Select all').check();
+  assert.deepEqual(await ticks(), [true, false, false]);
+  await app.press('School letter');
+  await app.sees('Absent because of');
+  await look('preview');
+  await app.press('Close');
+}
+
+async function emergency() {
+  await app.to('Emergency');
+  await app.sees('Emergency access is set up.');
+  await look('emergency');
+  const photo = net.file('card.png', await app.page.locator('.paper-card .qr').screenshot());
+  await app.to('Home');
+  const onDuty = await staff(doctor);
+  await goal('a doctor opens the records in an emergency', 5, async () => {
+    await onDuty.link('Emergency', onDuty.page.getByRole('navigation')).click();
+    await onDuty.page.locator('.either input[type=file]').setInputFiles(photo);
+    await onDuty.sees('The emergency card is enough.');
+    await onDuty.page.getByRole('radio', { name: onDuty.reads('Unconscious') }).check();
+    await openWithPin(onDuty, net.pin);
+    await onDuty.sees('Penicillin');
+  });
+  await onDuty.page.close();
+  await app.sees('records in an emergency');
+  assert.deepEqual([await main().locator('.card').count(), await badge().innerText()], [1, '1']);
+  await look('home-emergency');
+  await goal('report the emergency', 3, async () => {
+    await app.press('Report it');
+    await app.fill('What was wrong?', 'I was awake.');
+    await look('report');
+    await app.press('Send to the hospital');
+    await app.sees('has not answered yet');
+  });
+  await badge().waitFor({ state: 'detached' });
+  const { disputes } = await net.of(desk, 'hospital', 'disputes');
+  assert(disputes.length === 1 && disputes[0].records.length > 20, JSON.stringify(disputes));
+  const clerk = await staff(desk);
+  await goal('the front desk answers', 3, async () => {
+    await clerk.press('Answer');
+    await clerk.fill('Your answer', 'You had fainted.');
+    await clerk.press('Send the answer');
+    await clerk.sees('Answered (1)');
+  });
+  await clerk.page.close();
+  await app.sees('You had fainted.');
+  assert.deepEqual([await main().locator('.good').count(), await badge().innerText()], [0, '1']);
+  await look('home-answer');
+  await app.press('Mark as read');
+  await app.seesNoMore('You had fainted.');
+}
+
+async function addHospital() {
+  await goal('add a hospital', 2, async () => {
+    await app.to('Account');
+    await main().locator('.addable-hospital button').first().click();
+    await main().locator('.notice.good').waitFor();
+  });
+  await until('the app has two hospitals', async () => (await app.lastCall('status')).report.hospitals.length === 2);
+}
+
+async function otherScreens() {
+  for (const tab of ['Health', 'Sharing', 'Emergency', 'Account']) {
+    await app.to(tab);
+    await look(`later-${tab}`);
+    const addresses = await main()
+      .locator('.page > .menu a')
+      .evaluateAll((links) => links.map((one) => one.hash));
+    assert(addresses.length >= 3);
+    for (const address of addresses) {
+      await app.page.goto(`${net.origin}/wallet/${address}`);
+      await look(address.slice(2).replace('/', '-'));
+    }
+  }
+}
+
+async function receipt() {
+  await app.to('Health');
+  await goal('save and check a receipt', 4, async () => {
+    await app.follow('School letter');
+    const { path } = await app.saves(() => app.press('Save a receipt'));
+    const [checker] = await Promise.all([phones[0].waitForEvent('page'), app.follow('Check a saved file')]);
+    await checker.locator('.card:has([type=file]) summary').waitFor();
+    await checker.locator('input[type=file]').first().setInputFiles(path);
+    await checker.locator('.notice.good', { hasText: app.reads('The record is unchanged') }).waitFor();
+    await checker.close();
+  });
+}
+
+async function comeBack() {
+  const { identity } = (await app.lastCall('status')).report;
+  const hasRecords = () => app.to('Health').then(() => app.sees('Rash'));
+  await phones[0].close();
+  await newPhone();
+  await goal('recover on a new phone', 5, () => app.recover(code));
+  await hasRecords();
+  await app.to('Home');
+  await app.sees('You have no new records');
+  await app.page.reload();
+  await goal('get in after forgetting the password', 8, () => app.recover(code, 'I forgot my password'));
+  await hasRecords();
+  await phones[1].close();
+  await newPhone(await invite('--patient', identity, '--reason', 'passport shown'));
+  await goal('get in after losing the code, too', 10, async () => {
+    await app.choosePassword();
+    await app.writeCodeDown();
+    await hasRecords();
+  });
+}
+
+await runAndReset(net, async () => {
+  await net.settle();
+  try {
+    for (const step of [begin, writeRecords, read, share, emergency, addHospital, otherScreens, receipt, comeBack]) await step();
+    assert.equal(wrong.length, 0);
+  } catch (error) {
+    for (const page of phones.flatMap((one) => one.pages())) console.error(await page.innerText('body'));
+    console.error([...new Set(wrong)].join('\n'));
+    throw error;
+  } finally {
+    await Promise.all(phones.map((one) => one.close()));
+    net.proxy.closeAllConnections();
+  }
+});
