@@ -14,7 +14,7 @@ const terms =
 // "Chain" and 链 are medical words, too, so only the program's own uses of them are replaced.
 const forPatients: [RegExp, string][] = [
   [/ ?[(（](?=[a-z]+_)[a-z_]*(?:wallet|chain|keyslot|sealed|passphrase)[a-z_]*[)）]/g, ""],
-  [/\bwallet\b/g, "app"],
+  [/\bwallet(?=s?\b)/g, "app"],
   [/\ba app\b/g, "an app"],
   [/\bon (?:the )?(?:hospitals' )?chain\b/g, "in the hospitals' register"],
   [/\b([Tt]he) (?:hospitals' )?chain\b/g, "$1 hospitals' register"],
@@ -24,7 +24,7 @@ const forPatients: [RegExp, string][] = [
   [/钱包/g, "应用"],
   [/口令/g, "密码"],
   [/上链/g, "登记"],
-  [/(?:区块|联盟|医院|医院的|共同的|共用的)链|链(?=上|确认)/g, "医院登记簿"],
+  [/(?:区块|联盟|医院|医院的|共同的|共用的?)链|链(?=上|确认|尚未)/g, "医院登记簿"],
 ];
 
 let isPatientsApp = false;
