@@ -21,7 +21,7 @@ Texts words_by_source(const Chart& chart) {
   return all;
 }
 
-bool has_words(std::string_view text, std::string_view name) {
+bool has_whole_words(std::string_view text, std::string_view name) {
   if (name.empty()) return false;
   const auto is_letter = [&](std::size_t i) { return i < text.size() && text[i] >= 'a' && text[i] <= 'z'; };
   const auto is_boundary = [&](std::size_t i) { return i == 0 || !is_letter(i - 1) || !is_letter(i); };

@@ -10,7 +10,7 @@ namespace caduceus::clinical {
 
 // Says whether a text has a name as whole words, or its plural: "flu" is not in "fluid". Chinese has no spaces, and matches
 // anywhere. REQUIRES: both are in lower case.
-[[nodiscard]] bool has_words(std::string_view text, std::string_view name);
+[[nodiscard]] bool has_whole_words(std::string_view text, std::string_view name);
 
 // Returns the text of the letters that are attached to an entry and its parts.
 [[nodiscard]] std::string attached_text(const Entry& entry);

@@ -91,7 +91,7 @@ Texts mentions_in(const Formatter& format, const Chart& chart, const Texts& name
     Texts records;
     for (std::size_t i = 0; i < words.size(); ++i) {
       const Source& source = chart.sources[i];
-      if (has_words(words[i], lower_case(name))) records.push_back(joined({source.date, first_of({source.title, source.name})}, " "));
+      if (has_whole_words(words[i], lower_case(name))) records.push_back(joined({source.date, first_of({source.title, source.name})}, " "));
     }
     if (!records.empty()) all.push_back(format.say("{0} ({1})"_t, {name, format.clauses(records)}));
   }

@@ -103,7 +103,7 @@ class Proposer {
     }
     for (std::size_t source = 0; source < all_.size(); ++source) {
       for (const auto& [key, name] : problems) {
-        if (has_words(words[source], key)) all_[source].problems.push_back(name);
+        if (has_whole_words(words[source], key)) all_[source].problems.push_back(name);
       }
     }
     for (const Section section : {Section::alerts, Section::implants, Section::allergies, Section::medicines}) {
