@@ -18,8 +18,45 @@ export type PatientInputs = {
     /** The hospital's account name, such as h2 */
     "hospital": string;
   };
+  /** Show whom a front desk's code is for, without using it */
+  "check-code": {
+    /** The invitation from your hospital, as text, a link or a file */
+    "invitation": string;
+  };
+  /** Use a front desk's code to link to its hospital, or to get your records there back */
+  "use-code": {
+    /** The invitation from your hospital, as text, a link or a file */
+    "invitation": string;
+    /** Confirm that the code and the wallet are the same person's, although the names do not show it */
+    "yes"?: boolean;
+  };
   /** Receive and send pending messages */
-  "sync": {};
+  "sync": {
+    /** This device's name in the list of your devices */
+    "device"?: string;
+  };
+  /** Show where your notifications are sent */
+  "notifications": {};
+  /** Turn notifications on or off */
+  "notify": {
+    /** Send a confirmation code to this e-mail address */
+    "email"?: string;
+    /** The code from that message; turns on notifications by e-mail */
+    "code"?: string;
+    /** For the web app: the endpoint of a browser's push subscription */
+    "push"?: string;
+    /** For the web app: its p256dh key and then its auth value, in hex */
+    "push-keys"?: string;
+    /** What to turn off: email, push, or one browser's id */
+    "off"?: string;
+    /** Send a test notification */
+    "test"?: boolean;
+  };
+  /** List the phones and computers that can open your records */
+  "devices": {
+    /** Use only local data, without contacting the network */
+    "offline"?: boolean;
+  };
   /** List your records, with date, hospital, title and status on the chain */
   "records": {
     /** Use only local data, without contacting the network */
@@ -28,6 +65,28 @@ export type PatientInputs = {
     "verify"?: boolean;
     /** Show at most this many, newest first */
     "newest"?: number;
+    /** Only the records that contain all of these words */
+    "search"?: string;
+    /** Only these records, such as h1:1.1,h2:1.2 */
+    "only"?: string[];
+    /** Only recent records that you have not marked as seen */
+    "new"?: boolean;
+    /** Also say what each record contains */
+    "describe"?: boolean;
+  };
+  /** Mark new records, emergency accesses or answers as seen */
+  "seen": {
+    /** Record numbers, such as h1:1.1,h2:1.2 */
+    "records"?: string[];
+    /** The ids of emergency accesses, from caduceus patient accesses */
+    "emergencies"?: string[];
+    /** The ids of disputed accesses whose answers you have read */
+    "answers"?: string[];
+  };
+  /** Set the name on your emergency card, if no hospital has registered one */
+  "name": {
+    /** Your name; without it, the name is removed */
+    "name"?: string;
   };
   /** Save your records as files */
   "read": {
@@ -54,6 +113,13 @@ export type PatientInputs = {
     /** Leave out what you have excluded from emergency access */
     "emergency"?: boolean;
   };
+  /** List your results and vital signs over time, with their ranges */
+  "results": {
+    /** Use only local data, without contacting the network */
+    "offline"?: boolean;
+    /** Only tests whose name contains this text */
+    "test"?: string;
+  };
   /** Show one FHIR record as readable text, with its status */
   "show": {
     /** Use only local data, without contacting the network */
@@ -72,6 +138,8 @@ export type PatientInputs = {
     "offline"?: boolean;
     /** The request's id, or its number in caduceus patient requests */
     "question"?: string;
+    /** Without a request: show what each of your records contains */
+    "all"?: boolean;
   };
   /** Decline a consent request */
   "deny": {
@@ -132,6 +200,39 @@ export type PatientInputs = {
     "htxu"?: string;
     /** Your objection, which is sent to the hospital that endorsed the access */
     "words": string;
+  };
+  /** Tell a record's hospital that the record is wrong */
+  "error-report": {
+    /** The record's number, such as h1:1.2 */
+    "record": string;
+    /** What is wrong, and what it should say */
+    "words": string;
+  };
+  /** List your error reports and the hospitals' answers */
+  "error-list": {
+    /** Use only local data, without contacting the network */
+    "offline"?: boolean;
+  };
+  /** Mark a hospital's answer as read */
+  "error-seen": {
+    /** The report's id or its prefix */
+    "report": string;
+  };
+  /** Add a photo or PDF to your records, marked as provided by you */
+  "document-add": {
+    /** A JPEG, PNG or PDF file of up to 25 MiB */
+    "file": string;
+    /** Which of your hospitals is to store it */
+    "hospital": string;
+    /** What it is, in a few words */
+    "title": string;
+    /** The day that it is about, such as 2024-03-15; today by default */
+    "date"?: string;
+  };
+  /** Have the hospital erase a document that you added */
+  "document-withdraw": {
+    /** The record's number, such as h1:1.2 */
+    "record": string;
   };
   /** Enrol a finger or scan that unlocks your records in an emergency */
   "biometrics-enrol": {
@@ -232,11 +333,19 @@ export type PatientOperations = {
   "status": { input: PatientInputs["status"]; report: PatientStatusOutput; writes: false };
   "directory": { input: PatientInputs["directory"]; report: DirectoryOutput; writes: false };
   "visit": { input: PatientInputs["visit"]; report: PatientVisitOutput; writes: true };
+  "check-code": { input: PatientInputs["check-code"]; report: CheckedDeskCode; writes: false };
+  "use-code": { input: PatientInputs["use-code"]; report: UsedDeskCode; writes: true };
   "sync": { input: PatientInputs["sync"]; report: PatientSyncOutput; writes: true };
+  "notifications": { input: PatientInputs["notifications"]; report: NotificationsOutput; writes: false };
+  "notify": { input: PatientInputs["notify"]; report: NotificationsOutput; writes: true };
+  "devices": { input: PatientInputs["devices"]; report: PatientDevices; writes: false };
   "records": { input: PatientInputs["records"]; report: PatientRecordsOutput; writes: false };
+  "seen": { input: PatientInputs["seen"]; report: SeenMarks; writes: true };
+  "name": { input: PatientInputs["name"]; report: TypedOwnName; writes: true };
   "read": { input: PatientInputs["read"]; report: PatientReadOutput; writes: false };
   "receipt": { input: PatientInputs["receipt"]; report: PatientReceiptOutput; writes: false };
   "summary": { input: PatientInputs["summary"]; report: OwnChart; writes: false };
+  "results": { input: PatientInputs["results"]; report: OwnResults; writes: false };
   "show": { input: PatientInputs["show"]; report: ViewedRecord; writes: false };
   "requests": { input: PatientInputs["requests"]; report: PatientRequests; writes: false };
   "proposal": { input: PatientInputs["proposal"]; report: RecordProposal; writes: false };
@@ -246,6 +355,11 @@ export type PatientOperations = {
   "revoke": { input: PatientInputs["revoke"]; report: RevokedConsent; writes: true };
   "accesses": { input: PatientInputs["accesses"]; report: PatientAccessesOutput; writes: false };
   "dispute": { input: PatientInputs["dispute"]; report: PatientDisputeOutput; writes: true };
+  "error-report": { input: PatientInputs["error-report"]; report: ReportedError; writes: true };
+  "error-list": { input: PatientInputs["error-list"]; report: OwnErrorReportList; writes: false };
+  "error-seen": { input: PatientInputs["error-seen"]; report: NoOutput; writes: true };
+  "document-add": { input: PatientInputs["document-add"]; report: AddedDocument; writes: true };
+  "document-withdraw": { input: PatientInputs["document-withdraw"]; report: NoOutput; writes: true };
   "biometrics-enrol": { input: PatientInputs["biometrics-enrol"]; report: BiometricsOutput; writes: true };
   "publish": { input: PatientInputs["publish"]; report: PublishIndexOutput; writes: true };
   "emergency-card": { input: PatientInputs["emergency-card"]; report: EmergencyCardOutput; writes: true };
@@ -810,6 +924,18 @@ export type HospitalInputs = {
     "known-as"?: string;
     /** The patient's date of birth, such as 1950-03-02, which only this hospital sees */
     "born"?: string;
+    /** The full id of a registered patient: the code gives their records here to the app that uses it */
+    "patient"?: string;
+    /** How you identified the patient, and what happened: it appears in their notice */
+    "reason"?: string;
+    /** The name of the person who holds the app and acts for the patient */
+    "representative"?: string;
+    /** The representative's relationship to the patient */
+    "relationship"?: "parent" | "guardian" | "carer" | "spouse" | "relative" | "other";
+    /** The day on which the representation ends, such as 2030-01-31; for a child, majority at the latest */
+    "until"?: string;
+    /** The age at which a child takes over; 18 by default */
+    "majority"?: number;
     /** Save the invitation to this file; deliver it over a private channel */
     "out"?: string;
   };
@@ -889,6 +1015,23 @@ export type HospitalInputs = {
     /** The patient's date of birth: 1950-03-02 */
     "born"?: string;
   };
+  /** Record who acts for a patient, or end the representation */
+  "represent": {
+    /** The full patient id, as on the patient's card */
+    "patient": string;
+    /** The name of the person who holds the app and acts for the patient */
+    "representative"?: string;
+    /** The representative's relationship to the patient */
+    "relationship"?: "parent" | "guardian" | "carer" | "spouse" | "relative" | "other";
+    /** The day on which the representation ends, such as 2030-01-31; for a child, majority at the latest */
+    "until"?: string;
+    /** The age at which a child takes over; 18 by default */
+    "majority"?: number;
+    /** End the representation now: the representative's keys and grants stop working */
+    "end"?: boolean;
+    /** Withdraw an entry made by mistake: the keys count as the patient's own */
+    "withdraw"?: boolean;
+  };
   /** Find records by patient, doctor, date or title */
   "records": {
     /** Only this patient: a patient id or its prefix */
@@ -960,6 +1103,20 @@ export type HospitalInputs = {
     /** The dispute's id or its prefix */
     "dispute": string;
     /** The answer; the patient receives the text, and SUP records its hash */
+    "words": string;
+  };
+  /** List the unanswered errors that patients have reported in their records */
+  "error-reports": {
+    /** List the answered reports instead, the newest first */
+    "answered"?: boolean;
+    /** List at most this many reports */
+    "limit"?: number;
+  };
+  /** Answer a patient's error report */
+  "answer-report": {
+    /** The report's id or its prefix */
+    "report": string;
+    /** What was corrected, or why the record stays as it is */
     "words": string;
   };
   /** Readmit a patient who has lost their keys and come to the front desk */
@@ -1038,6 +1195,7 @@ export type HospitalOperations = {
   "namesakes": { input: HospitalInputs["namesakes"]; report: HospitalNamesakes; writes: false };
   "reset-pin": { input: HospitalInputs["reset-pin"]; report: ResetPinOutput; writes: true };
   "name-patient": { input: HospitalInputs["name-patient"]; report: RegisteredPatientName; writes: true };
+  "represent": { input: HospitalInputs["represent"]; report: RecordedRepresentative; writes: true };
   "records": { input: HospitalInputs["records"]; report: HospitalRecords; writes: false };
   "patients": { input: HospitalInputs["patients"]; report: HospitalPatients; writes: false };
   "erase": { input: HospitalInputs["erase"]; report: HospitalErasure; writes: true };
@@ -1047,6 +1205,8 @@ export type HospitalOperations = {
   "name-doctor": { input: HospitalInputs["name-doctor"]; report: PublishedNameOutput; writes: true };
   "disputes": { input: HospitalInputs["disputes"]; report: HospitalDisputes; writes: false };
   "answer": { input: HospitalInputs["answer"]; report: AnsweredDispute; writes: true };
+  "error-reports": { input: HospitalInputs["error-reports"]; report: ErrorWorkList; writes: false };
+  "answer-report": { input: HospitalInputs["answer-report"]; report: AnsweredErrorReport; writes: true };
   "readmit": { input: HospitalInputs["readmit"]; report: ReadmittedPatient; writes: true };
   "members": { input: HospitalInputs["members"]; report: ConsortiumMembers; writes: false };
   "apply": { input: HospitalInputs["apply"]; report: MemberApplication; writes: true };
@@ -1086,6 +1246,13 @@ export type WelcomeOperations = {
   "recover": { input: WelcomeInputs["recover"]; report: RecoveredWalletOutput; writes: true };
 };
 
+export type AddedDocument = {
+  hospital: string;
+  htxm: string;
+  place: string | null;
+  is_new: boolean;
+};
+
 export type AgreedTakeOver = {
   hospital: string;
   agreed: boolean;
@@ -1095,6 +1262,11 @@ export type AnsweredDispute = {
   dispute: string;
   answered: boolean;
   first_answer_stands: boolean;
+};
+
+export type AnsweredErrorReport = {
+  report: string;
+  answered: number;
 };
 
 export type AuditLog = {
@@ -1238,6 +1410,7 @@ export type ChartLine = {
   date: string;
   when: string;
   earlier: EarlierEntry[];
+  plain_name: string;
 };
 
 export type ChartLines = {
@@ -1313,6 +1486,11 @@ export type ChartSummary = {
   procedures: ChartLine[];
   documents: ChartLine[];
   other_entries: ChartLine[];
+};
+
+export type CheckedDeskCode = {
+  code: InvitationPreview;
+  match: "same" | "unsure" | "other";
 };
 
 export type CheckedFiles = {
@@ -1418,6 +1596,7 @@ export type DoctorGrantRow = {
   state: "not_yet" | "in_force" | "expired" | "used_up" | "revoked";
   question: string;
   sentence: string;
+  given_by: RepresentativeName | null;
 };
 
 export type DoctorGrants = {
@@ -1445,6 +1624,7 @@ export type DoctorRequestRow = {
   grant: string | null;
   gap: string;
   sentence: string;
+  notification: "waiting" | "sent" | "failed" | "off" | null;
 };
 
 export type DoctorRevocationOutput = {
@@ -1462,6 +1642,7 @@ export type DoctorRound = {
   ended: number;
   expires: number;
   directory: string;
+  notifications: number;
 };
 
 export type DoctorStatus = {
@@ -1576,6 +1757,28 @@ export type EndingLicenceRow = {
   expires: number;
 };
 
+export type ErrorWorkList = {
+  reports: ErrorWorkRow[];
+};
+
+export type ErrorWorkRow = {
+  report: string;
+  patient: string;
+  known_as: string;
+  born: string;
+  place: string;
+  htxm: string;
+  title: string;
+  doctor: string;
+  origin: "doctor" | "patient" | "system";
+  erased: boolean;
+  words: string;
+  time: number;
+  answer: string | null;
+  answered: number | null;
+  answered_by: string;
+};
+
 export type ExclusionListOutput = {
   exclusions: ExclusionRow[];
   warning: string;
@@ -1612,6 +1815,7 @@ export type FetchedRow = {
   height: number | null;
   state: "not on chain" | "in a block" | "anchored";
   doctor: string | null;
+  origin: "doctor" | "patient" | "system";
   status: "current" | "corrected" | "withdrawn" | "unknown";
   status_text: string;
   status_as_of: number | null;
@@ -1633,6 +1837,7 @@ export type GivenConsent = {
   expires: number;
   uses: number;
   sentence: string;
+  given_by: RepresentativeName | null;
   policy: string;
   grants: GivenGrant[];
   sent: boolean;
@@ -1649,6 +1854,7 @@ export type GivenGrant = {
   expires: number;
   uses: number;
   sentence: string;
+  given_by: RepresentativeName | null;
 };
 
 export type GoodTouch = {
@@ -1749,6 +1955,8 @@ export type HospitalPatientRow = {
   last: number | null;
   known_as: string | null;
   born?: string;
+  representative?: RepresentativeOutput;
+  replaced_by?: string;
 };
 
 export type HospitalPatients = {
@@ -1764,6 +1972,7 @@ export type HospitalRecordRow = {
   title: string;
   size: number;
   erased: boolean;
+  origin: "doctor" | "patient" | "system";
   erased_at?: number;
   erased_because?: string;
 };
@@ -1800,6 +2009,17 @@ export type HospitalStatus = {
   contradictions: ContradictionRow[] | null;
 };
 
+export type InvitationPreview = {
+  state: "unused" | "used" | "expired" | "unknown";
+  hospital: string;
+  hospital_name: string;
+  telephone: string;
+  name: string;
+  born: string;
+  returning: boolean;
+  representative: RepresentativeOutput | null;
+};
+
 export type KeptReview = {
   reviewer: string;
 };
@@ -1809,6 +2029,7 @@ export type LeftOutRecord = {
   date: string;
   record: string;
   reason: "document" | "not_fetched" | "unreadable";
+  origin: "doctor" | "patient" | "system";
 };
 
 export type LicensedDoctorRow = {
@@ -1850,6 +2071,7 @@ export type MadeInvitation = {
   invitation?: string;
   link?: string;
   namesakes: NamesakeRow[];
+  representative?: RepresentativeOutput;
 };
 
 export type MadeToken = {
@@ -1929,6 +2151,17 @@ export type NamesakeRow = {
 export type NoOutput = {
 };
 
+export type NotificationsOutput = {
+  patient: string;
+  hospital: string;
+  push_key: string | null;
+  browsers: PushChannelRow[];
+  offers_email: boolean;
+  email: string | null;
+  unconfirmed_email: string | null;
+  has_email_failed: boolean;
+};
+
 export type OfferedRecord = {
   place: string;
   title: string;
@@ -1978,6 +2211,37 @@ export type OwnChart = {
   ips?: string;
 };
 
+export type OwnEntryOutput = {
+  name: string;
+  born: string;
+  representative: RepresentativeOutput | null;
+};
+
+export type OwnErrorReportList = {
+  reports: OwnErrorReportRow[];
+  as_of: number | null;
+};
+
+export type OwnErrorReportRow = {
+  report: string;
+  hospital: string;
+  place: string;
+  htxm: string;
+  title: string;
+  words: string;
+  time: number;
+  state: "unsent" | "refused" | "sent" | "answered";
+  state_text: string;
+  answer: string | null;
+  answered: number | null;
+  unread: boolean;
+};
+
+export type OwnResults = {
+  series: ResultSeries[];
+  as_of: number | null;
+};
+
 export type PatientAccessRow = {
   time: number;
   sentence: string;
@@ -2002,8 +2266,22 @@ export type PatientAccessRow = {
 export type PatientAccessesOutput = {
   accesses: PatientAccessRow[];
   disputes: PatientDisputeRow[];
+  emergencies: PatientEmergencyRow[];
   complete: boolean;
   as_of?: number | null;
+};
+
+export type PatientDeviceRow = {
+  device: string;
+  name: string;
+  added: number;
+  used: number;
+  current: boolean;
+};
+
+export type PatientDevices = {
+  devices: PatientDeviceRow[];
+  as_of: number | null;
 };
 
 export type PatientDisputeOutput = {
@@ -2019,6 +2297,13 @@ export type PatientDisputeRow = {
   words: string;
   reply: string | null;
   answered: boolean;
+  is_reply_new: boolean;
+};
+
+export type PatientEmergencyRow = {
+  htxu: string | null;
+  is_seen: boolean;
+  accesses: PatientAccessRow[];
 };
 
 export type PatientGrantRow = {
@@ -2032,6 +2317,7 @@ export type PatientGrantRow = {
   expires: number;
   uses: number;
   sentence: string;
+  given_by: RepresentativeName | null;
   used: number;
   state: "in_force" | "used_up" | "ended" | "being_revoked" | "revoked";
   revoked: boolean;
@@ -2077,6 +2363,7 @@ export type PatientRecordRow = {
   media_type: string;
   size: number;
   doctor: string;
+  origin: "doctor" | "patient" | "system";
   written: number;
   state: "not on chain" | "in a block" | "anchored" | "erased";
   height: number | null;
@@ -2085,11 +2372,15 @@ export type PatientRecordRow = {
   status: "current" | "corrected" | "withdrawn" | "unknown";
   excluded: boolean;
   indexed: boolean;
+  is_new: boolean;
+  contents: string;
+  excerpts: string[];
 };
 
 export type PatientRecordsOutput = {
   records: PatientRecordRow[];
   as_of: number | null;
+  not_searched: number;
 };
 
 export type PatientRequestRow = {
@@ -2144,7 +2435,11 @@ export type PatientStatusOutput = {
   found_by_number: boolean;
   found_by_name: boolean;
   unconfirmed_choices: string[];
+  own_name: string;
   enrol_again: boolean;
+  name: string;
+  born: string;
+  representative: RepresentativeOutput | null;
   as_of: number | null;
 };
 
@@ -2168,6 +2463,7 @@ export type PatientSyncOutput = {
   unconfirmed_choices?: string[];
   enrol_again: boolean;
   directory: string;
+  replica: number;
 };
 
 export type PatientVisitOutput = {
@@ -2202,6 +2498,7 @@ export type ProposedRecord = {
   updated_by: string[];
   problems: string[];
   dangers: string[];
+  topics: string[];
 };
 
 export type PublishIndexOutput = {
@@ -2212,6 +2509,11 @@ export type PublishIndexOutput = {
 export type PublishedNameOutput = {
   identity: string;
   name: string;
+};
+
+export type PushChannelRow = {
+  id: string;
+  has_failed: boolean;
 };
 
 export type ReadmittedPatient = {
@@ -2227,6 +2529,11 @@ export type ReceivedRows = {
 
 export type RecordProposal = {
   records: ProposedRecord[];
+};
+
+export type RecordedRepresentative = {
+  patient: string;
+  representative: RepresentativeOutput | null;
 };
 
 export type RecoveredWalletOutput = {
@@ -2266,6 +2573,25 @@ export type RenewOutput = {
   expires: number;
 };
 
+export type ReportedError = {
+  report: string;
+  sent: boolean;
+};
+
+export type RepresentativeName = {
+  name: string;
+  relationship: "parent" | "guardian" | "carer" | "spouse" | "relative" | "other";
+};
+
+export type RepresentativeOutput = {
+  name: string;
+  relationship: "parent" | "guardian" | "carer" | "spouse" | "relative" | "other";
+  until: string | null;
+  at_majority: boolean;
+  ended: boolean;
+  recorded_by: string;
+};
+
 export type ResetPinOutput = {
   doctor: string;
   reset: boolean;
@@ -2289,6 +2615,7 @@ export type ResultSeries = {
   values: ResultValue[];
   other_names: string[];
   search_words: string;
+  plain_name: string;
 };
 
 export type ResultValue = {
@@ -2346,6 +2673,10 @@ export type ScanComparison = {
   ms: number;
 };
 
+export type SeenMarks = {
+  marked: number;
+};
+
 export type SentRequest = {
   question: string;
   patient: string;
@@ -2388,6 +2719,7 @@ export type TimelineRecord = {
   content: "fhir" | "document" | "notice" | "not_fetched" | "unreadable";
   file: string;
   doctor: string | null;
+  origin: "doctor" | "patient" | "system";
   written: number | null;
   is_own: boolean;
   is_delivered: boolean;
@@ -2411,6 +2743,10 @@ export type TokenRows = {
   tokens: TokenRow[];
 };
 
+export type TypedOwnName = {
+  own_name: string;
+};
+
 export type UnusedInvitationRow = {
   identity: string;
   known_as: string;
@@ -2427,6 +2763,11 @@ export type UnusedSource = {
   why: string;
   entry?: number;
   resource?: string;
+};
+
+export type UsedDeskCode = {
+  hospital: string;
+  first: boolean;
 };
 
 export type ViewAttachment = {
@@ -2462,6 +2803,7 @@ export type ViewEntry = {
   date: string;
   when: string;
   earlier: EarlierEntry[];
+  plain_name: string;
   parts: ViewEntry[];
   attachments: ViewAttachment[];
 };
