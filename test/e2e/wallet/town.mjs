@@ -23,6 +23,7 @@ export async function until(what, look) {
 export class TownWithWallets extends Town {
   seen = []; // { url, body, size }: what browsers sent, and how many bytes they got
   meddle; // (request, pass) => response; without it a request is passed on as it is
+  secondDevice = { userAgent: 'Mozilla/5.0 (Linux; Android 14; Tablet) Chrome/140.0', isOffline: false }; // is not meddled with
 
   host = '127.0.0.1'; // passkeys need a name: localhost
 
@@ -41,7 +42,9 @@ export class TownWithWallets extends Town {
   proxy = createServer(async (incoming, outgoing) => {
     try {
       const request = { method: incoming.method, url: incoming.url, headers: incoming.headers, body: await buffer(incoming) };
-      const { status = 200, headers, body } = await (this.meddle ?? this.pass)(request, this.pass);
+      const isSecond = request.headers['user-agent'] === this.secondDevice.userAgent;
+      if (isSecond && this.secondDevice.isOffline) throw new Error('no network');
+      const { status = 200, headers, body } = await ((!isSecond && this.meddle) || this.pass)(request, this.pass);
       this.seen.push({ url: request.url, body: request.body, size: body.length });
       outgoing.writeHead(status, { ...headers, 'content-length': body.length }).end(body);
     } catch {
@@ -64,17 +67,32 @@ export class TownWithWallets extends Town {
   fetch({ grant }, into) { return this.attemptOf(doctor, 'doctor', 'fetch', '--grant', grant, '--out', this.path(into), '--new'); }
 }
 
-// Notes in `calls` what the page asks its worker, what that answers, when, and how long it takes.
+// Notes in `calls` what the page asks its worker, what that answers, when, and how long it takes. `askWorker` makes a call
+// of the test's own, which the page does not see.
 function watchWorker() {
   globalThis.calls = [];
   globalThis.Worker = class extends Worker {
+    waiting = [];
     constructor(address) {
       super(address);
-      this.addEventListener('message', ({ data }) => data.progress || calls.push({ ...data, content: null, name: this.name, end: performance.now(), ms: performance.now() - this.at }));
+      this.addEventListener('message', (event) => {
+        if ('progress' in event.data) return;
+        const { call, done } = this.waiting.shift();
+        if (done) (event.stopImmediatePropagation(), done(event.data));
+        else calls.push({ ...event.data, content: null, name: call.name, end: performance.now(), ms: performance.now() - this.at });
+        this.sendNext();
+      });
+    }
+    sendNext() {
+      this.at = performance.now();
+      if (this.waiting[0]) super.postMessage(this.waiting[0].call);
+    }
+    enqueue(entry) {
+      if (this.waiting.push(entry) === 1) this.sendNext();
     }
     postMessage(call) {
-      Object.assign(this, { name: call.name, at: performance.now() });
-      super.postMessage(call);
+      globalThis.askWorker = (name, input) => new Promise((done) => this.enqueue({ call: { ...call, name, input, passphrase: undefined }, done }));
+      this.enqueue({ call });
     }
   };
 }
