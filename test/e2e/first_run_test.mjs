@@ -26,7 +26,7 @@ async function byPasswordInChinese({ wrong, keep }) {
   await tab.press('Make my emergency card');
   await tab.heading('Notifications').waitFor();
   await look(tab, 'notifications');
-  await tab.press('Not now');
+  await tab.skipNotifications();
   await tab.sees('sos:');
   tab.card = await tab.showCard();
   await net.write(tab.card, 'First check-up.txt', 'All is well.');
@@ -99,7 +99,7 @@ async function everyStepResumes() {
   await tab.press('Not now');
   await tab.heading('Notifications').waitFor();
   await returnAndUnlock();
-  await tab.press('Not now');
+  await tab.skipNotifications();
   await tab.isOpen();
 }
 

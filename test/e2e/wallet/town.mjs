@@ -151,10 +151,13 @@ export class Tab extends Person {
     await this.fill('Its last 8 characters', code.slice(-9));
     return code;
   }
+  async skipNotifications() {
+    await this.heading('Notifications').waitFor();
+    await this.button('Not now').or(this.button('Continue')).click(); // the latter where the hospital offers none
+  }
   async finishSetup(aboutCard = 'Not now') {
     await this.press(aboutCard);
-    await this.heading('Notifications').waitFor();
-    await this.press('Not now');
+    await this.skipNotifications();
     await this.isOpen();
   }
   async writeCodeDown(aboutCard) {

@@ -7,6 +7,7 @@ import { NotificationSettings } from "../patient/notifications.tsx";
 import { PatientPages } from "../patient/pages.tsx";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
+import { CodeForWhom } from "./code_for_whom.tsx";
 import { deskCode, setDeskCode } from "./desk_code.ts";
 import { keepSteps, lock, type Person } from "./family.ts";
 import { FirstCard } from "./first_card.tsx";
@@ -61,6 +62,7 @@ export function OpenWallet({ person, frame, newer }: Input) {
       </Page>,
     );
   }
+  if (deskCode) return frame(<CodeForWhom key={deskCode} code={deskCode} />);
   const account = (
     <>
       <HandOver person={person} />
