@@ -58,7 +58,8 @@ async function oneGrantsAndTheOtherRevokes() {
 }
 
 async function bothWriteOneIndex() {
-  const { code } = await phone('emergency', 'card', '--out', net.path('card'));
+  const { code } = await phone('emergency', 'card');
+  file('card', code);
   await phone('sync');
   await indexIsWritten(2);
   assert.equal((await tablet('emergency', 'card', '--offline')).code, code);
