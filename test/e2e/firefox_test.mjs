@@ -34,7 +34,7 @@ function firstRun() {
     await firefox.fill('Its last 8 characters', code.slice(-9));
     await firefox.press('Make my emergency card');
     await firefox.find('//h1[. = "Notifications"]');
-    await firefox.press('Not now');
+    await firefox.press('Continue');
     await firefox.sees('sos:');
     const card = await until('the card is known', () => firefox.run('return window.card ?? ""'));
     await net.write(net.file('card', Buffer.from(card, 'hex')), 'First check-up.txt', 'All is well.');

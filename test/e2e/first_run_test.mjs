@@ -164,6 +164,7 @@ async function codeNeedsUnlocking() {
   await tab.to('Account');
   await tab.follow('Recovery and backup');
   await tab.press('Show the code');
+  await look(tab, 'unlock-again');
   await tab.unlock('a guess');
   await tab.page.getByRole('dialog').getByText('not the password').waitFor();
   await tab.seesNoMore(tab.code);

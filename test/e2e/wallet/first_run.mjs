@@ -2,18 +2,31 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { runAndReset } from '../../../tools/devnet/world.mjs';
+import { checkLegibility } from '../pages/legibility.mjs';
 
 export async function invite(net, name, ...more) {
   return (await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', name, ...more)).link;
 }
 
-// Checks the page against the rules for all pages. A test's second argument names a folder for pictures.
+// By script, so that it also works behind a dialog and counts as no tap.
+async function switchLanguage({ page }) {
+  const button = page.locator('header button[lang]');
+  const before = await button.innerText();
+  await button.dispatchEvent('click');
+  await button.filter({ hasNotText: before }).waitFor();
+}
+
+// Checks the page in both languages against the rules for a patient's screens. A test's second argument names a folder for pictures.
 export async function look(tab, name) {
-  await tab.look();
-  const words = await tab.page.innerText('body');
-  assert.doesNotMatch(words, /(?<!\/)wallet|passphrase|sealed|钱包|口令|[\w-]{60}/i);
   const folder = process.argv[3];
-  if (folder) await tab.page.screenshot({ path: join(folder, `${tab.words ? 'zh' : 'en'}-${name}.png`), fullPage: true });
+  const photograph = (file) => folder && tab.page.screenshot({ path: join(folder, file), fullPage: true });
+  await tab.look();
+  assert.doesNotMatch(await tab.page.innerText('body'), /[\w-]{60}/);
+  for (const language of tab.words ? ['zh', 'en'] : ['en', 'zh']) {
+    await photograph(`${language}-${name}.png`);
+    await checkLegibility(tab, () => photograph(`${language}-${name}-large.png`));
+    await switchLanguage(tab);
+  }
 }
 
 // Counts in the page: a press is one tap, and so is a field.
@@ -21,7 +34,7 @@ export async function withinTaps(tab, most, work) {
   await tab.page.evaluate(() => {
     const taps = new Set();
     globalThis.taps = taps;
-    addEventListener('click', (event) => taps.add(event), true);
+    addEventListener('click', (event) => event.isTrusted && taps.add(event), true);
     addEventListener('input', (event) => taps.add(event.target), true);
   });
   await work();

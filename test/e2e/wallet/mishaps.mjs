@@ -122,7 +122,7 @@ async function goOn(net, she, known) {
     known.codes.add(await she.page.locator('.paper-card code').innerText());
     await she.writeCodeDown();
   } else if (/emergency card/i.test(await heading())) await she.finishSetup();
-  else if (await heading() === 'Notifications') await she.press('Not now');
+  else if (await heading() === 'Notifications') await she.skipNotifications();
   await she.isOpen();
   const card = await she.showCard();
   known.at = 'letters';

@@ -175,6 +175,8 @@ export async function emergency(net, her) {
   await she.to('Account');
   await she.follow('Recovery and backup');
   await she.press('Make a backup now');
+  await she.unlock();
+  for (const field of ['A password for this file', 'The same password again']) await she.fill(field, she.passphrase);
   const { path } = await she.saves(() => she.press('Save the file'));
   writeFileSync(net.path('hers'), she.passphrase, { mode: 0o600 });
   await net.call('patient', 'restore', '--dir', net.path('restored'), '--from', path, '--passphrase-file', net.path('hers'));
