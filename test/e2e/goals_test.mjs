@@ -143,6 +143,8 @@ async function read() {
   await main().locator('a[href*="/records/"]').first().click();
   await main().locator('.record').waitFor();
   await look('record');
+  await box('Show medical names').check();
+  await app.sees('MCV [Entitic volume]');
 }
 
 async function confirm(purpose) {

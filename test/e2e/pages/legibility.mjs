@@ -1,5 +1,5 @@
 // The further rules for a patient's screens: none of the program's own terms, and whole words at twice the text size.
-const forbidden = /.{0,40}(?:(?<!\/)wallet|\bchains?\b|keyslot|sealed|passphrase|钱包|口令|链(?!接)).{0,40}/gi;
+const forbidden = /.{0,40}(?:(?<!\/)wallet|\bchains?\b|keyslot|sealed|passphrase|钱包|口令|链(?!接)).{0,40}/gi; // /wallet is the app's address
 
 // Runs in the page. Codes and addresses have no words, so they may break anywhere.
 function brokenWords() {

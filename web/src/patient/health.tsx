@@ -93,17 +93,19 @@ function Overview() {
   );
 }
 
+// Names only allergies, since somebody may be looking over their shoulder.
 function TopicLink({ topic, chart }: { topic: Topic; chart?: Chart }) {
-  const lines = chart
-    ? sectionsOf(chart, topic)
-        .filter((one) => topic === "alerts" || isCurrentList(one))
-        .flatMap(({ key }) => chart[key])
-    : [];
+  const lines = chart ? sectionsOf(chart, topic).flatMap(({ key }) => (topic === "alerts" || key === "allergies" ? chart[key] : [])) : [];
   if (topic === "alerts" && lines.length === 0) return null;
-  const named = lines.slice(0, 2);
+  const named = topic === "allergies" ? lines.slice(0, 3) : [];
   const more = lines.length - named.length;
   return (
-    <MenuLink href={addressOf("health", topic)} icon={icons[topic]} title={say(topic)} hint={more > 0 && say("and_more", { n: more })}>
+    <MenuLink
+      href={addressOf("health", topic)}
+      icon={icons[topic]}
+      title={say(topic)}
+      hint={named.length > 0 && more > 0 && say("and_more", { n: more })}
+    >
       {named.map((line) => (
         <span class="contents">
           <bdi>{line.headline}</bdi>
@@ -118,7 +120,7 @@ function TopicLink({ topic, chart }: { topic: Topic; chart?: Chart }) {
 function TopicContent({ topic, chart }: { topic: Topic; chart: Chart }) {
   const sections = sectionsOf(chart, topic).map((one): ChartSection => {
     const title = isCurrentList(one) ? say("current") : one.key === "immunizations" ? say("recorded") : one.title;
-    return { ...one, title, rank: one.rank === "more" ? "main" : one.rank };
+    return { ...one, title, rank: one.rank === "more" && one.key !== "other_entries" ? "main" : one.rank };
   });
   const files = topic === "documents" ? chart.left_out.filter((one) => one.reason === "document") : [];
   const isEmpty = files.length === 0 && sections.every((one) => chart[one.key].length === 0 && !one.empty);

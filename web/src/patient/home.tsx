@@ -8,7 +8,6 @@ import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
 import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isSafe, nameOfRecord, useReport } from "./operations.ts";
-import { useOwnName } from "./own_name.tsx";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
@@ -24,10 +23,9 @@ export function useWaiting(): number {
 
 export function HomePage() {
   const { emergencies, consented } = useHistory();
-  const name = useOwnName();
   const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
   return (
-    <Page title={say("home")} lead={name && <bdi>{name}</bdi>}>
+    <Page title={say("home")}>
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
       <ErrorAnswers />
@@ -48,6 +46,7 @@ export function HomePage() {
 function ToDo() {
   const { report: status } = useReport("status", { offline: true });
   if (!status) return null;
+  const isCatchingUp = Date.now() - (status.sealed_backup ?? 0) < 600_000; // a backup follows each change by itself
   const emergency = status.locks_pending
     ? "not_active"
     : !status.has_biometrics
@@ -56,7 +55,7 @@ function ToDo() {
   return (
     <Menu>
       {emergency && <MenuLink href={addressOf("emergency")} icon="emergency" title={say("prepare")} hint={say(emergency)} />}
-      {!isSafe(status) && (
+      {!isSafe(status) && !isCatchingUp && (
         <MenuLink href={addressOf("account", "recovery")} icon="safety" title={say("protect")} hint={say("protect_why")} />
       )}
     </Menu>

@@ -1,6 +1,7 @@
 // The parts of a line that a chart and a record's view have in common.
 import { formatDay } from "../format.ts";
 import { Facts, Icon } from "../parts/index.ts";
+import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import type { Line } from "./chart.ts";
 
@@ -8,10 +9,16 @@ const marks = { "": "", low: "↓", high: "↑", abnormal: "!", critical: "!!", 
 
 const week = 7 * 86_400_000;
 
+// Writes a text's dates for a patient: "2014-08-09 12:18 -04:00" is 9 Aug 2014 12:18, still in the zone where it was recorded.
+export function withPlainDates(text: string): string {
+  const written = /\b((?:19|20)\d\d-(?:0[1-9]|1[0-2])-[0-3]\d)\b(?:( \d\d:\d\d) [+-]\d\d:\d\d)?/g;
+  return isForPatient() ? text.replace(written, (_, day: string, clock = "") => formatDay(day) + clock) : text;
+}
+
 // Returns a line's day, or its time while the hour can matter.
 export function whenOf({ when, date }: Pick<Line, "when" | "date">): string {
   const day = date.slice(0, 10);
-  if (!day || !when.startsWith(day)) return when || date;
+  if (!day || !when.startsWith(day)) return withPlainDates(when || date);
   return formatDay(day) + (Date.now() - Date.parse(day) < week ? when.slice(day.length) : "");
 }
 
@@ -75,7 +82,7 @@ export function LineDetails({ of: line }: { of: Line }) {
         </div>
       ))}
       <Warnings of={line.warnings} />
-      <Facts of={line.facts} />
+      <Facts of={line.facts.map(([label, value]) => [label, withPlainDates(value)] as const)} />
       {line.notes.map((note) => (
         <p class="written" dir="auto">
           {note}

@@ -1,10 +1,11 @@
 // Draws what the program shows of one FHIR record. Results with a value appear in tables.
-import { Details, Facts, Guard } from "../parts/index.ts";
+import { useState } from "preact/hooks";
+import { Details, Facts, Guard, Tick } from "../parts/index.ts";
 import { isForPatient } from "../plain_words.ts";
 import { say, tell } from "../words/records.ts";
 import { AttachmentView } from "./attachment_view.tsx";
 import type { Shown, ViewEntry } from "./chart.ts";
-import { FoldedTitle, hasDetails, Labels, LineDetails } from "./line.tsx";
+import { FoldedTitle, hasDetails, Labels, LineDetails, withPlainDates } from "./line.tsx";
 import { StatusNotice } from "./status.tsx";
 
 // Other entries can have a value too, such as what a directive refuses, but they are not tests.
@@ -12,10 +13,15 @@ const resultSections = ["results", "vital_signs"];
 
 export function RecordView({ of: shown, correctionAddress }: { of: Shown; correctionAddress?: string }) {
   const { facts, sections } = shown.view;
+  const [showsNames, setShowsNames] = useState(false);
+  const isRenamed = (entry: ViewEntry): boolean => !!entry.plain_name || entry.parts.some(isRenamed);
   return (
-    <div class="record">
+    <div class={showsNames ? "record with-names" : "record"}>
       <StatusNotice status={shown.status} statusText={shown.status_text} correctionAddress={correctionAddress} />
-      <Facts of={facts} />
+      {!isForPatient() && <Facts of={facts} />}
+      {isForPatient() && sections.some(({ entries }) => entries.some(isRenamed)) && (
+        <Tick label={say("medical_names")} isTicked={showsNames} onTick={setShowsNames} />
+      )}
       {sections.length === 0 && <p class="quiet">{say("nothing_there")}</p>}
       {sections.map(({ key, title, is_folded, entries }) => (
         <section key={key} data-section={key} class={key === "allergies" ? "prominent" : ""}>
@@ -31,6 +37,12 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
           )}
         </section>
       ))}
+      {isForPatient() && facts.length > 0 && (
+        <section>
+          <h2>{say("about_record")}</h2>
+          <Facts of={facts.map(([label, value]) => [label, withPlainDates(value)] as const)} />
+        </section>
+      )}
     </div>
   );
 }
@@ -62,11 +74,11 @@ function EntryList({ of: entries, areResults }: EntriesInput) {
       {entries.map((entry) => (
         <li class={entry.tone}>
           <p>
-            <bdi class="headline">{entry.headline}</bdi>
+            <bdi class="headline">{entry.headline === entry.name ? <Name of={entry} recorded={entry.name} /> : entry.headline}</bdi>
             <Labels of={entry} />
             <span class="hint">
               {entry.range && <>{tell("range_is", { range: entry.range })} · </>}
-              {entry.when || entry.date}
+              {withPlainDates(entry.when || entry.date)}
             </span>
           </p>
           <EntryDetails of={entry} isResult={areResults} />
@@ -88,13 +100,13 @@ function EntryDetails({ of: entry, isResult }: { of: ViewEntry; isResult: boolea
   );
 }
 
-// The recorded name stays, since it may say more than its code does.
-function TestName({ of: { name, plain_name: plain } }: { of: ViewEntry }) {
-  if (!plain || !isForPatient() || name.toLowerCase().endsWith(plain.toLowerCase())) return <bdi>{name}</bdi>;
+// The recorded name can still be shown, since it may say more than its code does.
+function Name({ of: { plain_name: plain }, recorded }: { of: ViewEntry; recorded: string }) {
+  if (!plain || !isForPatient() || plain === recorded) return <bdi>{recorded}</bdi>;
   return (
     <>
       {plain}
-      <bdi class="hint">{name}</bdi>
+      <bdi class="hint medical-name">{recorded}</bdi>
     </>
   );
 }
@@ -114,8 +126,8 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
         <tbody class={result.tone}>
           <tr>
             <th scope="row">
-              <TestName of={result} />
-              <span class="hint">{result.when || result.date}</span>
+              <Name of={result} recorded={result.name} />
+              <span class="hint">{withPlainDates(result.when || result.date)}</span>
             </th>
             <td>
               <bdi class={result.flag ? "headline flagged" : "headline"}>{result.value}</bdi>

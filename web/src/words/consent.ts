@@ -49,7 +49,7 @@ export const { say, tell, table } = wordsOf({
   topic_other: ["Other care", "其他诊疗"],
   period: ["Period", "时间范围"],
   any_time: ["Any time", "不限"],
-  last_years: ["Past {n} {n|year|years}", "近 {n} 年"],
+  last_years: ["Within {n} {n|year|years}", "近 {n} 年"],
   all_shown: ["Select all ({n})", "全选（{n} 份）"],
   own_choice: ["Only if you choose them: {n} of {all} chosen", "须由您主动选择：已选 {n}/{all}"],
   outdated: ["The doctor would see outdated information", "医生会看到过时的信息"],

@@ -209,7 +209,7 @@ export const { say, tell, table } = wordsOf({
   new_card_why: ["Your old card, and every photo of it, stops working at once. Keep this app open for a few minutes afterwards: until it has finished, the new card does not work either. Then print it, and change your lock screen. Your fingerprints stay.", "旧卡及其所有照片将立即失效。之后请保持本应用打开几分钟：设置完成之前，新卡也无法使用。完成后请重新打印并更换锁屏。您的指纹不受影响。"],
   opened: ["{doctor} of {hospital} asked for emergency access by the {lock}", "{hospital} 的 {doctor} 通过{lock}请求急诊访问"],
   finger_may_differ: ["The hospitals cannot see whether the finger matched. If no records were read afterwards, it may have been the finger of somebody with the same name.", "医院无法得知指纹是否匹配。如果此后没有病历被查看，扫描的可能是与您同名者的手指。"],
-  first_card_why: ["If you are unconscious, this card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭此卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
+  first_card_why: ["If you are unconscious, an emergency card lets a doctor see your allergies and medicines. You see afterwards who used it.", "如果您昏迷不醒，医生可凭急救卡查看您的过敏和用药信息。事后您会看到是谁使用了它。"],
   card_later: ["Not now", "暂不"],
   emergency_lead: ["A doctor can scan your card or finger to read your records. You will see who did.", "医生扫描您的急救卡或指纹即可查看病历，事后您会看到是谁。"],
   looked_up: ["{doctor} of {hospital} searched for you in an emergency", "{hospital} 的 {doctor} 在急诊中查找了您"],
