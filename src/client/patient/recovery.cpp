@@ -104,7 +104,7 @@ Result<void> take_newest_code(Wallet& wallet) {
   roles::WriteSet step = wallet.step();
   const bool has_code = pat::move_to_newest_code(step);
   TRY_VOID(wallet.commit(step));
-  return has_code ? Result<void>() : wallet.fail(Phrase::recovery_code_ended);
+  return has_code ? catch_up(wallet) : wallet.fail(Phrase::recovery_code_ended);
 }
 
 // Takes over what another copy of the wallet has sealed, and goes on above its number.
@@ -209,6 +209,8 @@ Result<pat::Recovery> store_under_new_code(Wallet& wallet, std::vector<std::stri
 // Draws another code: an empty backup takes the place of every one that the old code opens. Errors: a hospital that has
 // one does not take the empty one, and the code stays.
 Result<void> replace_code(Wallet& wallet, std::vector<std::string>& troubles) {
+  // The empty backup needs a number above the other devices'. If one has cancelled the code, there is none to replace.
+  static_cast<void>(catch_up(wallet));
   auto recovery = pat::recovery_of(wallet.step());
   if (!recovery) return draw_code(wallet);
   TRY(pat::Recovery fresh, store_under_new_code(wallet, troubles));

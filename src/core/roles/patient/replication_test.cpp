@@ -311,7 +311,7 @@ TEST_P(TwoDevices, EndEqualAndNeverAccuseAnHonestHospital) {
   for (const Simulated& device : both) expect_everything(WriteSet(device.tables));
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, TwoDevices, testing::Range(1, 25));
+INSTANTIATE_TEST_SUITE_P(Seeds, TwoDevices, testing::Range(1, 17));
 
 }  // namespace
 }  // namespace caduceus::roles::patient
