@@ -51,8 +51,15 @@ async function useLocalPushService() {
 
 async function sees(text) {
   await tab.sees(text);
-  await tab.look();
-  if (process.argv[3]) await tab.page.screenshot({ path: `${process.argv[3]}/${text}.png`, fullPage: true });
+  for (const [language, other] of [
+    ['en', 'zh-CN'],
+    ['zh', 'en'],
+  ]) {
+    await tab.page.locator('h1', { hasText: language === 'en' ? 'Notifications' : '通知' }).waitFor();
+    await tab.look();
+    if (process.argv[3]) await tab.page.screenshot({ path: `${process.argv[3]}/${text}.${language}.png`, fullPage: true });
+    await tab.page.locator(`button[lang=${other}]`).click();
+  }
 }
 
 // Hands the next push to the browser, and waits until it shows a notification with this title.
@@ -141,7 +148,7 @@ async function subscribesAgain() {
 }
 
 async function twoPeople() {
-  const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--name', 'Mia Lindqvist', '--born', '1990-03-02');
+  const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Mia Lindqvist', '--born', '1990-03-02');
   await tab.press('Your records');
   await tab.confirm('Add a person');
   await tab.sees('I have a recovery code');

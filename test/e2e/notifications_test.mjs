@@ -93,6 +93,7 @@ async function fourEvents() {
   await net.of('dr-okafor', 'doctor', 'sync');
   const [{ question }] = (await patient('requests')).requests;
   const { grant } = await patient('grant', '--question', question, '--records', 'h2:1.1');
+  await net.of('dr-okafor', 'doctor', 'sync');
   await net.of('dr-okafor', 'doctor', 'fetch', '--grant', grant, '--out', net.path('fetched'));
   await until('the emergency card works', () => patient('sync').then((synced) => !synced.locks_pending && synced.not_in_index === 0));
   assert.deepEqual(kindsAt(phone), expected);
@@ -143,9 +144,13 @@ async function lostPhone() {
   const current = await subscribe('new');
   await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-b', 'card'), file('note.txt', 'A note'));
   await until('a record from the mailbox host itself', () => lost.messages.length > 0);
+  lost.answer = (response) => response.writeHead(503).end();
+  const seesOld = await request('pat-b');
+  await seesOld('waiting');
   await net.of('new', 'patient', 'replace-keys', '--old', net.path('pat-b'));
   await until('the records have moved', async () => (await net.of('new', 'patient', 'records')).records.length > 1);
-  const [seesOld, seesNew] = [await request('pat-b'), await request('new')];
+  lost.answer = undefined;
+  const seesNew = await request('new');
   await seesOld('off');
   await seesNew('sent');
   assert.deepEqual([kindsAt(lost), kindsAt(current)], [['record'], ['request']]);
