@@ -7,6 +7,17 @@ import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets({ ...forTest('majority'), keepsAuthority: true });
 const statusOf = async (tab) => (await tab.lastCall('status')).report;
+const born = `${new Date().getFullYear() - 17}-01-01`;
+
+// The hospital's own system knows the child by one number, whatever their card.
+function writeDiagnosis(card, text) {
+  const identifier = [{ type: { coding: [{ code: 'MR' }] }, system: 'http://h1.example/mrn', value: '4711' }];
+  const resources = [
+    { resourceType: 'Patient', id: 'kim', identifier, name: [{ text: 'Kim Lee' }], birthDate: born },
+    { resourceType: 'Condition', id: text, subject: { reference: 'Patient/kim' }, code: { text } },
+  ];
+  return net.write(card, `${text}.json`, JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry: resources.map((resource) => ({ resource })) }));
+}
 
 async function represent(tab, ...more) {
   const { identity } = await statusOf(tab);
@@ -21,10 +32,10 @@ async function finishSigningOut(tab) {
 }
 
 await runWithPhones(net, async (newPhone, wrong) => {
-  const born = `${new Date().getFullYear() - 17}-01-01`;
   const { link } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', 'Kim Lee', '--born', born);
   const parent = await Tab.enrol(net, await newPhone(), wrong, link);
   await net.write(parent.card, 'Vaccination.txt', 'Tetanus.');
+  await writeDiagnosis(parent.card, 'Asthma');
   await represent(parent);
 
   await net.daemon('authority').stop();
@@ -54,6 +65,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await seesRecords(child, 'Vaccination');
   await until('the child has their name', async () => (await statusOf(child)).name === 'Kim Lee');
   assert.equal((await statusOf(child)).representative, null);
+  await writeDiagnosis(await child.showCard(), 'Migraine');
   await parent.sees('This device was signed out');
   console.log('ok      the child has the records, and the parent is signed out');
 

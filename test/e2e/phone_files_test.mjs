@@ -18,7 +18,7 @@ const onComputer = (...args) => net.of(patient, 'patient', ...args);
 // Real systems write resources that are readable but not valid R4. The summary has those only as text.
 function withFlaws(bundle) {
   const { subject } = bundle.entry.find(({ resource }) => resource.resourceType === 'Condition').resource;
-  const flaws = [{}, { colour: 'red' }, { criticality: 'very' }, { language: ' en' }, { note: [{ authorString: 'Lee' }] }, { note: [{ text: '' }] }];
+  const flaws = [{}, { colour: 'red' }, { criticality: 'very' }, { language: ' en' }, { reaction: [{ severity: 'mild' }] }, { note: [{ text: '' }] }];
   const allergyWith = (flaw, i) => ({ resourceType: 'AllergyIntolerance', id: `a${i}`, patient: subject, code: { text: `Pollen ${i}` }, ...flaw });
   return { ...bundle, entry: [...bundle.entry, ...flaws.map((flaw, i) => ({ resource: allergyWith(flaw, i) }))] };
 }
