@@ -30,7 +30,7 @@ async function linkAddsChild({ wrong, keep }) {
   await tab.sees(`invites you, ${parent.name}, to look after the medical records of ${child.name}`);
   await tab.press('Get started');
   await isShown(child);
-  await tab.lookOnPaper(new RegExp(`^${child.name}$`));
+  await tab.page.locator('.paper-card').getByText(child.name).waitFor();
   child.code = await tab.writeCodeDown('Make my emergency card');
   child.emergencyCard = net.file('sos', await tab.page.getByText('sos:').innerText());
   const card = await tab.page.evaluate(

@@ -27,6 +27,7 @@ export function CodeForWhom({ code }: { code: string }) {
 
   if (isChosen) return <DeskCodePage code={code} onDone={finish} onOtherPerson={switchToNew} />;
   if (isSpent || (!preview && !error)) return <Loading />;
+  const isForNewPerson = !!preview?.name && family.people.every((one) => one.status?.name && !isNamed(one));
   const choose = (person: Person) => {
     chosen = { code, person };
     return switchTo(person);
@@ -44,7 +45,9 @@ export function CodeForWhom({ code }: { code: string }) {
             {nameOf(person, say("for_me"))}
           </Button>
         ))}
-      <Button onPress={switchToNew}>{say("someone_new")}</Button>
+      <Button kind={isForNewPerson ? "main" : "usual"} onPress={switchToNew}>
+        {say("someone_new")}
+      </Button>
       <Button kind="plain" onPress={finish}>
         {say("cancel")}
       </Button>

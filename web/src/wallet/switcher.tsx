@@ -29,16 +29,18 @@ export function Switcher() {
       </button>
       {isOpen && (
         <Dialog title={say("whose_records")} onClose={() => setOpen(false)}>
-          {family.people.map((person) => (
-            <Button
-              key={person.worker.folder}
-              icon={person === shown ? "good" : undefined}
-              onPress={() => (person === shown ? setOpen(false) : switchTo(person))}
-            >
-              <bdi>{nameOf(person, say("your_records"))}</bdi>
-              <span class="hint">{person === shown ? say("open_now") : newsOf(person)}</span>
-            </Button>
-          ))}
+          <div class="family-list">
+            {family.people.map((person) => (
+              <Button
+                key={person.worker.folder}
+                icon={person === shown ? "good" : undefined}
+                onPress={() => (person === shown ? setOpen(false) : switchTo(person))}
+              >
+                <bdi>{nameOf(person, say("your_records"))}</bdi>
+                <span class="hint">{person === shown ? say("open_now") : newsOf(person)}</span>
+              </Button>
+            ))}
+          </div>
           <div class="actions">
             <Button kind="plain" onPress={switchToNew}>
               {say("add_person")}
