@@ -8,6 +8,7 @@
 #include "client/patient/recovery.h"
 #include "client/scan/scan_input.h"
 #include "core/med/emr_index.h"
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/threshold/matching_slot.h"
@@ -133,7 +134,8 @@ Result<Reported<PublishIndexOutput>> publish_index(Wallet& wallet, const Publish
   TRY_VOID(bring_index_up_to_date(wallet, std::chrono::seconds(input.patience)));
   const roles::WriteSet step = wallet.step();
   const auto records = pat::records_of(step);
-  const auto left_out = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return !one.on_med && !one.erased; });
+  const auto left_out = std::ranges::count_if(
+      records, [](const pat::HeldRecord& one) { return !one.on_med && !one.erased && !roles::is_desk_notice(one.notice.terms.doctor); });
   const std::size_t after = count_indexed(step);  // fewer than before, if records were corrected or withdrawn
   Reported<PublishIndexOutput> report(
       {after - std::min(before, after), pat::calls_to_submit(step).size() + static_cast<std::size_t>(left_out)});

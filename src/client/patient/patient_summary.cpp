@@ -10,6 +10,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
 #include "core/clinical/plain_names.h"
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/record_origin.h"
@@ -71,7 +72,7 @@ clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions
   source.status = chart_status(state);
   source.id = to_hex(record.htxm());
   source.origin = roles::origin_of(notice.terms.doctor);
-  const bool is_notice = state == roles::RecordState::withdrawal || notice.terms.doctor.name.value == "desk";
+  const bool is_notice = state == roles::RecordState::withdrawal || roles::is_desk_notice(notice.terms.doctor);
   source.content = is_notice ? clinical::Content::notice : is_fhir(record) ? clinical::Content::fhir : clinical::Content::document;
   return source;
 }

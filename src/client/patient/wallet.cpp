@@ -8,6 +8,7 @@
 #include "client/patient/emergency_index.h"
 #include "client/words/refusals.h"
 #include "core/med/emr_index.h"
+#include "core/roles/desk_notice.h"
 #include "core/roles/patient/patient_index.h"
 #include "host/store/public_file.h"
 
@@ -172,7 +173,7 @@ namespace pat = roles::patient;
 Result<void> look_at_records(Wallet& wallet) {
   roles::WriteSet step = wallet.step();
   for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if (record.on_med && record.on_med->is_final) continue;
+    if ((record.on_med && record.on_med->is_final) || roles::is_desk_notice(record.notice.terms.doctor)) continue;
     TRY(const auto found, wallet.med().find(record.htxm()));
     std::optional<pat::OnMed> now;
     if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};

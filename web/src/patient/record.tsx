@@ -15,6 +15,9 @@ import { RecordExclusion } from "./exclusions.tsx";
 import { call, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useRecord } from "./operations.ts";
 import { ReportError } from "./report_error.tsx";
 
+// The notice of a re-admission has no doctor, and is never registered against tampering.
+const isDeskNotice = (record: HeldRecord) => record.doctor === "desk";
+
 export function RecordPage({ name }: { name: string }) {
   const { record, report, error } = useRecord(name);
   useEffect(() => {
@@ -31,7 +34,7 @@ export function RecordPage({ name }: { name: string }) {
 
 function Known({ of: record }: { of: HeldRecord }) {
   const hospital = hospitalName(record.hospital);
-  const author = record.origin === "doctor" ? tell("by_doctor", { doctor: doctorName(record.doctor), hospital }) : hospital;
+  const author = record.origin === "doctor" && !isDeskNotice(record) ? tell("by_doctor", { doctor: doctorName(record.doctor), hospital }) : hospital;
   return (
     <Page
       title={record.heading}
@@ -85,7 +88,7 @@ const steps = ["step_hospital", "step_block", "step_anchored"] as const;
 
 // Says how far the record is on its way to where nobody can change it unseen.
 function Proof({ of: record }: { of: HeldRecord }) {
-  if (record.state === "erased") return null;
+  if (record.state === "erased" || isDeskNotice(record)) return null;
   const done = { "not on chain": 1, "in a block": 2, anchored: 3 }[record.state];
   const sentence =
     done === 3 ? say("proof_done") : done === 2 ? say("proof_soon") : tell("proof_waits", { hospital: hospitalName(record.hospital) });
