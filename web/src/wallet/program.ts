@@ -37,11 +37,14 @@ async function fhirDefinitions(): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
+// The module knows operations as the command line does, with a space after a group: "emergency card", but "use-code".
+const commandName = (route: string) => route.replace(/^(document|emergency|error)-/, "$1 ");
+
 export const wallet: Program = {
   unlockAgain,
   subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
-    const outcome = await send(name.replace("-", " "), json);
+    const outcome = await send(commandName(name), json);
     if ("writes" in outcome && outcome.writes) (hear({ news: 0 }), roundNow());
     return answerOf(outcome);
   },
