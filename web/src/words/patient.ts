@@ -5,7 +5,7 @@ export const { say, tell, table } = wordsOf({
   // The menu.
   home: ["Home", "首页"],
   health: ["Health", "健康"],
-  sharing: ["Sharing", "授权"],
+  sharing: ["Sharing", "共享"],
   emergency: ["Emergency", "紧急授权"],
   account: ["Account", "账户"],
   reload: ["Part of the app did not load. Please reload the page.", "应用未能完整加载，请刷新页面。"],
