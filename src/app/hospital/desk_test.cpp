@@ -229,7 +229,7 @@ TEST_F(InvitationsWithoutNode, a_patient_starts_and_goes_on_later) {
   expect_failure(start("patient", json.at("invitation"), "bea"), "will resume from here");
   EXPECT_EQ(secrets_of("bea").known.identity, invitation->newcomer);
   expect_failure(start("patient", path("bea.token"), "thief"), "(token_used)");
-  expect_failure(start("patient", path("bea.token"), "ann"), "caduceus patient visit --dir " + path("ann") + " --hospital h1");
+  expect_failure(start("patient", path("bea.token"), "ann"), to_string(secrets_of("ann").known.identity));
   expect_failure(start("doctor", path("bea.token"), "bea"), "this invitation is for a patient");
 }
 

@@ -166,7 +166,7 @@ Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, c
   const Identity& hospital = invitation.hospital;
   if (enrolment_in(MemberFolder(folder)) == Enrolment::none) TRY_VOID(check_unspent(invitation, speaker));
   const auto owner = load_member(MemberFolder(folder).known());
-  const bool has_other_keys = owner && owner->identity.role == Role::patient && owner->identity != invitation.newcomer;
+  const bool has_other_keys = owner && std::filesystem::exists(folder / "card") && owner->identity != invitation.newcomer;
   if (!has_other_keys) TRY_VOID(join(invitation, folder, passphrase, speaker));
   TRY(const auto wallet, Wallet::open(folder, std::move(passphrase), speaker.language()));
   if (!std::filesystem::exists(folder / "card")) TRY_VOID(wallet->make_card(hospital));

@@ -23,12 +23,12 @@ export function Hospitals() {
   const others = directory.hospitals.filter((one) => one.is_member && !mine.includes(plainId(one.hospital)));
   return (
     <>
+      <CodeEntry />
       <Card title={say("my_hospitals")}>
         <List name="my hospitals" of={mine} keyOf={(one) => one} each={(one) => <Hospital hospital={one} />} />
         {added && <Notice tone="good">{tell("was_added", { hospital: hospitalName(added) })}</Notice>}
       </Card>
       {others.length > 0 && <OtherHospitals of={others} onAdded={setAdded} />}
-      <CodeEntry />
     </>
   );
 }
