@@ -4,9 +4,8 @@ import { upload } from "../api.ts";
 import type { PatientInputs } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Choice, FileField, Form, Loading, Messages, Notice, Page, TextField } from "../parts/index.ts";
-import { addressOf } from "../route.ts";
 import { say } from "../words/submissions.ts";
-import { call, useReport } from "./operations.ts";
+import { call, recordAddress, useReport } from "./operations.ts";
 import { asJpeg, drawPhoto, isHeic } from "./photo.ts";
 
 // The program decides which files it takes. A picture that it refuses is converted, if this browser can read it.
@@ -42,7 +41,7 @@ function Result({ of: { report, lines, isConverted }, again }: { of: Added; agai
       </Notice>
       <div class="actions">
         {report.place && (
-          <a class="button main" href={addressOf("health", "records", `${report.hospital}:${report.place}`)}>
+          <a class="button main" href={recordAddress(`${report.hospital}:${report.place}`)}>
             {say("document_open")}
           </a>
         )}

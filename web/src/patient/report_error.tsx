@@ -5,9 +5,8 @@ import { formatDate } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Dialog, Form, Messages, Notice, TextField } from "../parts/index.ts";
-import { addressOf } from "../route.ts";
 import { say, tell } from "../words/submissions.ts";
-import { call, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
+import { call, type HeldRecord, nameOfRecord, recordAddress, useReport } from "./operations.ts";
 
 const useErrorReports = () => useReport("error-list", { offline: true }).report?.reports ?? [];
 
@@ -20,7 +19,7 @@ export function ErrorAnswers() {
     <>
       {unread.map((one) => (
         <Card key={one.report} title={say("report_answered")}>
-          <p>{tell("you_wrote", { title: <a href={addressOf("health", "records", `${one.hospital}:${one.place}`)}>{one.title}</a> })}</p>
+          <p>{tell("you_wrote", { title: <a href={recordAddress(`${one.hospital}:${one.place}`)}>{one.title}</a> })}</p>
           <Exchange of={one} />
         </Card>
       ))}
