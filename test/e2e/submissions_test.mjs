@@ -30,7 +30,8 @@ async function documentsByCommand() {
   await patient('emergency', 'card', '--out', net.path('emergency-card'));
   note = await writeNote(net, 'dr-chen', 'pat-a', 'Right knee');
   const pdf = net.file('letter.txt', '%PDF-1.4\n'.padEnd(900_000, '% a scan\n'));
-  const add = (file, { at = 'h2', date = '2019-05-04' } = {}) => patient('document', 'add', file, '--hospital', at, '--title', '出院小结', '--date', date);
+  const add = (file, { at = 'h2', date = '2019-05-04' } = {}) =>
+    patient('document', 'add', file, '--hospital', at, '--title', '出院小结', '--date', date);
   await assert.rejects(add(net.file('allergy.pdf', '{"resourceType":"Bundle"}')), /document_type/);
   await assert.rejects(add(net.file('huge.pdf', '%PDF-'.padEnd(26 << 20))), /document_size/);
   await assert.rejects(add(pdf, { date: '2019-02-30' }), /give a date/);
@@ -39,7 +40,10 @@ async function documentsByCommand() {
   assert.deepEqual(await add(pdf), { ...letter, is_new: false });
   await untilPublished(net, 'h2');
   const { records } = await patient('records');
-  assert.deepEqual(records.map((one) => one.origin), ['doctor', 'patient']);
+  assert.deepEqual(
+    records.map((one) => one.origin),
+    ['doctor', 'patient'],
+  );
   assert.deepEqual([records[1].date, records[1].media_type], ['2019-05-04', 'application/pdf']);
   await assert.rejects(patient('document', 'withdraw', `h2:${note.place}`), /document_other/);
 
@@ -49,7 +53,10 @@ async function documentsByCommand() {
 
   const fetched = await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: [note.place, letter.place] }));
   verified(fetched, 2);
-  assert.deepEqual(fetched.json.records.map((one) => one.origin), ['doctor', 'patient']);
+  assert.deepEqual(
+    fetched.json.records.map((one) => one.origin),
+    ['doctor', 'patient'],
+  );
   assert.ok(readFileSync(fetched.json.records[1].file).equals(readFileSync(pdf)));
 }
 
@@ -99,7 +106,10 @@ async function aReportOutlastsAnOutageAndALostPhone() {
   assert.equal(second.sent, false);
   await net.start('h2');
   await until('the report is sent', async () => (await patient('error', 'list')).reports[1].state === 'sent');
-  assert.deepEqual((await h2('error-reports')).reports.map((one) => one.words), ['The date is wrong.', '是左膝。']);
+  assert.deepEqual(
+    (await h2('error-reports')).reports.map((one) => one.words),
+    ['The date is wrong.', '是左膝。'],
+  );
 
   // The first answer goes to a mailbox that nobody reads again.
   const { identity: before } = await patient('status', '--offline');
@@ -110,7 +120,10 @@ async function aReportOutlastsAnOutageAndALostPhone() {
   await net.of('new', 'patient', 'visit', '--hospital', 'h2');
   await h2('answer-report', '--report', second.report, '--words', '已更正。');
   await net.of('new', 'patient', 'sync');
-  assert.deepEqual((await net.of('new', 'patient', 'error', 'list')).reports.map((one) => one.answer), ['It is right.', '已更正。']);
+  assert.deepEqual(
+    (await net.of('new', 'patient', 'error', 'list')).reports.map((one) => one.answer),
+    ['It is right.', '已更正。'],
+  );
 }
 
 async function aReportOnThePhone() {
@@ -177,14 +190,20 @@ async function photosOnThePhone() {
   await choose('Rash on my arm', photo);
   await look(tab, 'add');
   const parts = () => net.seen.filter(({ body }) => body.length > 256 << 10).length;
-  await net.whileMeddling((request, pass) => (parts() < 20 ? pass(request) : Promise.reject(new Error('no signal'))), async () => {
-    await tab.press('Add to my records');
-    await tab.sees('nothing is done twice');
-  });
+  await net.whileMeddling(
+    (request, pass) => (parts() < 20 ? pass(request) : Promise.reject(new Error('no signal'))),
+    async () => {
+      await tab.press('Add to my records');
+      await tab.sees('nothing is done twice');
+    },
+  );
   await Promise.all([tab.sees(/Sending the document: \d+%/), tab.press('Add to my records')]);
   await tab.follow('Open it');
   assert.ok(parts() <= Math.ceil(photo.length / (256 << 10)));
-  assert.deepEqual((await stored('Rash')).map((one) => [one.size, one.origin]), [[photo.length, 'patient']]);
+  assert.deepEqual(
+    (await stored('Rash')).map((one) => [one.size, one.origin]),
+    [[photo.length, 'patient']],
+  );
   await tab.sees(mark);
   await tab.page.waitForFunction(() => document.querySelector('main img')?.naturalWidth === 4000);
   await look(tab, 'photo');
@@ -204,7 +223,14 @@ await runAndReset(net, async () => {
   await net.settle();
   [browser, phone] = [await openBrowser(), await openPhone(net)];
   try {
-    for (const step of [documentsByCommand, inAnEmergency, inTheDoctorsChart, aReportOutlastsAnOutageAndALostPhone, aReportOnThePhone, photosOnThePhone]) {
+    for (const step of [
+      documentsByCommand,
+      inAnEmergency,
+      inTheDoctorsChart,
+      aReportOutlastsAnOutageAndALostPhone,
+      aReportOnThePhone,
+      photosOnThePhone,
+    ]) {
       await step();
       console.log(`ok      ${step.name}`);
     }

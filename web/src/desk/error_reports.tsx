@@ -62,7 +62,11 @@ function ReportTable({ people, ...table }: ListInput & { name: string; empty: st
           [say("record"), (one) => <RecordsCell of={[one]} />],
           [say("author"), (one) => <RecordAuthor of={one} />],
           [say("what_is_wrong"), (one) => <bdi class="cut">{one.words}</bdi>],
-          [sayDesk("action"), (one) => <Button onPress={() => setChosen(one)}>{sayDesk(mayAnswer(one) ? "answer" : "view")}</Button>, "action"],
+          [
+            sayDesk("action"),
+            (one) => <Button onPress={() => setChosen(one)}>{sayDesk(mayAnswer(one) ? "answer" : "view")}</Button>,
+            "action",
+          ],
         ]}
       />
       {chosen && (
@@ -90,7 +94,15 @@ function AnswerForm({ report, close }: { report: string; close: () => void }) {
   return (
     <Form send={sayDesk("send_answer")} onSend={() => call("answer-report", { report, words }).then(close)}>
       <Notice>{say("ask_author")}</Notice>
-      <TextField label={sayDesk("your_answer")} hint={say("answer_hint")} rows={4} required mostBytes={3000} value={words} onValue={setWords} />
+      <TextField
+        label={sayDesk("your_answer")}
+        hint={say("answer_hint")}
+        rows={4}
+        required
+        mostBytes={3000}
+        value={words}
+        onValue={setWords}
+      />
     </Form>
   );
 }

@@ -98,7 +98,11 @@ function UnusedInvitations({ people }: { people: People }) {
   const invitations = unused.report?.invitations ?? [];
   const invited = ({ identity, known_as: name }: UnusedInvitationRow) =>
     identity.startsWith("patient:") ? (
-people.has(identity) ? <PatientCell patient={identity} people={people} /> : <bdi>{name || say("unnamed_patient")}</bdi>
+      people.has(identity) ? (
+        <PatientCell patient={identity} people={people} />
+      ) : (
+        <bdi>{name || say("unnamed_patient")}</bdi>
+      )
     ) : (
       <>
         <bdi>{doctorName(identity)}</bdi> <span class="hint">{say("doctor")}</span>

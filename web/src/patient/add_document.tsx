@@ -10,7 +10,10 @@ import { asJpeg, drawPhoto, isHeic } from "./photo.ts";
 
 // The program decides which files it takes. A picture that it refuses is converted, if this browser can read it.
 async function addDocument(chosen: File, about: Omit<PatientInputs["document-add"], "file">) {
-  const send = async (file: File) => ({ ...(await call("document-add", { ...about, file: await upload(file) })), isConverted: file !== chosen });
+  const send = async (file: File) => ({
+    ...(await call("document-add", { ...about, file: await upload(file) })),
+    isConverted: file !== chosen,
+  });
   try {
     return await send(chosen);
   } catch (error) {
@@ -64,9 +67,22 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
   const options = hospitals.map((value) => ({ value, label: hospitalName(value) }));
   return (
     <Form send={say("document_send")} onSend={() => file && addDocument(file, { hospital, title, date: date || today }).then(onAdded)}>
-      <FileField label={say("document_file")} hint={say("document_file_hint")} accept="image/*,application/pdf" required onFiles={([one]) => setFile(one)} />
+      <FileField
+        label={say("document_file")}
+        hint={say("document_file_hint")}
+        accept="image/*,application/pdf"
+        required
+        onFiles={([one]) => setFile(one)}
+      />
       {file && <Preview key={file} file={file} />}
-      <TextField label={say("document_title")} hint={say("document_title_hint")} required mostBytes={240} value={title} onValue={setTitle} />
+      <TextField
+        label={say("document_title")}
+        hint={say("document_title_hint")}
+        required
+        mostBytes={240}
+        value={title}
+        onValue={setTitle}
+      />
       <TextField label={say("document_date")} type="date" required={false} max={today} value={date} onValue={setDate} />
       <Choice label={say("document_hospital")} value={hospital} options={options} onValue={setChosen} />
       <p class="quiet">{say("document_who_sees")}</p>
@@ -77,7 +93,9 @@ function DocumentForm({ onAdded }: { onAdded: (added: Added) => void }) {
 function Preview({ file }: { file: File }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const [isDrawn, setDrawn] = useState(false);
-  useEffect(() => void drawPhoto(file, canvas.current!, 240).then(setDrawn), [file]);
+  useEffect(() => {
+    if (canvas.current) void drawPhoto(file, canvas.current, 240).then(setDrawn);
+  }, [file]);
   return (
     <div role="img" aria-label={say("document_preview")} hidden={!isDrawn}>
       <canvas ref={canvas} />

@@ -86,7 +86,15 @@ function ReportForm({ record, close }: FormInput) {
   return (
     <Form send={say("send_report")} onSend={() => call("error-report", { record: nameOfRecord(record), words }).then(close)}>
       <p>{tell("report_lead", { hospital: hospitalName(record.hospital) })}</p>
-      <TextField label={say("what_is_wrong")} hint={say("what_is_wrong_hint")} rows={4} required mostBytes={3000} value={words} onValue={setWords} />
+      <TextField
+        label={say("what_is_wrong")}
+        hint={say("what_is_wrong_hint")}
+        rows={4}
+        required
+        mostBytes={3000}
+        value={words}
+        onValue={setWords}
+      />
       <Notice>
         <p>{say("report_urgent")}</p>
         <HospitalContact hospital={record.hospital} />
@@ -97,7 +105,11 @@ function ReportForm({ record, close }: FormInput) {
 
 function WithdrawForm({ record, close }: FormInput) {
   return (
-    <Form send={say("withdraw_and_erase")} kind="danger" onSend={() => call("document-withdraw", { record: nameOfRecord(record) }).then(close)}>
+    <Form
+      send={say("withdraw_and_erase")}
+      kind="danger"
+      onSend={() => call("document-withdraw", { record: nameOfRecord(record) }).then(close)}
+    >
       <p>{tell("withdraw_document_why", { hospital: hospitalName(record.hospital) })}</p>
     </Form>
   );

@@ -8,6 +8,7 @@ import { say, tell } from "../words/records.ts";
 import { type Chart, type ChartSection, type EarlierEntry, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Glance } from "./glance.tsx";
 import { FoldedTitle, Labels, LineDetails, Warnings, whenOf } from "./line.tsx";
+import { OriginMark } from "./origin.tsx";
 import { Unread } from "./unread.tsx";
 
 // Returns the address of the page of a record, such as "h1:1.2".
@@ -207,10 +208,10 @@ function Earlier({ of: entries, sourceAddress }: { of: readonly EarlierEntry[]; 
 function LeftOut({ of: chart, sourceAddress }: { of: Chart; sourceAddress: SourceAddress }) {
   return (
     <ul class="entries">
-      {chart.left_out.map(({ text, date, record, reason }) => {
+      {chart.left_out.map(({ text, date, record, reason, origin }) => {
         const content = (
           <span>
-            <bdi class="headline">{text.startsWith(`${date} `) ? text.slice(date.length + 1) : text}</bdi>
+            <bdi class="headline">{text.startsWith(`${date} `) ? text.slice(date.length + 1) : text}</bdi> <OriginMark origin={origin} />
             <span class="hint">{[date && formatDay(date.slice(0, 10)), say(`left_out_${reason}`)].filter(Boolean).join(" · ")}</span>
           </span>
         );

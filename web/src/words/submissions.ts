@@ -37,7 +37,10 @@ export const { say, tell, table } = wordsOf({
     "添加后不会通知医生。与其他病历一样，只有经您授权或在紧急情况下才能查看。",
   ],
   document_send: ["Add to my records", "添加到我的病历"],
-  document_converted: ["The photo was converted to a JPEG. Please check that it is easy to read.", "照片已转换为 JPEG，请确认内容清晰可读。"],
+  document_converted: [
+    "The photo was converted to a JPEG. Please check that it is easy to read.",
+    "照片已转换为 JPEG，请确认内容清晰可读。",
+  ],
   document_heic: [
     "This browser cannot read HEIC photos. Save the photo as a JPEG, or take a screenshot of it, and add that.",
     "此浏览器无法读取 HEIC 照片。请将照片另存为 JPEG，或截图后再添加。",
