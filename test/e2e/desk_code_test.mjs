@@ -39,7 +39,7 @@ async function linking(name, identity) {
   await assert.rejects(app('finder', 'start', code), /token_used/);
   await assert.rejects(app('pat-b', 'use-code', code, '--yes'), /token_used/);
 
-  const childs = await inviteNew('h1', `Twin of ${name}`);
+  const childs = await inviteNew('h1', 'Twin');
   await assert.rejects(app(name, 'use-code', childs), /The code is for: Twin/);
   await assert.rejects(app(name, 'use-code', childs, '--yes'), /code_other_person/);
   await assert.rejects(app('pat-b', 'use-code', childs), /no name is registered/);

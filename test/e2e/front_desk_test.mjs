@@ -77,6 +77,7 @@ async function addHospitals(phone) {
   );
 
   await phone.page.goto(`${net.origin}/wallet/#${await codeOf('h3', 'Tim Lee')}`);
+  await phone.button('Tom Lee', phone.page.locator('main')).click();
   await phone.sees('This code seems to be for someone else');
   assert.equal(await phone.button('Use the code').count(), 0);
   await phone.button('Add as another person').waitFor();
