@@ -212,6 +212,7 @@ async function theRole() {
     'disputes',
     'doctors',
     'emergencies',
+    'error-reports',
     'finger-code',
     'finger-touch',
     'invitations',

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fetch, share, verified } from '../../tools/demo/consent.mjs';
+import { share, verified } from '../../tools/demo/consent.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
@@ -51,13 +51,13 @@ async function documentsByCommand() {
   const proven = await net.call('verify', net.path('receipt'), '--genesis', net.path('genesis'));
   assert.deepEqual([proven.standing, proven.origin], ['confirmed', 'patient']);
 
-  const fetched = await fetch(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: [note.place, letter.place] }));
+  const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: [note.place, letter.place] });
+  const fetched = await net.fetch({ grant }, join(doctor, 'received', 'fetched'));
   verified(fetched, 2);
   assert.deepEqual(
     fetched.json.records.map((one) => one.origin),
     ['doctor', 'patient'],
   );
-  assert.ok(readFileSync(fetched.json.records[1].file).equals(readFileSync(pdf)));
 }
 
 async function inAnEmergency() {
@@ -86,12 +86,15 @@ async function inAnEmergency() {
 async function inTheDoctorsChart() {
   const { identity } = await patient('status', '--offline');
   const reader = await Person.open(browser, net.linkOf(doctor), wrong, { width: 1280 });
-  for (const page of [['summary'], ['record', `h2:${letter.place}`], ['timeline']]) {
+  for (const page of [['summary'], ['timeline'], ['record', `h2:${letter.place}`]]) {
     await reader.go('patients', identity, ...page);
     await reader.sees(mark);
     await look(reader, `doctor-${page[0]}`);
     assert.equal(await reader.page.getByText(mark).count(), 1);
   }
+  const shown = await reader.page.request.get(await reader.page.locator('iframe').evaluate((frame) => frame.src));
+  assert.equal(shown.headers()['content-type'], 'application/pdf');
+  assert.ok((await shown.body()).equals(readFileSync(net.path('files', 'letter.txt'))));
   await patient('document', 'withdraw', `h2:${letter.place}`);
   await reader.seesNoMore('出院小结');
   await reader.page.close();
