@@ -45,10 +45,13 @@ async function round(person: Person, state: Rounds): Promise<number> {
     if (hasNews && person === family.shown) hear({ news: 0 });
     if (hasNews) await countWaiting(person);
   } catch (error) {
+    const [before] = person.troubles;
     const hasStopped = (error as CallError).status === 507;
     // A browser may say that it is offline although the hospital answers, so that only explains a failure.
     person.troubles = [navigator.onLine || hasStopped ? (error as Error).message : say("offline")];
     if (hasStopped) return pauses.afterStop;
+    // A failed round may still have learnt something, such as the end of a representation.
+    if (person === family.shown && person.troubles[0] !== before) hear({ news: 0 });
   }
   // Only a failed round can sign this device out, and any later one may undo that.
   if (person.troubles.length > 0 || person.standing.is_signed_out) await updateStanding(person).catch(() => {});
