@@ -31,6 +31,10 @@ async function look(person, name) {
     await person.look();
     if (process.argv[3]) await person.page.screenshot({ path: join(process.argv[3], `${name}-${language}.png`), fullPage: true });
   }
+  const setTextSize = (size) => person.page.evaluate((value) => document.documentElement.style.setProperty('font-size', value), size);
+  await setTextSize('200%');
+  await person.look();
+  await setTextSize('');
 }
 
 async function handOverCode(clerk, profile) {

@@ -49,6 +49,7 @@ async function round(person: Person, state: Rounds): Promise<number> {
     const hasStopped = (error as CallError).status === 507;
     // A browser may say that it is offline although the hospital answers, so that only explains a failure.
     person.troubles = [navigator.onLine || hasStopped ? (error as Error).message : say("offline")];
+    if (person.troubles[0]?.includes("representation_ended")) person.troubles = [say("no_longer_updated")]; // Home says why
     if (hasStopped) return pauses.afterStop;
     // A failed round may still have learnt something, such as the end of a representation.
     if (person === family.shown && person.troubles[0] !== before) hear({ news: 0 });

@@ -123,6 +123,7 @@ export const { say, tell, table } = wordsOf({
   locks_itself: ["The app locks after {n} minutes without use.", "{n} 分钟未操作，应用将自动锁定。"],
   not_kept: ["This browser may remove your records from the device. Your recovery code brings them back.", "浏览器可能清除本设备上的病历，届时可凭恢复码找回。"],
   keep_longer: ["To keep them for longer, choose “Add to Home Screen” in the browser's menu. On an iPhone or iPad, that app starts empty and needs your recovery code.", "在浏览器菜单中选择“添加到主屏幕”可保存更久。在 iPhone 和 iPad 上，添加后需要输入恢复码。"],
+  no_longer_updated: ["Your access has ended. These records are no longer updated.", "代管已终止，这里的病历不再更新。"],
   offline: ["You are offline. What you decide now counts once you are online again.", "您已离线。现在所作的决定将在恢复联网后生效。"],
   newer_here: ["There is a newer version.", "有新版本可用。"],
   update: ["Use it now", "立即使用"],
