@@ -51,6 +51,7 @@ async function oneUnlockAndNothingLeft() {
   await tab.unlock();
   await isShown(parent);
   await tab.follow('Mammogram');
+  assert.equal(await tab.page.locator('main').count(), 1);
   await tab.sees('Nothing was found.');
   await tab.page.evaluate((name) => {
     globalThis.drawn = '';

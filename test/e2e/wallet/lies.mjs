@@ -85,7 +85,7 @@ export async function meddling(net, { tab: she }) {
       await she.page.evaluate(() => { calls.length = 0; });
       await she.press('Check for new records');
       await she.page.waitForFunction((named) => calls.some(({ error }) => error?.includes(named)), reason);
-      await she.page.locator('main .notice', { hasText: reason }).first().waitFor(); // perhaps under "Technical details"
+      await she.sees(reason === 'sealed_invalid' ? 'it was changed' : reason); // a patient's screen never says "sealed"
     });
   }
   const { body } = net.seen.findLast((one) => one.body[0] === 0);

@@ -23,7 +23,8 @@ export function CodeForWhom({ code }: { code: string }) {
   // People return to the app by the link with which they began.
   const isOwn = (one: Person) => preview && (!preview.name || isNamed(one)) && one.status?.hospitals.includes(plainId(preview.hospital));
   const isSpent = !isChosen && preview?.state === "used" && family.people.some(isOwn);
-  useEffect(() => (isSpent ? finish() : undefined), [isSpent]);
+  // Preact may run an effect in the middle of drawing, and drawing again from there would leave both pages on the screen.
+  useEffect(() => (isSpent ? queueMicrotask(finish) : undefined), [isSpent]);
 
   if (isChosen) return <DeskCodePage code={code} onDone={finish} onOtherPerson={switchToNew} />;
   if (isSpent || (!preview && !error)) return <Loading />;
