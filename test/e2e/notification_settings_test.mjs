@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { PushService } from '../../tools/push_service.mjs';
 import { startMailServer } from './notifications/mail_server.mjs';
+import { checkLegibility } from './pages/legibility.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
 import { openPhone, Tab, TownWithWallets, until } from './wallet/town.mjs';
@@ -57,6 +58,7 @@ async function sees(text) {
   ]) {
     await tab.page.locator('h1', { hasText: language === 'en' ? 'Notifications' : '通知' }).waitFor();
     await tab.look();
+    await checkLegibility(tab);
     if (process.argv[3]) await tab.page.screenshot({ path: `${process.argv[3]}/${text}.${language}.png`, fullPage: true });
     await tab.page.locator(`button[lang=${other}]`).click();
   }

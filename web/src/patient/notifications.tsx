@@ -75,7 +75,7 @@ function PushChannel({ settings, reload, subscriber }: Channel & { subscriber: S
     const permission = await Notification.requestPermission(); // first, while the tap still counts
     if (permission !== "granted") return setAdvice(permission === "denied" ? "push_denied" : "push_dismissed");
     try {
-      await subscribe(subscriber, settings.push_key!);
+      await subscribe(subscriber, settings.push_key ?? "");
     } catch (error) {
       await forgetPush(folder);
       if (!(error instanceof PushUnavailable)) throw error;
@@ -96,7 +96,8 @@ function PushChannel({ settings, reload, subscriber }: Channel & { subscriber: S
       {own?.has_failed && <Notice tone="warning">{say("push_failed")}</Notice>}
       {obstacle && (
         <Notice tone="warning">
-          {say(obstacle)} {settings.offers_email && say("push_or_email")}
+          <p>{say(obstacle)}</p>
+          {settings.offers_email && <p>{say("push_or_email")}</p>}
         </Notice>
       )}
       <div class="actions">
@@ -111,6 +112,9 @@ function PushChannel({ settings, reload, subscriber }: Channel & { subscriber: S
   );
 }
 
+// With large text, an address wraps at its punctuation.
+const breakable = (address: string) => <span>{address.split(/(?=[@.])/).flatMap((part) => [part, <wbr />])}</span>;
+
 function EmailChannel({ settings, reload }: Channel) {
   const { email, unconfirmed_email: unconfirmed } = settings;
   const [address, setAddress] = useState("");
@@ -122,7 +126,7 @@ function EmailChannel({ settings, reload }: Channel) {
   if (email) {
     return (
       <Card title={say("email_title")} actions={<Button onPress={turnOff}>{say("email_turn_off")}</Button>}>
-        <p role="status">{tell("email_is_on", { address: email })}</p>
+        <p role="status">{tell("email_is_on", { address: breakable(email) })}</p>
         {settings.has_email_failed && <Notice tone="warning">{say("email_failed")}</Notice>}
       </Card>
     );
@@ -136,7 +140,7 @@ function EmailChannel({ settings, reload }: Channel) {
     );
     return (
       <Card title={say("email_title")}>
-        <p role="status">{tell("email_code_sent", { address: unconfirmed })}</p>
+        <p role="status">{tell("email_code_sent", { address: breakable(unconfirmed) })}</p>
         <Form
           key="code"
           send={say("email_confirm")}
