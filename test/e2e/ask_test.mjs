@@ -107,6 +107,14 @@ async function keepsUpdatesWithTheirRecords() {
   assert.equal((await doctor('grants')).requests[0].state, 'denied');
 }
 
+async function warnsOfAnOmittedAllergy() {
+  const { question } = await ask(['--topics', 'allergies,medicines']);
+  const { err, json } = await net.attemptOf('pat-a', 'patient', 'grant', question, '--without', held.allergy);
+  assert.match(err, /The doctor will not see .*: Penicillin\./);
+  await patient('revoke', json.grant);
+  await patient('revoke', (await patient('grant', (await ask()).question, '--add', held.allergy)).grant); // no longer withheld
+}
+
 async function introducesAPatient() {
   const { question, patient: stranger } = await doctor(
     'ask',
@@ -225,7 +233,15 @@ async function answersAReferralOnAPage(browser) {
 }
 
 await runAndReset(net, async () => {
-  for (const step of [settle, refusesBadInput, answersOnce, keepsUpdatesWithTheirRecords, introducesAPatient, answersForAThousand]) {
+  for (const step of [
+    settle,
+    refusesBadInput,
+    answersOnce,
+    keepsUpdatesWithTheirRecords,
+    warnsOfAnOmittedAllergy,
+    introducesAPatient,
+    answersForAThousand,
+  ]) {
     await step();
     console.log(`ok      ${step.name}`);
   }

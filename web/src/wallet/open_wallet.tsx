@@ -79,5 +79,5 @@ export function OpenWallet({ person, frame, newer }: Input) {
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );
-  return <PatientPages later={later} news={news} switcher={<Switcher />} account={account} />;
+  return <PatientPages later={later} news={news} switcher={<Switcher />} account={account} devices={<ShutOutOthers person={person} />} />;
 }
