@@ -3,10 +3,10 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   who_asks: ["Doctor", "医生"],
-  doctor_at: ["{doctor}, {hospital}", "{hospital} 的 {doctor}"],
+  doctor_at: ["{doctor}, {hospital}", "{hospital}的{doctor}"],
   passed_by: ["Passed on by", "转交人"],
   everywhere: ["{scope}, from all your hospitals", "您在所有医院的{scope}"],
-  records_at: ["records at {hospital}", "{hospital} 的病历"],
+  records_at: ["records at {hospital}", "{hospital}的病历"],
   suggested: [
     "The records that fit are selected for you. Each is shared whole. The doctor is not told what you leave out, but may notice that something is missing.",
     "已为您勾选符合请求的病历，每份病历均整份共享。未勾选的内容不会告知医生，但医生可能察觉有所缺失。",
@@ -57,7 +57,7 @@ export const { say, tell, table } = wordsOf({
     "These records stop, correct or contradict something in the ones you chose. Without them, the doctor may think, for example, that you still take a medicine.",
     "以下病历停用、更正或否定了您所选病历中的内容。缺少它们，医生可能误判，例如以为您仍在服用某种药物。",
   ],
-  at_other_hospital: ["A record at {hospital}, which this request does not cover.", "{hospital} 的一份病历，不在本次请求范围内。"],
+  at_other_hospital: ["A record at {hospital}, which this request does not cover.", "{hospital}的一份病历，不在本次请求范围内。"],
   add_updates: ["Share these too", "一并共享"],
   without_updates: ["I understand, share without them", "我已了解，不共享这些病历"],
   decide_updates: [
@@ -69,7 +69,7 @@ export const { say, tell, table } = wordsOf({
   shared: ["You shared {n} {n|record|records} until {time}.", "您已共享 {n} 份病历，有效期至 {time}。"],
   keeps_copies: [
     "{doctor} can still read the copies, until your consent ends or you take it back.",
-    "在授权到期或被您收回之前，{doctor} 仍可查看已调取的副本。",
+    "在授权到期或被您收回之前，{doctor}仍可查看已调取的副本。",
   ],
-  has_left: ["{doctor} has left their hospital, and can no longer fetch these records.", "{doctor} 已离职，无法再调取这些病历。"],
+  has_left: ["{doctor} has left their hospital, and can no longer fetch these records.", "{doctor}已离职，无法再调取这些病历。"],
 });
