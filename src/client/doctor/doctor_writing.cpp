@@ -111,6 +111,22 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   return pending;
 }
 
+// A patient who has replaced their keys keeps their hospital numbers, so the old identity has to give them up.
+void release_moved_numbers(DoctorSession& session, const Identity& patient, std::span<const clinical::Person> subjects) {
+  std::set<Identity> others;
+  for (const clinical::Person& one : subjects)
+    std::ranges::copy(patients_named_by(session.step(), one), std::inserter(others, others.end()));
+  others.erase(patient);
+  for (const Identity& other : others) {
+    const auto answer = session.hospitals().exchange(session.self().hospital(), roles::AskRegister{other});
+    const auto* const refusal = answer ? std::get_if<Refusal>(&*answer) : nullptr;
+    if (refusal == nullptr || refusal->reason.value != name(Reject::patient_moved)) continue;
+    roles::WriteSet step = session.step();
+    step.erase(roles::patient_numbers, other);
+    static_cast<void>(session.write(step));  // a failing disk is noticed by the write that follows
+  }
+}
+
 }  // namespace
 
 Result<ReservedSlot> take_slot(DoctorSession& session) {
@@ -169,13 +185,14 @@ fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart) {
   return [&](const clinical::Person& seen) { return chart.known.match(session.step(), seen); };
 }
 
-void judge_sources(const DoctorSession& session, Chart& chart, const Sources& sources) {
+void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources) {
   std::vector<clinical::Person> subjects;
   for (const RecordSource& source : sources.records) {
     for (const clinical::Person& one : source.subjects) {
       if (std::ranges::find(subjects, one) == subjects.end()) subjects.push_back(one);
     }
   }
+  release_moved_numbers(session, chart.patient(), subjects);
   Judgement& judged = chart.judged = judge(session.step(), chart.known, subjects, session.language());
   const bool is_guess = !judged.is_recognised && judged.names.empty() && std::ranges::any_of(sources.left_out, &LeftOut::is_of_stranger);
   if (is_guess && judged.refusal.empty()) judged.refusal = session.say(Phrase::records_of_strangers);

@@ -98,7 +98,7 @@ struct Chart {
 // Returns what tells an import who the chart's patient is. REQUIRES: both outlive it.
 [[nodiscard]] fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart);
 // Judges whether the records are the patient's, and notes it in the chart.
-void judge_sources(const DoctorSession& session, Chart& chart, const Sources& sources);
+void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources);
 // Judges the records, and meets the card's owner. Errors: something speaks against them, and nobody said --yes.
 [[nodiscard]] Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sources, bool is_sure);
 // "for Ann Lee (patient:d077…)"

@@ -1,5 +1,6 @@
 #include "host/records/record_history.h"
 
+#include "core/roles/hospital/hospital_readmission.h"
 #include "host/records/record_access.h"
 
 namespace caduceus {
@@ -105,6 +106,8 @@ void RecordHistory::on(RecordCall call, const roles::AskRegister& ask) {
   const auto allowed = call.caller == context_.self() ? Checked<void>() : context_.check_own_doctor(call.caller);
   if (!allowed) return context_.refuse(call, allowed.error());
   const roles::WriteSet step = context_.step();
+  const bool has_moved = call.caller.role == Role::doctor && ask.patient && roles::is_shut_out(step, *ask.patient, context_.now());
+  if (has_moved) return context_.refuse(call, Reject::patient_moved);
   roles::Register known{step.get(roles::identifier_systems, Byte{0}).value_or(roles::IdentifierSystems{}), {}};
   if (const auto name = ask.patient ? step.get(roles::names_of_patients, *ask.patient) : std::nullopt) {
     known.born = name->born;

@@ -24,7 +24,7 @@ export function HandOver({ person }: { person: Person }) {
       <Button onPress={show}>{say("hand_over_show")}</Button>
       {recovery && (
         <Dialog title={say("hand_over", { name })} onClose={() => setRecovery(undefined)}>
-          <ol>
+          <ol class="steps">
             <li>
               <p>{say("hand_over_open", { link })}</p>
               <Qr text={link} />

@@ -40,11 +40,9 @@ function LostPhoneQuestion({ person }: Input) {
     );
   return (
     <Page title={say("lost_title")} lead={say("lost_why")}>
-      <div class="other-ways">
-        <Button onPress={() => setReason("lost")}>{say("lost_yes")}</Button>
-        <Button onPress={() => updateStanding(person, "keep-devices")}>{say("lost_no")}</Button>
-        <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
-      </div>
+      <Button onPress={() => setReason("lost")}>{say("lost_yes")}</Button>
+      <Button onPress={() => updateStanding(person, "keep-devices")}>{say("lost_no")}</Button>
+      <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
       <p class="hint">{say("lost_later")}</p>
     </Page>
   );
@@ -63,7 +61,7 @@ function Confirmation({ person }: Input) {
   return (
     <>
       <p>{say("you_keep")}</p>
-      <ul>
+      <ul class="steps">
         {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(doctorName)) })}</li>}
         <li>{say("ends_code")}</li>
         {ending.had_card && <li>{say("ends_card")}</li>}
@@ -135,12 +133,14 @@ export function ShutOutNotice({ person }: Input) {
           {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(doctorName)) })}</p>}
           <p>{say("show_new_code")}</p>
           {shutOut.unread.length > 0 && <p>{say("history_gap", { names: hospitalsIn(shutOut.unread) })}</p>}
-          {(lacksCard || shutOut.had_fingers) && (
-            <a class="button" href={addressOf("emergency")}>
-              {say(lacksCard ? "redo_card" : "redo_fingers")}
-            </a>
-          )}
-          {isDone && <Button onPress={() => updateStanding(person, "shut-out-seen")}>{say("understood")}</Button>}
+          <div class="actions">
+            {(lacksCard || shutOut.had_fingers) && (
+              <a class="button" href={addressOf("emergency")}>
+                {say(lacksCard ? "redo_card" : "redo_fingers")}
+              </a>
+            )}
+            {isDone && <Button onPress={() => updateStanding(person, "shut-out-seen")}>{say("understood")}</Button>}
+          </div>
         </Notice>
       )}
     </>

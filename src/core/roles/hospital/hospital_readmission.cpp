@@ -159,11 +159,10 @@ bool is_ordered(const WriteSet& step, const Readmit& order, Time now) {
 std::string readmission_notice(const Identity& hospital, const Readmit& order) {
   const std::string who = to_string(order.patient), before = to_string(order.before), where = to_string(hospital);
   if (order.reason.value == own_order) {
-    return "The patient " + before + " has replaced their keys at " + where + ", and is " + who + " from now on.\n" +
-           "All their records here get new numbers and keys, and all grants for them end.\n" +
-           "If this was not you, go to the hospital's front desk at once, and show this notice.\n\n" + "患者 " + before + " 已在 " + where +
-           " 更换密钥，新的身份为 " + who + "。\n该患者在本院的全部病历将获得新的编号和密钥，此前的授权随之失效。\n" +
-           "如果这不是您本人的操作，请立即到医院服务台出示本通知。\n";
+    return "Your other devices were signed out at this hospital. Your records here have moved to new keys, and all sharing has ended.\n"
+           "If this was not you, go to the hospital's front desk at once.\n\n"
+           "您的其他设备已在本院停用。您在本院的病历已改用新密钥，此前的授权均已终止。\n"
+           "如果这不是您本人的操作，请立即到医院服务台。\n";
   }
   return "The front desk of " + where + " re-admits the patient " + before + " as " + who + ".\nReason: " + order.reason.value +
          "\nWhen the patient next links to this hospital, all their records here get new numbers and keys, and all grants for them end.\nIf it was not you at the front desk, tell the hospital at once.\n\n" +
