@@ -282,7 +282,7 @@ struct TwoDevices : Replication, testing::WithParamInterface<int> {
       for (const Access& access : accesses_of(WriteSet(device.tables))) EXPECT_EQ(access.concern, AccessConcern::none);
     }
   }
-  void expect_everything(const WriteSet& one) {
+  void expect_everything(const WriteSet& one) const {
     EXPECT_EQ(records_of(one).size(), written.size());
     EXPECT_EQ(accesses_of(one).size(), logged.size());
     EXPECT_EQ(grants_of(one).size(), given.size());
