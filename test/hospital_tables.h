@@ -51,9 +51,10 @@ struct HospitalTables : Sharing {
   [[nodiscard]] DeliveryTerms terms() const { return {employer.signing.identity, 600'000}; }
   // Delivers n records as the patient's next batch.
   Delivered deliver(std::uint32_t n, std::uint16_t k = 0) {
-    const auto [made, uploads] = delivery(n, k);
+    const auto prepared = delivery(n, k);
     Delivered delivered;
     step([&](WriteSet& writes) {
+      const auto& [made, uploads] = prepared;
       const std::uint32_t batch = next_batch(writes, made.patient);
       delivered = must(take_delivery(writes, made, uploads, batch, must(encryption_factors(hospital_side.factors(), batch, n))));
     });
