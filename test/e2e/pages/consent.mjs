@@ -61,7 +61,7 @@ async function saveSummary(net, she) {
   await openSource(she);
   await she.look();
   const { name, path } = await she.saves(() => she.follow('Save as a file (IPS)'));
-  expect(name.endsWith('.json'), name);
+  expect(/^\d{4}-\d\d-\d\d .+\.json$/.test(name), name);
   const { accepted, refused, records } = await net.call('emr', 'import', path, '--out', net.path('imported'));
   expect(accepted > 5 && refused.length === 0 && records.length === 1, JSON.stringify({ accepted, refused, records }));
   await she.follow('Home');
