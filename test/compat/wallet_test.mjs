@@ -89,6 +89,7 @@ async function shareInOldWallet(card) {
     await tab.follow(title);
     await tab.sees(text);
   }
+  await tab.page.evaluate(() => localStorage.setItem('name', 'Ida Brennholt')); // as its field for the printed name does
   await tab.page.evaluate(() => navigator.serviceWorker.ready);
 }
 
@@ -141,6 +142,11 @@ async function findEverything(card) {
   assert.equal(await runningModule(), await servedModule(), 'the new module runs after the update');
   assert.equal(await tab.showCard(), card);
   await tab.sees('read 1 record');
+  await until('the name is no longer unencrypted', () => tab.page.evaluate(() => localStorage.getItem('name') === null));
+  await tab.to('Health');
+  await tab.follow('To print or give to a doctor');
+  await tab.page.getByText('Change the printed name').click();
+  await until('the name is kept', async () => (await tab.field('Your name').inputValue()) === 'Ida Brennholt');
   await tab.to('Sharing');
   await tab.sees(checkUp.purpose);
   for (const record of [checkUp, bloodTest]) await patientReads(record);

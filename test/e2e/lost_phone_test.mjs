@@ -13,7 +13,9 @@ const eventually = (what, work) => until(what, () => work().catch(() => undefine
 
 async function share(hospital, purpose) {
   const { question } = await net.ask(net.card, purpose, ['--hospital', hospital]);
-  await eventually('the request is granted', () => onComputer('sync').then(() => onComputer('grant', '--request', question, '--records', '1.1')));
+  await eventually('the request is granted', () =>
+    onComputer('sync').then(() => onComputer('grant', '--request', question, '--records', '1.1')),
+  );
   const grant = await until('the doctor has the grant', async () => (await net.grantsFor(purpose))[0]);
   await until('the doctor reads', async () => (await net.fetch(grant, purpose)).status === 0);
   return grant;
@@ -80,7 +82,10 @@ async function checkOldKeysGetNothing({ grants, open, code }) {
 async function checkNothingIsLost(code, accessesBefore) {
   await recoverOnComputer(net, 'laptop', code);
   const laptop = (...args) => net.of('laptop', 'patient', ...args);
-  await until('the dispute is answered', async () => (await laptop('sync').then(() => laptop('accesses'))).disputes[0]?.reply === 'We are sorry.');
+  await until(
+    'the dispute is answered',
+    async () => (await laptop('sync').then(() => laptop('accesses'))).disputes[0]?.reply === 'We are sorry.',
+  );
   const withoutNumbers = (rows) => rows.map((row) => ({ ...row, records: row.records.length, sentence: '' }));
   assert.deepEqual(withoutNumbers((await laptop('accesses')).accesses), withoutNumbers(accessesBefore));
   assert.match((await laptop('exclusions')).exclusions[0].title, /Knee scan/);

@@ -16,7 +16,11 @@ function writeDiagnosis(card, text) {
     { resourceType: 'Patient', id: 'kim', identifier, name: [{ text: 'Kim Lee' }], birthDate: born },
     { resourceType: 'Condition', id: text, subject: { reference: 'Patient/kim' }, code: { text } },
   ];
-  return net.write(card, `${text}.json`, JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry: resources.map((resource) => ({ resource })) }));
+  return net.write(
+    card,
+    `${text}.json`,
+    JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry: resources.map((resource) => ({ resource })) }),
+  );
 }
 
 async function represent(tab, ...more) {
@@ -41,8 +45,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await net.daemon('authority').stop();
   await parent.to('Account');
   await parent.press('Sign out all other devices');
-  await parent.unlock();
   await parent.confirm('Sign them out now');
+  await parent.unlock();
   await parent.sees('Your other devices are not signed out yet');
   await parent.look();
   await net.startAuthority();

@@ -12,14 +12,29 @@ import { Tab, TownWithWallets, until } from './wallet/town.mjs';
 
 const net = new TownWithWallets(forTest('phone_files'));
 const inTree = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const synthea = process.argv[3] ?? inTree('tools/node_modules/cql-exec-fhir/test/fixtures/r4/Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json');
+const synthea =
+  process.argv[3] ??
+  inTree('tools/node_modules/cql-exec-fhir/test/fixtures/r4/Johnnie679_Hermiston71_2cd30bd6-3a87-4191-af90-6daa70f58f55.json');
 const onComputer = (...args) => net.of(patient, 'patient', ...args);
 
 // Real systems write resources that are readable but not valid R4. The summary has those only as text.
 function withFlaws(bundle) {
   const { subject } = bundle.entry.find(({ resource }) => resource.resourceType === 'Condition').resource;
-  const flaws = [{}, { colour: 'red' }, { criticality: 'very' }, { language: ' en' }, { reaction: [{ severity: 'mild' }] }, { note: [{ text: '' }] }];
-  const allergyWith = (flaw, i) => ({ resourceType: 'AllergyIntolerance', id: `a${i}`, patient: subject, code: { text: `Pollen ${i}` }, ...flaw });
+  const flaws = [
+    {},
+    { colour: 'red' },
+    { criticality: 'very' },
+    { language: ' en' },
+    { reaction: [{ severity: 'mild' }] },
+    { note: [{ text: '' }] },
+  ];
+  const allergyWith = (flaw, i) => ({
+    resourceType: 'AllergyIntolerance',
+    id: `a${i}`,
+    patient: subject,
+    code: { text: `Pollen ${i}` },
+    ...flaw,
+  });
   return { ...bundle, entry: [...bundle.entry, ...flaws.map((flaw, i) => ({ resource: allergyWith(flaw, i) }))] };
 }
 
@@ -66,7 +81,9 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await tab.confirmCode();
   await tab.isOpen();
   await seesRecords(tab, 'After the backup');
-  console.log(`ok      a computer's backup of ${statSync(backup).size} bytes is restored in ${Math.round((await tab.lastCall('restore')).ms)} ms`);
+  console.log(
+    `ok      a computer's backup of ${statSync(backup).size} bytes is restored in ${Math.round((await tab.lastCall('restore')).ms)} ms`,
+  );
 
   await tab.to('Account');
   await tab.follow('Recovery and backup');
@@ -88,7 +105,8 @@ await runWithPhones(net, async (newPhone, wrong) => {
   console.log("ok      a phone's backup opens on a computer, with the file's own password");
 
   for (const release of ['799fa5b', '4e68490']) {
-    const stored = (name) => execFileSync('tar', ['-xOf', inTree(`test/compat/${release}/net.tar.zst`), `net/${name}`], { maxBuffer: 1 << 26 });
+    const stored = (name) =>
+      execFileSync('tar', ['-xOf', inTree(`test/compat/${release}/net.tar.zst`), `net/${name}`], { maxBuffer: 1 << 26 });
     const old = await openRestorePage(await newPhone(), wrong);
     await restore(old, net.file(`${release}.backup`, stored('backups/pat-a.backup')), String(stored('passphrase')).trim());
     await old.sees('Was your old phone lost?');

@@ -31,6 +31,8 @@ export function recoverOnComputer(net, name, code) {
 }
 
 export async function seesRecords(tab, ...titles) {
-  await tab.page.evaluate(() => { location.hash = '#/health/records'; });
+  await tab.page.evaluate(() => {
+    location.hash = '#/health/records';
+  });
   for (const title of titles) await tab.sees(title);
 }

@@ -24,7 +24,7 @@ export function DeskCodePage(input: Input) {
 }
 
 function person({ name, born }: { name: string; born: string }) {
-  return name && born ? tell("born_person", { name, day: formatDay(born) }) : name || say("nameless");
+  return name && born ? tell("born_person", { name, day: formatDay(born) }) : name || say("name_missing");
 }
 
 export function DeskCode({ code, onDone, onOtherPerson }: Input) {

@@ -59,6 +59,7 @@ export function Disclosures({
           {blocked && !told.has(blocked) && <Notice>{tell("shares_a_record", { name: blocked })}</Notice>}
         </fieldset>
       )}
+      {known.size > 0 && <p>{tell("discloses_dangers", { names: formatList([...known]) })}</p>}
       {picked.length > 0 && unknown.length > 0 && (
         <Notice tone="warning">{tell("dangers_left_out", { names: formatList(unknown) })}</Notice>
       )}

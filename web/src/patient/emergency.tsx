@@ -7,7 +7,7 @@ import { Button, Card, List, Loading, Page, Troubles } from "../parts/index.ts";
 import { ChartView } from "../records/chart_view.tsx";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
-import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
+import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { EmergencyCard, MakeCard } from "./emergency_card.tsx";
 import { Exclusions } from "./exclusions.tsx";
 import { FindMe } from "./find_me.tsx";
@@ -20,15 +20,12 @@ export function EmergencyPage() {
   const { report: status, again, error } = useReport("status", { offline: true });
   const { emergencies } = useHistory();
   const earlier = emergencies.filter((one) => !one.isWaiting);
-  const wasUsed = emergencies.some(({ accesses }) =>
-    accesses.some((one) => one.kind === "opened" && one.time > (status?.locks_changed ?? 0)),
-  );
   return (
     <Page title={say("emergency")}>
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Troubles of={{ error }} />
       {!status && !error && <Loading />}
-      {status && <State status={status} onChange={again} wasUsed={wasUsed} />}
+      {status && <State status={status} onChange={again} />}
       {status?.has_biometrics && <EmergencyCard status={status} onChange={() => again().then(() => scrollTo(0, 0))} />}
       <Menu>
         <MenuLink href={addressOf("emergency", "preview")} icon="eye" title={say("would_see")} />
@@ -45,7 +42,8 @@ export function EmergencyPage() {
 }
 
 // Shows only the most urgent state that applies.
-function State({ status, onChange, wasUsed }: Setup & { wasUsed: boolean }) {
+function State({ status, onChange }: Setup) {
+  const wasUsed = useIsLockUsed();
   const warning = (title: string, text: string, step?: ComponentChildren) => (
     <Card tone="warning" title={title} actions={step}>
       <p role="status">{text}</p>
@@ -68,9 +66,10 @@ function State({ status, onChange, wasUsed }: Setup & { wasUsed: boolean }) {
     const step = <Button onPress={() => call(inBrowser ? "sync" : "publish", {}).then(onChange)}>{say("add_now")}</Button>;
     return warning(say("almost_ready"), say("not_found_yet", { n: status.not_in_index }), step);
   }
+  const lead = !status.locks.includes("card") ? "finger_lead" : status.locks.length === 1 ? "card_lead" : "emergency_lead";
   return (
     <Card tone="good" title={say("is_set_up")}>
-      <p role="status">{say(wasUsed ? "story_after" : "emergency_lead")}</p>
+      <p role="status">{say(wasUsed ? "story_after" : lead)}</p>
     </Card>
   );
 }

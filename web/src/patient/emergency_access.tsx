@@ -46,6 +46,12 @@ export function useHistory(newest = recentAccesses) {
   };
 }
 
+// Says whether a doctor has used the card or a finger since they were last changed.
+export function useIsLockUsed(): boolean {
+  const changed = useReport("status", { offline: true }).report?.locks_changed ?? 0;
+  return useHistory().emergencies.some(({ accesses }) => accesses.some((one) => one.kind === "opened" && one.time > changed));
+}
+
 const reasons = ["reason_1", "reason_2", "reason_3", "reason_4", "reason_5", "reason_6", "reason_7", "reason_8", "reason_9"] as const;
 
 export function EmergencyAccess({ of: emergency }: { of: Emergency }) {

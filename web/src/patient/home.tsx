@@ -5,7 +5,7 @@ import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
-import { EmergencyAccess, useHistory } from "./emergency_access.tsx";
+import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
 import { call, described, isSafe, nameOfRecord, useReport } from "./operations.ts";
 import { RecordList } from "./record_list.tsx";
@@ -45,13 +45,16 @@ export function HomePage() {
 
 function ToDo() {
   const { report: status } = useReport("status", { offline: true });
+  const wasUsed = useIsLockUsed();
   if (!status) return null;
   const isCatchingUp = Date.now() - (status.sealed_backup ?? 0) < 600_000; // a backup follows each change by itself
   const emergency = status.locks_pending
     ? "not_active"
     : !status.has_biometrics
       ? "would_see_nothing"
-      : status.enrol_again && "enrol_again";
+      : status.enrol_again
+        ? "enrol_again"
+        : wasUsed && "story_after";
   return (
     <Menu>
       {emergency && <MenuLink href={addressOf("emergency")} icon="emergency" title={say("prepare")} hint={say(emergency)} />}

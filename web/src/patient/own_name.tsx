@@ -14,10 +14,10 @@ export function useEarlierName(): void {
   useEffect(() => {
     const move = async () => {
       const name = localStorage.getItem("name");
-      localStorage.removeItem("name");
       if (name) await call("name", { name });
+      localStorage.removeItem("name");
     };
-    move().catch(() => {}); // it can be typed again
+    move().catch(() => {}); // the next start tries again
   }, []);
 }
 

@@ -55,7 +55,7 @@ export function RecordsByYear({ search }: { search: string }) {
   const { records, not_searched: unsearched } = shown.current;
   return (
     <>
-      {records.length === 0 && (search ? <Empty title={tell("nothing_found", { text: search })} /> : <NoRecords />)}
+      {records.length === 0 && (search ? <Empty title={tell("nothing_found", { text: search })}><p>{say("try_other_words")}</p></Empty> : <NoRecords />)}
       {unsearched > 0 && <p class="hint">{say("not_searched", { n: unsearched })}</p>}
       {byYear(records).map(([year, some]) => (
         <Section key={year} title={formatDay(year)}>

@@ -30,9 +30,15 @@ function LostPhoneQuestion({ person }: Input) {
   const representative = person.status?.representative;
   if (reason)
     return (
-      <Page key={reason} title={say(reason === "lost" ? "sign_out" : "take_over")} lead={say(reason === "lost" ? "sign_out_why" : "take_over_why")}>
-        {reason === "handed_over" && representative && !representative.ended && <Notice>{say("take_over_early", { name: representative.name })}</Notice>}
-        <Confirmation person={person} />
+      <Page
+        key={reason}
+        title={say(reason === "lost" ? "sign_out" : "take_over")}
+        lead={say(reason === "lost" ? "sign_out_why" : "take_over_why")}
+      >
+        {reason === "handed_over" && representative && !representative.ended && (
+          <Notice>{say("take_over_early", { name: representative.name })}</Notice>
+        )}
+        <Confirmation onConfirm={() => signOut(person)} />
         <Button kind="plain" onPress={() => setReason(undefined)}>
           {say("go_back")}
         </Button>
@@ -48,7 +54,9 @@ function LostPhoneQuestion({ person }: Input) {
   );
 }
 
-function Confirmation({ person }: Input) {
+const signOut = (person: Person) => beginShutOut(person).then(roundNow);
+
+function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
   const [ending, setEnding] = useState<Ending>();
   const [error, setError] = useState("");
   useEffect(() => {
@@ -69,7 +77,7 @@ function Confirmation({ person }: Input) {
         <li>{say("ends_requests")}</li>
       </ul>
       <p class="hint">{say("not_erased")}</p>
-      <Button kind="danger" onPress={() => beginShutOut(person).then(roundNow)}>
+      <Button kind="danger" onPress={onConfirm}>
         {say("sign_out_now")}
       </Button>
     </>
@@ -152,10 +160,10 @@ export function ShutOutOthers({ person }: Input) {
   return (
     <Card title={say("lost_card")}>
       <p>{say(isUnderWay(person) ? "under_way" : "sign_out_why")}</p>
-      {!isUnderWay(person) && <Button onPress={async () => setAsked(await unlockAgain())}>{say("sign_out")}</Button>}
+      {!isUnderWay(person) && <Button onPress={() => setAsked(true)}>{say("sign_out")}</Button>}
       {isAsked && (
         <Dialog title={say("sign_out")} onClose={() => setAsked(false)}>
-          <Confirmation person={person} />
+          <Confirmation onConfirm={async () => (await unlockAgain()) && signOut(person)} />
         </Dialog>
       )}
     </Card>

@@ -27,7 +27,15 @@ export function RestorePage({ children }: { children: ComponentChildren }) {
     <Page title={say("restore_title")} lead={say("restore_why")}>
       <NewUnlock send={say("restore_send")} steps={[]} enter={restore}>
         <FileField label={say("restore_file")} required onFiles={([chosen]) => setFile(chosen)} />
-        <TextField label={say("file_password")} hint={say("file_password_hint")} type="password" autocomplete="off" required value={password} onValue={setPassword} />
+        <TextField
+          label={say("file_password")}
+          hint={say("file_password_hint")}
+          type="password"
+          autocomplete="off"
+          required
+          value={password}
+          onValue={setPassword}
+        />
       </NewUnlock>
       {children}
     </Page>

@@ -21,6 +21,7 @@ export const { say, tell, table } = wordsOf({
     "Untick one to leave out the records that name it. A PDF or picture, other words for it, or a medicine may still reveal it.",
     "取消勾选即不共享写有该问题的病历，但医生仍可能从 PDF、图片、其他叫法或用药中得知。",
   ],
+  discloses_dangers: ["The doctor will see these allergies, warnings and medicines: {names}.", "医生将看到以下过敏、警示和用药：{names}。"],
   shares_a_record: [
     "The records that name {name} also name a condition that you unticked, so they stay out.",
     "写有{name}的病历还写有您已取消勾选的问题，因此仍不共享。",

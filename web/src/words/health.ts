@@ -22,6 +22,10 @@ export const { say, tell, table } = wordsOf({
   latest_records: ["Latest records", "最近的病历"],
   search: ["Search your records", "搜索病历"],
   nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
+  try_other_words: [
+    "Your records may use another name, such as a medicine's ingredient instead of its brand. You can also look under the topics in Health.",
+    "病历中可能用的是别的名称，例如药品的通用名而非商品名。也可以在“健康”中按类别查找。",
+  ],
   not_searched: [
     "{n} other {n|record|records} could not be fully searched, such as PDFs and pictures.",
     "另有 {n} 份病历（如 PDF、图片）无法完整检索。",

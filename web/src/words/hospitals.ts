@@ -24,7 +24,7 @@ export const { say, tell, table } = wordsOf({
   code_for: ["The code is for", "邀请码属于"],
   open_now: ["Records open now", "当前打开的病历"],
   born_person: ["{name}, born {day}", "{name}，{day}出生"],
-  nameless: ["No name is registered", "未登记姓名"],
+  name_missing: ["No name is registered", "未登记姓名"],
   will_return: ["Any records at this hospital that are missing here will come back.", "该院的病历如有缺失，将自动取回。"],
   other_person: ["This code seems to be for someone else", "此邀请码似乎属于另一个人"],
   other_person_why: [

@@ -48,7 +48,7 @@ export const { say, tell, table } = wordsOf({
   not_drawn: ["{n} {n|value is|values are} only in the table: text, undated, or not usable.", "有 {n} 个结果仅见于表格：文字结果、日期不详或不可用的结果。"],
   several_units: ["These values have different units, so each unit has its own graph.", "这些结果的单位不同，因此按单位分别绘图。"],
   see_warning: ["see warning", "有警示"],
-  coverage: ["What this chart covers", "摘要涵盖的范围"],
+  coverage: ["Which records this is based on", "以上内容依据哪些病历"],
   section_fault: ["This section could not be shown. Open the records.", "此部分无法显示，请查看原病历。"],
   holds_high_risk: ["high risk: {names}", "高风险：{names}"],
   holds_warnings: ["{n} {n|needs|need} attention", "{n} 项需注意"],
