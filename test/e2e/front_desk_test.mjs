@@ -25,6 +25,7 @@ async function look(person, name) {
   ]) {
     await person.page.locator('button', { hasText: button }).first().dispatchEvent('click');
     await person.page.waitForFunction(
+      // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
       (isChinese) => /[\u4e00-\u9fff]{2}/.test(document.querySelector('main').innerText.replace('中文', '')) === isChinese,
       language === 'zh',
     );

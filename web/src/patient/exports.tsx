@@ -63,13 +63,13 @@ function BackupOnComputer() {
 function BackupWithPassword({ onMade }: { onMade: () => Promise<void> }) {
   const [stage, setStage] = useState<"asking" | "saved">();
   const backUp = async (password: string) => {
-    save(await inBrowser!.backupFile(password), backupName());
+    if (inBrowser) save(await inBrowser.backupFile(password), backupName());
     setStage("saved");
     await onMade();
   };
   return (
     <>
-      <Button onPress={async () => (await inBrowser!.unlockAgain()) && setStage("asking")}>{say("backup_now")}</Button>
+      <Button onPress={async () => (await inBrowser?.unlockAgain()) && setStage("asking")}>{say("backup_now")}</Button>
       {stage === "saved" && <Notice tone="good">{say("backup_saved")}</Notice>}
       {stage === "asking" && (
         <Dialog title={say("backup_title")} onClose={() => setStage(undefined)}>

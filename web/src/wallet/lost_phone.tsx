@@ -85,7 +85,7 @@ function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
 }
 
 function HeldUp({ person }: Input) {
-  const { stage, waiting } = person.standing.shut_out!;
+  const { stage, waiting = [] } = person.standing.shut_out ?? {};
   const { troubles } = attemptOf(person);
   const isPartly = stage === "moving" && waiting.length > 0;
   return (
@@ -103,7 +103,7 @@ function HeldUp({ person }: Input) {
 
 function ProgressPage({ person }: Input) {
   const attempt = attemptOf(person);
-  const { stage } = person.standing.shut_out!;
+  const stage = person.standing.shut_out?.stage;
   const isWorking = stage !== "done" && attempt.troubles.length === 0;
   const progress = useProgress(isWorking);
   const leave = () => {

@@ -19,8 +19,9 @@ export function RestorePage({ children }: { children: ComponentChildren }) {
   const [file, setFile] = useState<File>();
   const [password, setPassword] = useState("");
   const restore = async (passphrase: string) => {
-    if (file!.size > mostBytes) throw new Error(say("file_too_large", { size: formatSize(mostBytes) }));
-    const input = new Uint8Array(await new Blob([password, "\0", file!]).arrayBuffer());
+    if (!file) throw new Error(say("file_unusable"));
+    if (file.size > mostBytes) throw new Error(say("file_too_large", { size: formatSize(mostBytes) }));
+    const input = new Uint8Array(await new Blob([password, "\0", file]).arrayBuffer());
     return ask<Standing>("restore", input, passphrase).catch((error: Error) => Promise.reject(explained(error)));
   };
   return (

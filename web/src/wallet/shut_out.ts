@@ -25,8 +25,9 @@ const pause = 15_000; // ms after a failed attempt
 const attempts = new WeakMap<Person, Attempt>();
 
 export function attemptOf(person: Person): Attempt {
-  if (!attempts.has(person)) attempts.set(person, { troubles: [], next: 0, isPageLeft: false });
-  return attempts.get(person)!;
+  const attempt = attempts.get(person) ?? { troubles: [], next: 0, isPageLeft: false };
+  attempts.set(person, attempt);
+  return attempt;
 }
 
 export const isUnderWay = ({ standing }: Person) => !!standing.shut_out && standing.shut_out.stage !== "done";
@@ -56,7 +57,7 @@ export async function beginShutOut(person: Person): Promise<void> {
 export async function resumeShutOut(person: Person): Promise<void> {
   const attempt = attemptOf(person);
   while (isUnderWay(person) && !person.standing.is_signed_out && performance.now() >= attempt.next) {
-    const before = person.standing.shut_out!.stage;
+    const before = person.standing.shut_out?.stage;
     if (before === "moving" && person.standing.is_code_due) await keepSteps(person, ["card", "notifications"]);
     attempt.troubles = await updateStanding(person, "shut-out-step");
     if (person.standing.shut_out?.stage === before) attempt.next = performance.now() + pause;
