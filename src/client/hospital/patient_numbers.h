@@ -1,0 +1,47 @@
+// Asks the hospital's own node whom medical record numbers belong to (docs/protocol.md §4, "Medical record numbers").
+// Systems are passed as the sender spelt them: the node knows which spellings the hospital has declared as one.
+#pragma once
+
+#include "client/hospital/hospital_invite.h"
+#include "core/roles/number_request.h"
+
+namespace caduceus {
+
+// Every call fails if the node does not answer, and may be repeated.
+class NumbersClient {
+ public:
+  // REQUIRES: the client has the hospital's own credentials, and outlives this.
+  NumbersClient(RecordsClient& node, Identity hospital) : node_(node), hospital_(std::move(hospital)) {}
+
+  // Returns one match for each person, in their order, at one round trip for 256 people. A person is found by number,
+  // by the Patient id that patient_id() gives, or by a `caduceus:` identifier, and never by name. Nothing is kept.
+  [[nodiscard]] Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) const;
+
+  // Follows a merge or a change of number (ADT A40, A47): `surviving` is the PID segment, and `prior` the MRG segment.
+  // With the verdict `member`, the numbers of both find that member, and this is on disk. With `not_member`, neither has
+  // joined. A conflict has changed no number, and is listed for the staff.
+  [[nodiscard]] Result<roles::NumberMatch> merge(const clinical::Person& surviving, const clinical::Person& prior) const;
+
+  // Lists the members who got a number after this cursor; 0 lists all. A member who gets another number or new keys
+  // moves to the end of the list.
+  [[nodiscard]] Result<roles::JoinedPage> joined_since(std::uint64_t cursor, std::size_t most = roles::JoinedPage::most) const;
+
+  // Binds a number to a registered patient. Failure: its system is not declared, or it is another patient's.
+  [[nodiscard]] Result<roles::NumberedPatient> bind(const Identity& patient, const roles::MedicalRecordNumber& number) const;
+
+ private:
+  RecordsClient& node_;
+  Identity hospital_;
+};
+
+// Says for the sender's engineer what a verdict means and what to do. It names the systems that `seen` has, but no
+// number, name or date, so it may be logged.
+[[nodiscard]] std::string explain_verdict(roles::NumberVerdict verdict, const clinical::Person& seen, Language language);
+
+// Invites a person under their name, birth date and numbers of declared systems. It replaces an unused invitation with
+// one of these numbers. Failure: no name, no such number, or the number is a member's (match() tells these beforehand);
+// as invite().
+[[nodiscard]] Result<MadeInvitation> invite_person(const HospitalFolder& folder, const MemberSecrets& hospital,
+                                                   const clinical::Person& person);
+
+}  // namespace caduceus
