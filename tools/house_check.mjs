@@ -10,10 +10,10 @@ import { fileURLToPath } from 'node:url';
 const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold', 'finger'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
 const runtime = [...core, 'store', 'net', 'runtime'];
-const host = ['store', 'net', 'fhir', 'picture', 'runtime', 'host/sup', 'host/med', 'notify', 'records', 'hospital'];
+const host = ['store', 'net', 'fhir', 'formats', 'picture', 'runtime', 'host/sup', 'host/med', 'notify', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
 const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory', 'client/patient', 'client/doctor', 'client/hospital'];
-const person = [...runtime, 'fhir', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
+const person = [...runtime, 'fhir', 'formats', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
 const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'fhir_service'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
@@ -22,6 +22,7 @@ const arrows = {
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   finger: ['base'], picture: ['base', 'finger'],
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
+  formats: ['base', 'crypto', 'clinical', 'fhir'],
   store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   notify: [...runtime, 'roles/hospital'], records: [...runtime, 'roles/hospital', 'notify'], hospital: [...runtime, 'host/sup', 'host/med', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],

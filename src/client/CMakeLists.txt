@@ -79,7 +79,7 @@ caduceus_library(doctor_client
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
           doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
           doctor/grant_givers.cpp
-  USES operation scan_client directory_client doctor_roles fhir nlohmann_json::nlohmann_json
+  USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json
   PRIVATE_USES pugixml::pugixml)
 
 caduceus_library(hospital_client

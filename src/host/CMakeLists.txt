@@ -28,6 +28,15 @@ caduceus_test(fhir
   USES fhir
   DEFINES CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4")
 
+find_package(pugixml REQUIRED)
+
+caduceus_library(formats
+  HEADERS formats/any_file.h formats/derived.h
+          formats/text_decoding.h
+  SOURCES formats/text_decoding.cpp
+  USES fhir
+  PRIVATE_USES crypto pugixml::pugixml)
+
 find_package(PNG 1.6 REQUIRED)
 find_package(TIFF 4.5 REQUIRED)
 find_library(TURBOJPEG turbojpeg REQUIRED)
@@ -42,7 +51,6 @@ caduceus_library(picture
 caduceus_test(picture SOURCES picture/picture_file_test.cpp USES picture)
 
 find_library(ROCKSDB rocksdb REQUIRED)
-find_package(pugixml REQUIRED)
 
 caduceus_library(store
   HEADERS store/blob_store.h store/durable_file.h store/large_file.h store/memory_store.h store/passphrase.h store/public_file.h

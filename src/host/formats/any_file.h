@@ -1,0 +1,48 @@
+// Turns any file or bytes into records: FHIR JSON, CDA, HL7 v2 and DICOM are read, and the rest is kept as it is.
+#pragma once
+
+#include <filesystem>
+#include <span>
+#include <variant>
+#include <vector>
+
+#include "host/formats/derived.h"
+
+namespace caduceus::formats {
+
+// One file, or the DICOM files of one study.
+using FileGroup = std::vector<std::filesystem::path>;
+
+// Groups the DICOM files of each study and patient, and leaves every other file alone. Groups are in the order of their
+// first files. Only headers are read.
+[[nodiscard]] std::vector<FileGroup> group_studies(std::span<const std::filesystem::path> files);
+
+struct NamedBytes {
+  ByteView bytes;
+  std::string name{};  // the title, if the bytes have none; its ending helps to tell the media type
+};
+
+struct ReadOptions {
+  // An existing directory. A study of several files becomes a tar archive there, which the caller moves or removes.
+  std::filesystem::path scratch{};
+  fhir::Progress progress{};
+  fhir::Recognise recognise{};
+};
+
+enum class Format : std::uint8_t { other, fhir, cda, hl7v2, dicom };
+
+struct Reading {
+  Format format = Format::other;
+  // Has at least one record. CDA and each HL7 v2 message give a derived_record(). The content of a DICOM or other record
+  // is the input itself: a path for files, and bytes for bytes.
+  fhir::ImportedBundle imported{};
+  // One for each record of CDA, HL7 v2 and DICOM, and else empty. Messages of one file may be about different patients.
+  std::vector<Heading> headings{};
+  std::size_t unread = 0;  // counts Derived::unread
+};
+
+// Failure: the input is empty, unreadable, or a broken file of a format that is read. The message gives the cause, with
+// the line where there is one, and follows "cannot import FILE: ".
+[[nodiscard]] Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options = {});
+
+}  // namespace caduceus::formats

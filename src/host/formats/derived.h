@@ -1,0 +1,62 @@
+// Defines what a reader of CDA, HL7 v2 or DICOM yields, and the record that holds it beside the untouched original
+// (docs/formats.md, "Derived records"). Readers only translate to FHIR: core/clinical interprets the result.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "core/clinical/person.h"
+#include "host/fhir/bundle.h"
+
+namespace caduceus::formats {
+
+using Json = nlohmann::ordered_json;
+
+// What a file's header says. Any part may be empty. All texts are UTF-8.
+struct Heading {
+  std::string title{};  // without the date
+  std::string date{};   // FHIR's date or dateTime
+  clinical::Person patient{};
+  std::string author{};
+  clinical::Identifier identity{};  // of the document or the study
+  clinical::Identifier replaces{};  // the identity of the document that this one replaces
+};
+
+// A part of the original as plain text for people, with line breaks.
+struct Narrative {
+  std::string title;
+  std::string text;
+};
+
+// Something clinical that a reader could not translate. The chart says so where its entries would have been.
+struct Unread {
+  enum class Topic : std::uint8_t { allergies, medicines, problems, results, other };
+  Topic topic = Topic::other;
+  std::string text{};  // the original's own words, which the chart quotes; may be empty
+};
+
+struct Derived {
+  Heading heading{};
+  std::vector<Json> resources{};
+  std::vector<Narrative> narrative{};
+  std::vector<Unread> unread{};
+
+  // Appends a FHIR R4 resource, and returns a Reference to it for other resources. The resource needs no `id`, and no
+  // `subject` or `patient`. Members that are null, "", [] or {} are left out of the record, at any depth.
+  Json add(Json resource);
+};
+
+// Returns a value that the record writes as a JSON number with these very digits: "0.040". Null if it is no number.
+[[nodiscard]] Json decimal(std::string_view digits);
+
+// Converts a time of HL7 or DICOM, YYYY[MM[DD[HH[MM[SS[.S]]]]]][+ZZZZ], to FHIR's dateTime. FHIR has no time of day
+// without a zone, so such a time gives its day. Empty if the text is no date.
+[[nodiscard]] std::string fhir_time(std::string_view time);
+
+// Makes one record (application/fhir+json) of the original and what was derived from it: a Composition with the
+// narrative, the Patient, the resources, each tagged as derived, and the original. The same input gives the same bytes.
+// clinical::original_in() gives the original back. Failure: the record would be too large to read.
+[[nodiscard]] Result<fhir::Emr> derived_record(const Derived& derived, ByteView original, std::string_view media_type);
+
+}  // namespace caduceus::formats
