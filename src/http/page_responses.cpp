@@ -8,6 +8,7 @@
 #include "client/operation/report.h"
 #include "core/base/bounded_json.h"
 #include "http/byte_range.h"
+#include "http/content_coding.h"
 #include "http/page_service.h"
 
 extern "C" const char caduceus_pages[], caduceus_pages_end[];
@@ -68,19 +69,6 @@ std::string bare_media_type(std::string_view media_type) {
   type.erase(std::min(type.size(), type.find_last_not_of(' ') + 1));
   std::ranges::transform(type, type.begin(), [](char one) { return one >= 'A' && one <= 'Z' ? static_cast<char>(one + 32) : one; });
   return type;
-}
-
-// Says whether Accept-Encoding allows a coding or forbids it ("gzip;q=0"). Nothing: the header does not name it.
-std::optional<bool> accepts_coding(std::string_view header, std::string_view coding) {
-  while (!header.empty()) {
-    header.remove_prefix(std::min(header.size(), header.find_first_not_of(", \t")));
-    const std::string_view one = header.substr(0, header.find(','));
-    header.remove_prefix(one.size());
-    if (bare_media_type(one) != coding) continue;
-    const std::size_t weight = one.find('=');
-    return weight == std::string_view::npos || one.find_first_of("123456789", weight) != std::string_view::npos;
-  }
-  return std::nullopt;
 }
 
 // Returns the name for browsers of today, and one in ASCII for others.
