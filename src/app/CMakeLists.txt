@@ -17,11 +17,12 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 # The parties' folders are one target, since each of them would compile CLI11 and JSON again.
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
-          hospital/hospital_serve.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
+          hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
+          hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp

@@ -1,0 +1,102 @@
+#include "app/hospital/public_gateway.h"
+
+#include <thread>
+
+#include "explorer/rate_limits.h"
+#include "host/runtime/epoch_files.h"
+#include "http/listen_address.h"
+
+namespace caduceus {
+namespace {
+
+// Behind a proxy all connections are the proxy's.
+HttpLimits limits_of(const HttpPlace& place) {
+  HttpLimits limits;
+  limits.connections = 500;
+  const bool is_loopback = place.address.starts_with("127.") || place.address == "::1";
+  limits.of_an_address = is_loopback ? limits.connections : 20;
+  return limits;
+}
+
+// Browsers give storage only to pages that came by TLS, or from their own computer.
+std::optional<std::string> wallet_link_at(std::string url) {
+  if (url.ends_with('/')) url.pop_back();
+  const bool is_safe = url.starts_with("https://") || url.starts_with("http://127.0.0.1:") || url.starts_with("http://localhost:");
+  if (!is_safe || url.find_first_of("/?#@ ", url.find("//") + 2) != std::string::npos) return std::nullopt;
+  return url + "/wallet/";
+}
+
+// Wallets call a hospital's port by its address in the network file, and the authority "pkg".
+WalletDoor::Setting wallets_setting(const Explorer::Source& source, const Network& network, TlsCredentials hospital) {
+  WalletDoor::Setting setting{std::move(hospital), network.hospitals.at(source.hospital).records, {}};
+  if (!network.pkg.empty()) setting.servers["pkg"] = {network.pkg, Pkg{}};
+  setting.add_newcomers = [network, folder = source.folder, known = source.genesis.committees()](auto& servers) mutable {
+    known = load_epochs(folder, known).value_or(known);
+    const Network now = network.of(known, {});
+    for (const Seat& seat : known.newest().seats) {
+      const auto found = now.hospitals.find(seat.hospital.name.value);
+      if (found == now.hospitals.end()) continue;
+      const HospitalPorts& ports = found->second;
+      for (const std::string& address : {ports.sup, ports.med, ports.records}) servers[address] = {address, seat.hospital};
+    }
+  };
+  setting.add_newcomers(setting.servers);
+  return setting;
+}
+
+}  // namespace
+
+void DoorOptions::declare(const Command& command) {
+  const Option door =
+      command.add_option("--door", place, "Serve the public gateway, with the chain explorer, at this ADDRESS:PORT; off by default");
+  const Option chain =
+      command.add_option("--door-certificate", certificate, "The gateway's certificate chain (PEM); not needed behind a TLS proxy")
+          .needs(door);
+  command.add_option("--door-key", key, "The gateway's private key (PEM), if it is in a separate file").needs(chain);
+  command
+      .add_option("--door-url", url,
+                  "The gateway's public URL, as https://NAME; it then serves the browser wallet, and invitations link to it")
+      .needs(door);
+}
+
+Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const Explorer::Source& source, const Network& network,
+                                                     TlsCredentials hospital, const LanguageOption& words) {
+  if (options.place.empty()) return nullptr;
+  auto place = parse_listen_address(options.place);
+  if (!place) return words.fail(Phrase::door_wants_place, {options.place});
+  if (!options.certificate.empty()) {
+    place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
+  }
+  place->is_https_only = place->certificate || options.url.starts_with("https://");  // a proxy may do the TLS
+  std::unique_ptr<PublicDoor> door(new PublicDoor(source));
+  HttpService* service = &door->explorer_;
+  if (!options.url.empty()) {
+    const auto link = wallet_link_at(options.url);
+    if (!link) return words.fail(Phrase::door_wants_url, {options.url});
+    door->wallet_link_ = *link;
+    service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
+  }
+  auto server = HttpServer::listen(*place, *service, limits_of(*place));
+  if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
+  door->server_ = *std::move(server);
+  const std::string address = options.place.substr(0, options.place.rfind(':'));
+  door->link_ = (place->certificate ? "https://" : "http://") + address + ":" + std::to_string(door->server_->port()) + "/chain";
+  return door;
+}
+
+// The server's thread inherits the priority of the thread that starts it.
+void PublicDoor::start() {
+  std::thread([this] {
+    lower_priority();
+    server_->start();
+  }).join();
+}
+
+// Nobody is answered any more once the server is gone.
+PublicDoor::~PublicDoor() {
+  if (server_) server_->stop();
+  if (wallets_) wallets_->stop();
+  explorer_.stop();
+}
+
+}  // namespace caduceus
