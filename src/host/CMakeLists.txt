@@ -33,7 +33,7 @@ find_package(pugixml REQUIRED)
 caduceus_library(formats
   HEADERS formats/any_file.h formats/derived.h
           formats/text_decoding.h
-  SOURCES formats/text_decoding.cpp
+  SOURCES formats/derived.cpp formats/text_decoding.cpp
   USES fhir
   PRIVATE_USES crypto pugixml::pugixml)
 

@@ -5,6 +5,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
+#include "core/clinical/original.h"
 #include "core/clinical/person.h"
 
 namespace caduceus::clinical {
@@ -69,6 +70,18 @@ bool is_text_only(const Resources& record, const Resource& composition, const Va
   return entries.empty() ? section["emptyReason"].is_null() : !std::ranges::all_of(entries, is_here);
 }
 
+bool is_unread_section(const Value& section) { return section["extension"]["url"].raw() == unread_extension; }
+
+// Words that a reader of another format could not translate may deny what they name, so they are only quoted.
+void mark_unread(Entry& entry, const Formatter& format) {
+  entry.is_derived = true;
+  if (entry.is_denial) return;
+  entry.name = format.labelled(format.say("Unread part of a document"_t), entry.name);
+  entry.not_understood.push_back(format.say("this part of the original"_t));
+  entry.labels.clear();
+  if (entry.kind == Kind::allergy) entry.synonyms = {"Allergies: unread, open the record"};
+}
+
 // Returns the sections of a document at every depth, the outer ones first.
 std::vector<const Value*> all_sections(const Value& composition) {
   std::vector<const Value*> all;
@@ -116,6 +129,7 @@ void EntryReader::read_document() {
 std::vector<Entry> EntryReader::sections_of(const Value& parent) const {
   std::vector<Entry> all;
   for (const Value& section : parent["section"].list()) {
+    if (is_unread_section(section)) continue;
     Entry part;
     part.kind = Kind::document;
     part.name = first_of({section["title"].text(), format_.name(section["code"]), format_.say("Section"_t)});
@@ -135,6 +149,8 @@ void EntryReader::read_composition() {
   obey(resource_["status"], {"final"}, {{"preliminary", Status::current}, {"amended", Status::current}});
   time_by({"date"});
   fact("By"_t, referenced_names(resource_["author"]));
+  if (const Value& relation = resource_["relatesTo"]; relation["code"].raw() == "replaces")
+    entry_.lineage.replaces.push_back(relation["targetIdentifier"]["system"].text() + "|" + relation["targetIdentifier"]["value"].text());
   entry_.parts = sections_of(resource_);
   entry_.has_unread_text = std::ranges::any_of(entry_.parts, &Entry::has_unread_text);
   for (const Value* const section : all_sections(resource_)) {
@@ -154,11 +170,12 @@ void add_text_sections(const Resources& record, const Resource& composition, con
   const Value& resource = *composition.value;
   for (const Value* const one : all_sections(resource)) {
     const Value& section = *one;
+    const bool is_unread = is_unread_section(section);
     const auto kind = kind_of_section(section["code"]);
     const std::string text = narrative_text(section["text"]);
-    if (!kind || text.empty() || !is_text_only(record, composition, section)) continue;
+    if (!is_unread && (!kind || text.empty() || !is_text_only(record, composition, section))) continue;
     Entry& entry = entries.emplace_back();
-    entry.kind = *kind;
+    entry.kind = kind.value_or(has_code(section["code"], {"30954-2"}) ? Kind::result : Kind::other);
     entry.type = "Composition";
     for (const char c : text) entry.name += c == '\n' ? std::string("; ") : std::string{c};
     entry.is_named = true;
@@ -167,6 +184,7 @@ void add_text_sections(const Resources& record, const Resource& composition, con
     if (seconds_of(resource["date"].text())) entry.time = resource["date"].text();
     entry.position = composition.position;
     entry.is_whole_resource = false;
+    if (is_unread) mark_unread(entry, format);
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/entry_reader.h"
+#include "core/clinical/original.h"
 #include "core/clinical/person.h"
 
 namespace caduceus::clinical {
@@ -62,6 +63,16 @@ void find_implants(const Resources& record, std::vector<Entry>& entries) {
       if (!is_removed && entries[i].status == Status::current) take(record.index_of(focal["manipulated"], one));
     }
   }
+}
+
+// A derived record's narrative and its original are one document.
+void attach_original(std::vector<Entry>& entries) {
+  if (entries.empty() || entries.front().type != "Composition" || entries.back().type != "Binary" || !entries.back().is_derived) return;
+  Entry& binary = entries.back();
+  for (Attachment& file : binary.attachments) file.title = "original" + std::string(original_ending(file.media_type));
+  entries.front().attachments = std::exchange(binary.attachments, {});
+  binary.kind = Kind::context;
+  binary.has_unread_text = false;
 }
 
 // Applies what a resource says about others of its record.
@@ -150,6 +161,7 @@ void EntryReader::read_lineage() {
   for (const Value& tag : meta["tag"].list()) {
     if (tag["system"].raw() == update_tag) lineage.updates = tag["code"].text();
     if (tag["system"].raw() == ending_tag) lineage.ends.push_back(tag["code"].text());
+    if (tag["system"].raw() == derived_tag) entry_.is_derived = true;
   }
   lineage.version = number_of(meta["versionId"]);
   lineage.updated = seconds_of(meta["lastUpdated"].text());
@@ -229,6 +241,7 @@ std::vector<Entry> entries_of(const Resources& record, const Formatter& format, 
   entries.reserve(record.all().size());
   for (const Resource& one : record.all()) entries.push_back(EntryReader(record, one, format, now).read());
   find_implants(record, entries);
+  attach_original(entries);
   for (std::size_t i = 0; i < record.all().size(); ++i) {
     follow_references(record, i, entries);
     const std::size_t first = entries.size();
@@ -265,7 +278,8 @@ Texts keywords_of(const std::vector<Entry>& entries) {
     for (const Entry& entry : entries) {
       const bool is_of_kind = entry.kind == kind || (kind == Kind::medicine && entry.type == "Medication" && entry.kind == Kind::other);
       if (!is_of_kind || entry.status >= Status::forbidden || entry.is_denial) continue;
-      for (const std::string& word : own_keywords(entry)) words.insert(shown_text(word, longest_keyword));
+      const std::string_view mark = entry.is_derived ? " (derived)" : "";
+      for (const std::string& word : own_keywords(entry)) words.insert(shown_text(word, longest_keyword - mark.size()).append(mark));
     }
     for (const std::string& word : words) {
       if (all.size() < most_keywords && std::ranges::find(all, word) == all.end()) all.push_back(word);

@@ -126,6 +126,7 @@ struct Entry {
   bool ends_earlier_version = false;  // a chart has an older version that was in force
   bool is_ended_by_tag = false;  // a chart has an ending that names it
   bool is_whole_resource = true;  // not contained in another resource, nor a section of one
+  bool is_derived = false;  // a program translated it from CDA or HL7 v2
 };
 
 // Returns one entry for each of record.all(), in that order, and then one for each clinical section of a document that has only text.

@@ -123,6 +123,7 @@ ShownEntry finished(const Formatter& format, ShownEntry shown, const Texts& reac
   const std::string site = entry.specimen.empty() ? "" : format.say(", {0}"_t, {entry.specimen});
   const std::string reason = entry.reason.empty() ? "" : format.labelled(format.say("reason"_t), entry.reason);
   if (!reason.empty()) shown.labels.push_back(reason);
+  if (entry.is_derived) shown.labels.push_back(format.say("derived from the original"_t));
   shown.headline = format.labelled(format.labelled(entry.type_name, without_tag(shown.name)) + site, detail);
   const std::string labels = shown.labels.empty() ? "" : format.say(" ({0})"_t, {format.clauses(shown.labels)});
   const std::string sentence = format.labelled(format.labelled(entry.type_name, shown.name) + site, detail) + labels;

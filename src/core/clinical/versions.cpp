@@ -129,6 +129,38 @@ std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Up
   return all;
 }
 
+// Supersedes all that was derived from a document which a later one of its hospital replaces. An identifier that several
+// documents share names none. Returns each replacing document with the replaced one.
+Updates supersede_replaced(Chart& chart) {
+  std::map<std::string, std::vector<std::size_t>> documents;
+  const auto key = [&](const Entry& entry, const Texts& names) { return chart.sources[entry.source].hospital + "\n" + names.front(); };
+  std::vector<std::size_t> replacing;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const Entry& entry = chart.entries[i];
+    if (!entry.is_derived || entry.type != "Composition") continue;
+    if (!entry.lineage.identifiers.empty()) documents[key(entry, entry.lineage.identifiers)].push_back(i);
+    if (!entry.lineage.replaces.empty()) replacing.push_back(i);
+  }
+  Updates all;
+  std::vector<bool> is_replaced(chart.sources.size());
+  for (const std::size_t i : replacing) {
+    const std::vector<std::size_t>& named = documents[key(chart.entries[i], chart.entries[i].lineage.replaces)];
+    // The order keeps documents that name each other from both vanishing.
+    const auto order = [&](std::size_t one) {
+      return std::tuple(!chart.entries[one].lineage.replaces.empty(), chart.time_of(chart.entries[one]), one);
+    };
+    if (named.size() != 1 || order(named.front()) >= order(i)) continue;
+    is_replaced[chart.entries[named.front()].source] = true;
+    all.emplace_back(i, named.front());
+  }
+  for (std::size_t i = 0; i < chart.entries.size() && !all.empty(); ++i) {
+    if (!is_replaced[chart.entries[i].source] || chart.entries[i].kind == Kind::context) continue;
+    chart.fates[i] = Fate::superseded;
+    chart.entries[i].lineage = {};
+  }
+  return all;
+}
+
 class Versions {
  public:
   explicit Versions(Chart& chart) : chart_(chart), parents_(chart.entries.size()) { std::iota(parents_.begin(), parents_.end(), 0); }
@@ -353,7 +385,12 @@ class Versions {
 
 }  // namespace
 
-std::vector<std::size_t> reconcile_versions(Chart& chart) { return Versions(chart).reconcile(); }
+std::vector<std::size_t> reconcile_versions(Chart& chart) {
+  const Updates replaced = supersede_replaced(chart);
+  std::vector<std::size_t> newest = Versions(chart).reconcile();
+  for (const auto& [later, earlier] : replaced) newest[earlier] = later;
+  return newest;
+}
 
 std::string server_of(const Entry& entry) {
   const std::string& address = entry.lineage.address;

@@ -41,6 +41,7 @@ struct Derived {
   std::vector<Json> resources{};
   std::vector<Narrative> narrative{};
   std::vector<Unread> unread{};
+  bool is_restricted = false;  // the original has a confidentiality label
 
   // Appends a FHIR R4 resource, and returns a Reference to it for other resources. The resource needs no `id`, and no
   // `subject` or `patient`. Members that are null, "", [] or {} are left out of the record, at any depth.
@@ -53,6 +54,9 @@ struct Derived {
 // Converts a time of HL7 or DICOM, YYYY[MM[DD[HH[MM[SS[.S]]]]]][+ZZZZ], to FHIR's dateTime. FHIR has no time of day
 // without a zone, so such a time gives its day. Empty if the text is no date.
 [[nodiscard]] std::string fhir_time(std::string_view time);
+
+// Returns a record that has only its title, date and patient so far.
+[[nodiscard]] fhir::Emr headed_record(const Heading& heading);
 
 // Makes one record (application/fhir+json) of the original and what was derived from it: a Composition with the
 // narrative, the Patient, the resources, each tagged as derived, and the original. The same input gives the same bytes.

@@ -1,0 +1,33 @@
+// Recognises a record that holds a CDA document or an HL7 v2 message beside the FHIR that was derived from it, and gives
+// that original back (docs/formats.md, "Derived records").
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/bytes.h"
+
+namespace caduceus::clinical {
+
+// The system of the meta.tag that every resource of such a record has.
+inline constexpr std::string_view derived_tag = "caduceus:derived";
+// The extension of a Composition's section whose text could not be translated.
+inline constexpr std::string_view unread_extension = "caduceus:unread";
+// The bytes with which such a record begins. No bundle that was imported as FHIR does.
+inline constexpr std::string_view derived_beginning = R"({"resourceType":"Bundle","meta":{"tag":[{"system":"caduceus:derived",)";
+
+inline constexpr std::array<std::string_view, 2> original_endings{".xml", ".hl7"};
+[[nodiscard]] constexpr std::string_view original_ending(std::string_view media_type) {
+  return original_endings[media_type.ends_with("xml") ? 0 : 1];
+}
+
+struct Original {
+  std::string media_type;
+  Bytes bytes;
+};
+// Returns nothing for any other record, which is not parsed.
+[[nodiscard]] std::optional<Original> original_in(std::string_view record);
+
+}  // namespace caduceus::clinical
