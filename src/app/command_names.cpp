@@ -34,6 +34,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"doctor", "Backup and recovery", "backup restore change-passphrase"},
     {"hospital", "Running the node", "init serve status profile identifiers accept-clock"},
     {"hospital", "Front desk", "invite invitations patients namesakes name-patient represent finger readmit directory"},
+    {"hospital", "Medical record numbers", "numbers bind-number unbind-number refused-merges dismiss-merge"},
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and audit",
      "records erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},

@@ -40,7 +40,8 @@ constexpr std::tuple kept_tables{roles::doctor_outbox,     roles::doctor_outbox_
                                  roles::doctor_deliveries, roles::doctor_agreements,  roles::doctor_questions,       roles::doctor_grants,
                                  roles::written_digests,   roles::written_records,    roles::doctor_grant_histories, roles::patient_names,
                                  roles::doctor_mail_read,  roles::doctor_accesses,    roles::patient_numbers,        roles::known_statuses,
-                                 roles::written_facts,     roles::named_systems,      roles::registered_births,      roles::patient_labels};
+                                 roles::written_facts,     roles::named_systems,      roles::registered_births,      roles::patient_labels,
+                                 roles::registered_numbers};
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 

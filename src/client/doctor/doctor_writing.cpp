@@ -123,6 +123,7 @@ void release_moved_numbers(DoctorSession& session, const Identity& patient, std:
     if (refusal == nullptr || refusal->reason.value != name(Reject::patient_moved)) continue;
     roles::WriteSet step = session.step();
     step.erase(roles::patient_numbers, other);
+    step.erase(roles::registered_numbers, other);
     static_cast<void>(session.write(step));  // a failing disk is noticed by the write that follows
   }
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/operation/report.h"
+#include "core/roles/number_request.h"
 #include "host/fhir/bundle.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
@@ -15,7 +16,7 @@ namespace {
 using clinical::Match;
 using clinical::Person;
 
-constexpr std::string_view network_system = "urn:ietf:rfc:3986";
+constexpr std::string_view network_system = roles::member_uri_system;
 
 // CDA's elements may have any namespace prefix.
 pugi::xml_node child_named(const pugi::xml_node& node, std::string_view name) {
@@ -48,11 +49,30 @@ std::vector<Person> cda_subjects(ByteView bytes) {
 }
 
 std::vector<std::string> named_systems_in(const roles::WriteSet& view) {
-  const roles::IdentifierSystems systems = view.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{});
-  std::vector<std::string> all;
-  all.reserve(systems.items.size());
-  for (const auto& one : systems.items) all.push_back(one.value);
-  return all;
+  return roles::system_declarations(view.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{}));
+}
+
+// A number that the hospital has unbound no longer finds the patient, even if a record had it.
+void keep_registered_numbers(roles::WriteSet& step, const Identity& patient, const roles::MedicalRecordNumbers& bound) {
+  const auto before = step.get(roles::registered_numbers, patient).value_or(roles::MedicalRecordNumbers{});
+  if (before == bound) return;
+  step.put(roles::registered_numbers, patient, bound);
+  auto learnt = step.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{});
+  const std::vector<std::string> systems = named_systems_in(step);
+  std::erase_if(learnt.items, [&](const roles::PatientNumber& one) {
+    const roles::MedicalRecordNumber number{{clinical::declared_system(one.system.value, systems).value_or("")}, one.value};
+    return std::ranges::count(before.items, number) > std::ranges::count(bound.items, number);
+  });
+  step.put(roles::patient_numbers, patient, learnt);
+}
+
+std::vector<Identity> registered_holders(const roles::WriteSet& view, const roles::MedicalRecordNumber& number) {
+  std::vector<Identity> holders;
+  view.for_each_under(roles::registered_numbers, {}, [&](const Identity& patient, const roles::MedicalRecordNumbers& bound) {
+    if (std::ranges::count(bound.items, number) > 0) holders.push_back(patient);
+    return true;
+  });
+  return holders;
 }
 
 // Adds what is not known yet.
@@ -96,6 +116,7 @@ void ask_register(DoctorSession& session, const std::optional<Identity>& patient
     step.put(roles::registered_births, *patient, known->born);
   if (patient && !known->name.value.empty() && !shown_name(step, *patient))
     step.put(roles::patient_labels, *patient, {known->name, {}, false});
+  if (patient) keep_registered_numbers(step, *patient, known->numbers);
   // A disk that fails is noticed by whatever is written next.
   if (!step.writes().empty()) static_cast<void>(session.write(step));
 }
@@ -111,18 +132,16 @@ std::vector<Person> subjects_in(const std::filesystem::path& file, const std::st
 std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Person& person) {
   std::set<Identity> all;
   const auto add_if_met = [&](const Identity& who) {
-    const auto is_met = decode<Identity>(encode(who)) ? view.get(roles::doctor_patients, who) : std::nullopt;
-    if (is_met) all.insert(who);
+    if (view.has_under(roles::doctor_patients, encode(who))) all.insert(who);
   };
-  const std::size_t dot = person.id.find('.');
-  const unsigned long version = dot == std::string::npos ? 1 : std::strtoul(person.id.c_str() + dot + 1, nullptr, 10);
-  const Identity by_id{Role::patient, {person.id.substr(0, dot)}, static_cast<decltype(Identity::version)>(version)};
-  if (patient_id(by_id) == person.id) add_if_met(by_id);
+  std::ranges::for_each(roles::identities_named_by(person), add_if_met);
   const std::vector<std::string> systems = named_systems_in(view);
   for (const clinical::Identifier& one : person.identifiers) {
     if (!identifies(one, systems)) continue;
-    const auto named = one.system == network_system ? parse_certificate_name(one.value) : reject(Reject::certificate_name);
-    if (const auto* const who = named ? std::get_if<Identity>(&*named) : nullptr) add_if_met(*who);
+    const auto system = clinical::declared_system(one.system, systems);
+    const std::vector<Identity> holders = system ? registered_holders(view, {{*system}, {one.value}}) : std::vector<Identity>();
+    std::ranges::for_each(holders, add_if_met);
+    if (!holders.empty()) continue;
     if (const auto owner = roles::patient_of(view, {{one.system}, {one.value}})) all.insert(*owner);
   }
   return {all.begin(), all.end()};
@@ -143,7 +162,13 @@ ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patie
   person.birth_date = view.get(roles::registered_births, patient).value_or(Text<0, 10>{}).value;
   if (const auto name = view.get(roles::patient_names, patient)) person.names.push_back(name->value);
   const roles::PatientNumbers numbers = view.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{});
-  for (const roles::PatientNumber& one : numbers.items) person.identifiers.push_back({one.system.value, one.value.value, {}});
+  const auto bound = roles::identifiers_of(view.get(roles::registered_numbers, patient).value_or(roles::MedicalRecordNumbers{}));
+  person.identifiers.insert(person.identifiers.end(), bound.begin(), bound.end());
+  for (const roles::PatientNumber& one : numbers.items) {
+    const std::string system = clinical::declared_system(one.system.value, known.systems).value_or(one.system.value);
+    if (std::ranges::count(bound, system, &clinical::Identifier::system) == 0)
+      person.identifiers.push_back({one.system.value, one.value.value, {}});
+  }
   for (const roles::PatientFacts& facts : roles::facts_of(view, patient)) {
     complete(person, {facts.name.value.empty() ? clinical::Texts() : clinical::Texts{facts.name.value},
                       facts.birth_date.value,

@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "client/hospital/desk.h"
+#include "client/hospital/patient_numbers.h"
 #include "client/hospital/seat_changes.h"
 #include "core/crypto/answer.h"
 #include "core/roles/hospital/hospital_deliveries.h"
@@ -142,6 +143,15 @@ Time time_of_departure(const CommitteeChain& committees, const Identity& hospita
   return committees.at(epoch).began->closing.time;
 }
 
+// Medical record numbers mean nothing at the successor.
+Result<void> forget_all_numbers(Desk& desk) {
+  TRY(const bool has_numbers, desk.records().has_protocol_3(desk.self()));
+  for (bool is_done = !has_numbers; !is_done;) {
+    TRY(is_done, NumbersClient(desk.records(), desk.self()).ask(roles::ForgetAllNumbers{}));
+  }
+  return {};
+}
+
 // Wherever it stops, the same call goes on.
 struct HospitalClosure {
   std::string successor;
@@ -164,6 +174,7 @@ Result<Reported<HospitalClosure>> close_hospital(Desk& desk, const CloseInput& i
   TRY_VOID(wait_for_med(desk));
   TRY_VOID(handover.send_records(true));
   TRY_VOID(handover.tell_patients(time_of_departure(committees, desk.self())));
+  TRY_VOID(forget_all_numbers(desk));
   Reported report(HospitalClosure{successor.name.value, handover.records(), handover.patients()});
   report.say(
       desk.say(Phrase::closing_done, {successor.name.value, std::to_string(handover.records()), std::to_string(handover.patients())}));

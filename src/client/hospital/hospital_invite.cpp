@@ -8,6 +8,7 @@
 #include "client/consortium/enrolment.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/kept_licences.h"
+#include "client/hospital/patient_numbers.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
@@ -152,6 +153,20 @@ Result<void> keep_code(const HospitalFolder& folder, const InNetwork& known, con
     return is_plain ? Result<void>() : kept;
   }
   if (*reached || !is_plain) TRY_VOID(call_front_desk(node, self, std::move(order)));
+  return {};
+}
+
+Result<void> reserve_numbers(const InNetwork& known, const MemberSecrets& hospital, const InviteInput& input,
+                             const roles::PatientName& person, const roles::KeepDeskCode& code) {
+  if (input.numbers.empty()) return {};
+  RecordsClient records(known.network, hospital.credentials());
+  const NumbersClient node(records, hospital.known.identity);
+  roles::ReserveNumbers order{code.newcomer, code.patient, {person.known_as.value}, person.born, {}, code.expires};
+  for (const std::string& text : input.numbers) {
+    TRY(auto number, node.number_in(text));
+    order.numbers.items.push_back(std::move(number));
+  }
+  TRY_VOID(node.ask(order).and_then(changed_patient));
   return {};
 }
 
@@ -326,6 +341,7 @@ void InviteInput::declare(const Command& command) {
                                           "The full id of a registered patient: the code gives their records here to the app that uses it")
                               .excludes(known_as);
   command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice").needs(registered);
+  command.add_option("--number", numbers, "The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system");
   representative.declare(command);
   command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel").makes_file();
 }
@@ -342,6 +358,8 @@ Result<void> InviteInput::check(const HospitalFolder& folder, const Speaker& spe
   if ((!patient.empty() || !representative.name.empty()) && (!is_patient || !folder.is_made()))
     return speaker.fail(Phrase::desk_code_patients_only);
   if (!patient.empty() && (reason.empty() || reason.size() > 256)) return speaker.fail(Phrase::desk_code_needs_reason);
+  if (!numbers.empty() && !is_named && patient.empty()) return failure("--number needs --known-as or --patient");
+  if (numbers.size() > roles::most_record_numbers) return failure("this patient has too many medical record numbers: remove one first");
   if (!is_patient && is_named) return speaker.fail(Phrase::invited_alone);
   if (!folder.is_made() && (out.empty() || is_named || doctor.is_given())) return speaker.fail(Phrase::invited_to_file);
   if (!out.empty() && std::filesystem::exists(out)) return speaker.fail(Phrase::file_is_there, {out.string()});
@@ -376,6 +394,7 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
                              {input.reason},
                              given.expires,
                              invited.appointment};
+    TRY_VOID(reserve_numbers(*known, hospital, input, invited.name, code));
     TRY_VOID(register_invited(folder, *known, hospital, input, std::move(code), speaker));
   }
   const std::string text = invitation_text(invitation);

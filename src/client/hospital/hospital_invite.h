@@ -17,6 +17,7 @@ struct InviteInput {
   std::uint32_t version = 1;
   roles::PatientName person;  // a patient's, for the desk
   std::string patient, reason;  // a registered patient instead, and how they were identified
+  std::vector<std::string> numbers;  // medical record numbers, as typed
   RepresentativeInput representative;
   DoctorProfileInput doctor;
   std::uint64_t days = 365;

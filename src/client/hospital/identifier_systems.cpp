@@ -1,6 +1,7 @@
-// caduceus hospital identifiers: the systems of patient numbers by which this hospital's doctors tell patients apart.
+// caduceus hospital identifiers: the systems of patient numbers by which this hospital tells patients apart.
 #include "client/hospital/desk.h"
 #include "core/base/shown_text.h"
+#include "core/roles/number_request.h"
 
 namespace caduceus {
 namespace {
@@ -10,8 +11,9 @@ struct SystemsInput {
   bool is_cleared = false;
 
   void declare(const Command& command) {
-    const Option named =
-        command.add_option("--system", systems, "The URI of an identifier system; the given systems replace the current list");
+    const Option named = command.add_option(
+        "--system", systems,
+        "A system's URI, then its other spellings: URI|OID|AUTHORITY|(none). The given systems replace the current list");
     command.add_flag("--none", is_cleared, "Clear the list").excludes(named);
   }
 };
@@ -21,11 +23,26 @@ struct HospitalIdentifierSystems {
   CADUCEUS_KEYS(HospitalIdentifierSystems, systems);
 };
 
+// Returns the declaration without spaces around its spellings.
+Result<std::string> system_declaration(const std::string& given, const std::vector<std::string>& earlier) {
+  std::string declaration;
+  for (const std::string& typed : clinical::spellings_of(given)) {
+    const std::string spelling = one_line(typed);
+    if (spelling.empty()) return failure("a system's spelling is empty: write (none) for numbers that come without a system");
+    if (spelling == roles::member_uri_system || clinical::declared_system(spelling, earlier))
+      return failure("{0} already stands for another system", {spelling});
+    declaration.append(declaration.empty() ? "" : "|").append(spelling);
+  }
+  if (declaration.size() > 512) return failure("the spellings of one system may have at most 512 bytes together");
+  return declaration;
+}
+
 Result<Reported<HospitalIdentifierSystems>> identifier_systems(Desk& desk, const SystemsInput& input) {
   roles::NameSystems order;
   for (const std::string& given : input.systems) {
-    const std::string uri = one_line(given);
-    order.systems.items.push_back({uri});
+    TRY(const std::string declaration, system_declaration(given, roles::system_declarations(order.systems)));
+    const std::string uri = clinical::spellings_of(declaration).front();
+    order.systems.items.push_back({declaration});
     const bool is_uri = uri.find(':') != std::string::npos && uri.find(' ') == std::string::npos;
     if (!is_uri || !decode<roles::NameSystems>(encode(order))) return desk.fail(Phrase::systems_bad, {shown_text(uri, 100)});
   }

@@ -29,10 +29,28 @@ class NumbersClient {
   // Binds a number to a registered patient. Failure: its system is not declared, or it is another patient's.
   [[nodiscard]] Result<roles::NumberedPatient> bind(const Identity& patient, const roles::MedicalRecordNumber& number) const;
 
+  // Returns the hospital's declarations, as clinical::declared_system() takes them.
+  [[nodiscard]] Result<std::vector<std::string>> systems() const;
+  // Reads "SYSTEM|VALUE", or a value of the first declared system.
+  [[nodiscard]] Result<roles::MedicalRecordNumber> number_in(std::string_view text) const;
+
+  template <class Question>
+  [[nodiscard]] Result<typename Question::Answer> ask(const Question& question) const {
+    TRY(const Bytes message, answer_to(question));
+    auto answer = decode<typename Question::Answer>(message);
+    if (!answer) return tl::unexpected(Failure::of(answer.error()));
+    return *std::move(answer);
+  }
+
  private:
+  [[nodiscard]] Result<Bytes> answer_to(const roles::NumberQuestion& question) const;
+
   RecordsClient& node_;
   Identity hospital_;
 };
+
+// Failure: says why nothing was changed. It may name another patient, so it must not be logged.
+[[nodiscard]] Result<roles::NumberedPatient> changed_patient(const roles::NumberChange& change);
 
 // Says for the sender's engineer what a verdict means and what to do. It names the systems that `seen` has, but no
 // number, name or date, so it may be logged.

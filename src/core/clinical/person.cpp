@@ -111,15 +111,17 @@ struct Numbers {
 };
 Numbers compare_numbers(const Person& known, const Person& seen, std::span<const std::string> named_systems) {
   std::set<std::string> agreeing, differing;
+  const auto system_of = [&](const Identifier& one) { return declared_system(one.system, named_systems).value_or(one.system); };
   for (const Identifier& one : seen.identifiers) {
     if (!identifies(one, named_systems)) continue;
     // A number of an unknown kind may be that of a visit, and change with each.
     const bool is_record_number = !named_systems.empty() || one.type == "MR" || one.value.starts_with("caduceus:") ||
                                   lower_case(one.system).find("mrn") != std::string::npos;
+    const std::string system = system_of(one);
     for (const Identifier& other : known.identifiers) {
-      if (other.system != one.system || !identifies(other, named_systems)) continue;
-      if (other.value == one.value) agreeing.insert(one.system);
-      if (other.value != one.value && is_record_number) differing.insert(one.system);
+      if (system_of(other) != system || !identifies(other, named_systems)) continue;
+      if (other.value == one.value) agreeing.insert(system);
+      if (other.value != one.value && is_record_number) differing.insert(system);
     }
   }
   return {!agreeing.empty() || (!known.id.empty() && known.id == seen.id), !std::ranges::includes(agreeing, differing)};
@@ -235,10 +237,30 @@ std::u32string name_key(std::string_view name) {
   return key;
 }
 
+Texts spellings_of(std::string_view named_system) {
+  Texts all(1);
+  for (const char c : named_system) {
+    if (c == '|') all.emplace_back();
+    if (c != '|') all.back() += c;
+  }
+  return all;
+}
+
+std::optional<std::string> declared_system(std::string_view spelling, std::span<const std::string> named_systems) {
+  const auto bare = [](std::string_view text) { return text.substr(text.starts_with("urn:oid:") ? 8 : 0); };
+  const std::string_view wanted = spelling.empty() ? "(none)" : bare(spelling);
+  for (const std::string& named : named_systems) {
+    const Texts spellings = spellings_of(named);
+    if (std::ranges::find(spellings, wanted, bare) != spellings.end()) return spellings.front();
+  }
+  return std::nullopt;
+}
+
 bool identifies(const Identifier& identifier, std::span<const std::string> named_systems) {
-  if (identifier.system.empty() || identifier.value.empty()) return false;
+  if (identifier.value.empty()) return false;
   if (identifier.system == "urn:ietf:rfc:3986") return identifier.value.starts_with("caduceus:");
-  if (!named_systems.empty()) return std::ranges::find(named_systems, identifier.system) != named_systems.end();
+  if (!named_systems.empty()) return declared_system(identifier.system, named_systems).has_value();
+  if (identifier.system.empty()) return false;
   std::string digits = lower_case(identifier.value);
   std::erase_if(digits, [](char c) { return c == '-' || c == ' ' || c == '.'; });
   const bool is_placeholder = digits.find_first_not_of('0') == std::string::npos || is_among(digits, {"unknown", "none", "n/a"}) ||

@@ -1,6 +1,7 @@
 // Decides whose a resource is (docs/chart.md, "The right patient"). Commands, web apps and FHIR all ask compare().
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -53,6 +54,12 @@ struct Person {
 
 // Returns any text without case, accents and full-width forms, for searching.
 [[nodiscard]] std::u32string folded_text(std::string_view text);
+
+// Returns the spellings, at least one, of a system that a hospital has named: "http://h.example/mrn|urn:oid:1.2.3|HOSP".
+[[nodiscard]] Texts spellings_of(std::string_view named_system);
+// Returns the first spelling of the named system that has this one. "urn:oid:" is optional, and "(none)" stands for an
+// empty system.
+[[nodiscard]] std::optional<std::string> declared_system(std::string_view spelling, std::span<const std::string> named_systems);
 
 // Says whether an identifier tells patients apart. If the hospital has named its systems, only these do. Otherwise any
 // does but those that people share or systems make up: social security and insurance numbers, and placeholders.

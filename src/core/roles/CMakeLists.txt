@@ -4,18 +4,18 @@ caduceus_library(roles
           replica.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
-          desk_notice.h front_desk.h representation.h
+          desk_notice.h front_desk.h number_request.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
-          front_desk.cpp representation.cpp
+          front_desk.cpp number_request.cpp representation.cpp
   USES med sup clinical)
 
 caduceus_library(hospital_roles
   HEADERS hospital/hospital_backing.h hospital/hospital_deliveries.h hospital/hospital_emergency.h hospital/hospital_enrolment.h
           hospital/hospital_desk_codes.h hospital/hospital_representatives.h
-          hospital/hospital_directories.h
+          hospital/hospital_directories.h hospital/hospital_numbers.h hospital/number_table.h
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
@@ -24,7 +24,7 @@ caduceus_library(hospital_roles
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
   SOURCES hospital/hospital_backing.cpp hospital/hospital_deliveries.cpp hospital/hospital_emergency.cpp hospital/hospital_enrolment.cpp
           hospital/hospital_desk_codes.cpp hospital/hospital_representatives.cpp
-          hospital/hospital_directories.cpp
+          hospital/hospital_directories.cpp hospital/hospital_numbers.cpp hospital/number_table.cpp
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp

@@ -122,7 +122,18 @@ struct AskLetters {
   static auto fields(auto& self, auto visit) { return visit(self.subjects); }
 };
 
-// The identifier systems by which a hospital tells its patients apart, as FHIR writes them.
+struct MedicalRecordNumber {
+  Text<0, 512> system;
+  Text<1, 256> value;
+
+  [[nodiscard]] std::string text() const { return system.value + "|" + value.value; }
+  static auto fields(auto& self, auto visit) { return visit(self.system, self.value); }
+  friend bool operator==(const MedicalRecordNumber&, const MedicalRecordNumber&) = default;
+};
+constexpr std::size_t most_record_numbers = 64;  // of one person
+using MedicalRecordNumbers = List<MedicalRecordNumber, most_record_numbers>;
+
+// The identifier systems by which a hospital tells its patients apart, each as clinical::spellings_of() reads it.
 using IdentifierSystems = List<Text<1, 512>, 16>;
 // The hospital's own. On disk before it is answered by Done.
 struct NameSystems {
@@ -138,7 +149,8 @@ struct Register {
   IdentifierSystems systems;
   Text<0, 10> born;  // of the patient, if the admin console knows it
   Text<0, 256> name{};
-  static auto fields(auto& self, auto visit) { return visit(self.systems, self.born, self.name); }
+  MedicalRecordNumbers numbers{};  // former ones too
+  static auto fields(auto& self, auto visit) { return visit(self.systems, self.born, self.name, self.numbers); }
 };
 
 }  // namespace caduceus::roles

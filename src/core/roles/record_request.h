@@ -267,6 +267,14 @@ struct ConsoleAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// The hospital's own: a NumberQuestion (number_request.h). Answered by ConsoleAnswer once what it changed is on disk.
+struct AskNumbers {
+  static constexpr std::size_t most_bytes = 1U << 20U;
+
+  Blob<1, most_bytes> question;
+  static auto fields(auto& self, auto visit) { return visit(self.question); }
+};
+
 // A FrontDeskRequest (front_desk.h), which says who may send it. Answered by a HolderAnswer with the encoded answer.
 struct AskFrontDesk {
   Blob<1, 8192> message;
@@ -286,7 +294,8 @@ using RecordRequest =
                  NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                  AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
-                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument>;
+                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
+                 AskNumbers>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.

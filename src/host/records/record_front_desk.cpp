@@ -1,6 +1,7 @@
 #include "host/records/record_front_desk.h"
 
 #include "core/roles/hospital/hospital_desk_codes.h"
+#include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 
@@ -28,6 +29,22 @@ bool RecordFrontDesk::shuts_out(const Identity& caller, const roles::RecordReque
   if (caller.role != Role::patient) return false;
   const auto held = context_.step().get(roles::representations, caller);
   return held && held->has_ended(context_.now()) && !is_open_to_former_representative(request, held->ends_at_majority);
+}
+
+void RecordFrontDesk::start() {
+  roles::WriteSet step = context_.step();
+  roles::forget_expired_numbers(step, context_.now());
+  if (!step.writes().empty()) context_.write(step, [] {});
+  context_.after(std::chrono::minutes(1), [this] { start(); });
+}
+
+void RecordFrontDesk::on(const RecordCall& call, const roles::AskNumbers& ask) {
+  const auto question = decode<roles::NumberQuestion>(ask.question.value);
+  if (!question) return context_.refuse(call, question.error());
+  roles::WriteSet step = context_.step();
+  roles::ConsoleAnswer answer;
+  answer.message.emplace().value = roles::answer_numbers(step, *question, context_.now(), context_.random());
+  context_.write(step, [this, call, answer = std::move(answer)] { context_.answer(call, answer); });
 }
 
 void RecordFrontDesk::on(const RecordCall& call, roles::AskFrontDesk request) {

@@ -1,4 +1,4 @@
-// Serves desk codes and representatives at a hospital's records port (core/roles/front_desk.h).
+// Serves desk codes, record numbers and representatives at a hospital's records port (core/roles/front_desk.h).
 #pragma once
 
 #include "core/roles/front_desk.h"
@@ -11,6 +11,10 @@ class RecordFrontDesk {
   RecordFrontDesk(RecordContext& context, RecordEndings& endings, RecordVisits& visits)
       : context_(context), endings_(endings), visits_(visits) {}
 
+  // Forgets the medical record numbers of expired invitations, now and every minute.
+  void start();
+
+  void on(const RecordCall& call, const roles::AskNumbers& ask);
   void on(const RecordCall& call, roles::AskFrontDesk request);
   // Spends the code with which the caller has enrolled, and then links. A wallet of any release is re-admitted this way.
   void on(RecordCall call, roles::Meet meet);

@@ -1,6 +1,7 @@
 #include "host/records/record_history.h"
 
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/number_table.h"
 #include "host/records/record_access.h"
 
 namespace caduceus {
@@ -113,6 +114,7 @@ void RecordHistory::on(RecordCall call, const roles::AskRegister& ask) {
     known.born = name->born;
     known.name.value = name->known_as.value;
   }
+  if (ask.patient) known.numbers = roles::NumberTable(step).held_by(*ask.patient).all();
   context_.answer(call, known);
 }
 

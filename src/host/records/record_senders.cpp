@@ -12,7 +12,8 @@ constexpr bool is_sent_by(Sender sender) {
   using enum Sender;
   using namespace roles;
   if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
-                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskConsole, OfferLicence, UpdateDirectory>) {
+                         NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskNumbers, AskConsole, OfferLicence,
+                         UpdateDirectory>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,

@@ -92,6 +92,7 @@ void RecordServer::start(Transport& transport) {
   level_.start();
   directories_.start();
   endings_.start();
+  front_desk_.start();
   letters_.start();
   notifications_.start();
   deliveries_.start();
@@ -242,6 +243,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
                  [&](const roles::ExchangeRows& one) { serve_replica(*context_, call, one, has_room()); },
 
                  [&](roles::AskFrontDesk& one) { front_desk_.on(call, std::move(one)); },
+                 [&](const roles::AskNumbers& one) { front_desk_.on(call, one); },
                  [&](roles::Meet& one) { front_desk_.on(std::move(call), std::move(one)); },
                  [&](const roles::ConfirmMeeting& one) { visits_.on(std::move(call), one); },
                  [&](const roles::StoreKeyslot& one) { visits_.on(std::move(call), one); },

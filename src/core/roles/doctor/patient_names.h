@@ -44,6 +44,8 @@ struct PatientFacts {
 inline constexpr Table<std::pair<Identity, TransactionHash>, PatientFacts> written_facts{100};  // by patient and htxM
 inline constexpr Table<Byte, IdentifierSystems> named_systems{101};  // one, under 0
 inline constexpr Table<Identity, Text<0, 10>> registered_births{102};
+// The numbers that the hospital has bound. They overrule what records say in the same system.
+inline constexpr Table<Identity, MedicalRecordNumbers> registered_numbers{124};
 
 [[nodiscard]] std::vector<PatientFacts> facts_of(const WriteSet& step, const Identity& patient);
 // Remembers what a record says, and takes its name if the patient has none yet.

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/number_table.h"
 
 namespace caduceus::roles {
 namespace {
@@ -146,7 +147,9 @@ class ConsoleService {
 
   ConsolePage<Identity> on(const ListAuditedDoctors& list) { return audited_doctors(step_, list); }
   ReviewOutcome on(const ReviewEmergency& order) { return review_emergency(step_, order, ++progress_.revision, now_); }
-  [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const { return progress_.revision + error_report_revision(step_); }
+  [[nodiscard]] std::uint64_t on(const AskRevision& /*ask*/) const {
+    return progress_.revision + error_report_revision(step_) + number_revision(step_);
+  }
 
   [[nodiscard]] ConsolePage<ListErrorReports::Row> on(const ListErrorReports& list) const { return list_error_reports(step_, list); }
   std::optional<ErrorAnswer> on(const AnswerErrorReport& answer) { return answer_error_report(step_, answer, now_); }

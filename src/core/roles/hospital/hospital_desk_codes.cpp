@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_directories.h"
 #include "core/roles/hospital/hospital_endings.h"
 #include "core/roles/hospital/hospital_enrolment.h"
+#include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 
@@ -74,6 +75,7 @@ Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const Kee
   step.put(desk_codes, locator, code);
   step.put(codes_by_newcomer, code.newcomer, locator);
   step.put(codes_by_patient, code.patient, locator);
+  prolong_reserved_numbers(step, code.patient, code.expires);
   return {};
 }
 
@@ -86,6 +88,10 @@ void cancel_desk_code(WriteSet& step, const Identity& patient) {
 
 std::optional<DeskCode> desk_code_of_newcomer(const WriteSet& step, const Identity& newcomer) {
   return indexed_code(step, codes_by_newcomer, newcomer);
+}
+
+std::optional<DeskCode> desk_code_for_patient(const WriteSet& step, const Identity& patient) {
+  return indexed_code(step, codes_by_patient, patient);
 }
 
 CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, const DeskCode& code, Time now) {
@@ -127,13 +133,18 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     if (!step.has_under(visits, encode(user))) step.erase(codes_by_newcomer, user);
     if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);
     step.erase(representations, code.newcomer);
+    pass_numbers_on(step, code.newcomer, user, now);
   }
   // The entry of a linked patient moves with the records.
   if (user == code.patient || active_visit_of(step, code.patient)) return;
   pass_entry_on(step, code.patient, user, true, now);
-  if (const auto name = step.get(names_of_patients, code.patient)) step.erase(patients_by_birth, {name->born, code.patient});
-  step.erase(names_of_patients, code.patient);
-  step.erase(representations, code.patient);
+  forget_invited_person(step, code.patient);
+}
+
+void forget_invited_person(WriteSet& step, const Identity& invited) {
+  if (const auto name = step.get(names_of_patients, invited)) step.erase(patients_by_birth, {name->born, invited});
+  step.erase(names_of_patients, invited);
+  step.erase(representations, invited);
 }
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
@@ -143,6 +154,7 @@ void pass_entry_on(WriteSet& step, const Identity& before, const Identity& succe
     step.put(patients_by_birth, {name->born, successor}, Byte{0});
   }
   pass_representation_on(step, before, successor, is_desks_order, now);
+  pass_numbers_on(step, before, successor, now);
   cancel_desk_code(step, before);
 }
 

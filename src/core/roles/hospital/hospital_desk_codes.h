@@ -34,6 +34,8 @@ inline constexpr Table<Bytes32, DeskCode> desk_codes{172};  // by locator
 void cancel_desk_code(WriteSet& step, const Identity& patient);
 // Returns the code with which an empty app enrols under this identity.
 [[nodiscard]] std::optional<DeskCode> desk_code_of_newcomer(const WriteSet& step, const Identity& newcomer);
+// Returns the newest code that was made for this patient.
+[[nodiscard]] std::optional<DeskCode> desk_code_for_patient(const WriteSet& step, const Identity& patient);
 
 [[nodiscard]] CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, const DeskCode& code, Time now);
 
@@ -42,9 +44,12 @@ void cancel_desk_code(WriteSet& step, const Identity& patient);
 // agreement_pinned if the user needs a code for a registered patient.
 [[nodiscard]] Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
                                                               const std::optional<Hello>& hello, Time now);
-// Marks the code as used, and gives the user the name and the representative that came with it. A repeat changes
+// Marks the code as used, and gives the user the name, numbers and representative that came with it. A repeat changes
 // nothing. REQUIRES: check_desk_code().
 void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, const Identity& user, Time now);
+
+// Removes the register entry of an identity that has never linked.
+void forget_invited_person(WriteSet& step, const Identity& invited);
 
 // Gives a patient's new identity the register entry of the old one, whose name stays for the audit log.
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);

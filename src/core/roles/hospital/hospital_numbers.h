@@ -1,13 +1,29 @@
-// Keeps the table from medical record numbers to patients (docs/protocol.md §4, "Medical record numbers").
+// Decides whom medical record numbers belong to (docs/protocol.md §4, "Medical record numbers"). number_request.h has
+// the contracts of the questions.
 #pragma once
 
+#include "core/base/rng.h"
 #include "core/roles/number_request.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
 
 // Finds the member whom a person's numbers, Patient id or `caduceus:` identifier name, and has clinical::compare() judge
-// the rest. A member is linked to this hospital, so records can be stored for them. It reads a few rows for each number.
+// the rest. A member has linked to this hospital. It reads a few rows for each number.
 [[nodiscard]] NumberMatch match_person(const WriteSet& step, const clinical::Person& seen);
+
+[[nodiscard]] NumberChange bind_number(WriteSet& step, const Identity& patient, const MedicalRecordNumber& number, Time now);
+
+// Returns the encoded answer. The caller writes the step before it sends that.
+[[nodiscard]] Bytes answer_numbers(WriteSet& step, const NumberQuestion& question, Time now, Rng& rng);
+
+// Moves the numbers of a used invitation, or of replaced keys, to the identity that the patient has now.
+void pass_numbers_on(WriteSet& step, const Identity& before, const Identity& successor, Time now);
+// Binds the numbers that were reserved for a patient who has just linked.
+void bind_reserved_numbers(WriteSet& step, const Identity& patient, Time now);
+// Keeps the numbers that are reserved for somebody until at least this time.
+void prolong_reserved_numbers(WriteSet& step, const Identity& invited, Time expires);
+// Forgets the numbers of up to a thousand expired invitations.
+void forget_expired_numbers(WriteSet& step, Time now);
 
 }  // namespace caduceus::roles

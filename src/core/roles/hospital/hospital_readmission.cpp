@@ -8,6 +8,7 @@
 #include "core/roles/hospital/hospital_error_reports.h"
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_notifications.h"
+#include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
@@ -294,6 +295,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     step.erase(wanted_records, patient);
   }
   step.put(visits, patient, visit);
+  bind_reserved_numbers(step, patient, now);
   std::uint32_t batch = next_batch(step, patient);
   for (std::size_t begin = 0; begin < records.size(); begin += most_records_in_batch, ++batch) {
     const auto n = static_cast<std::uint32_t>(std::min<std::size_t>(records.size() - begin, most_records_in_batch));
