@@ -3,7 +3,7 @@
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(words
-  HEADERS words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
+  HEADERS words/bulk_phrases.h words/catalogue.h words/chart_phrases.h words/columns.h words/consent_phrases.h words/notification_phrases.h
           words/doctor_phrases.h words/hospital_phrases.h words/office_phrases.h words/page_phrases.h
           words/console_phrases.h words/front_desk_phrases.h
           words/patient_phrases.h words/phrases.h words/refusals.h words/continuity_phrases.h words/submission_phrases.h words/scan_phrases.h

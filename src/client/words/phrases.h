@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "client/words/bulk_phrases.h"
 #include "client/words/chart_phrases.h"
 #include "client/words/consent_phrases.h"
 #include "client/words/console_phrases.h"
@@ -59,6 +60,7 @@ namespace caduceus {
 
 #define CADUCEUS_PHRASES(X)      \
   CADUCEUS_COMMON_PHRASES(X)     \
+  CADUCEUS_BULK_PHRASES(X)       \
   CADUCEUS_CHAIN_PHRASES(X)      \
   CADUCEUS_CHART_PHRASES(X)      \
   CADUCEUS_NOTIFY_PHRASES(X)     \

@@ -114,6 +114,8 @@ const PatientPaths& patient_paths(std::string_view type) {
   return found == tables().patients.end() ? otherwise : found->second;
 }
 
+bool is_in_patient_compartment(std::string_view type) { return tables().patients.contains(type); }
+
 void for_each_at(const json& value, std::string_view path, const std::function<void(const json&)>& take) {
   if (value.is_array()) {
     for (const json& one : value) for_each_at(one, path, take);

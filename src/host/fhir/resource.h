@@ -25,6 +25,7 @@ struct PatientPaths {
 };
 // A type outside the compartment has `patient` and `subject`.
 [[nodiscard]] const PatientPaths& patient_paths(std::string_view type);
+[[nodiscard]] bool is_in_patient_compartment(std::string_view type);
 
 // Calls `take` with each value at a dotted path below a value. Of an array, on the way or at the end, every element is
 // taken.
