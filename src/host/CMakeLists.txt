@@ -82,7 +82,8 @@ caduceus_test(net
   USES net Boost::headers OpenSSL::SSL OpenSSL::Crypto)
 
 caduceus_library(runtime
-  HEADERS runtime/channel.h runtime/door_sessions.h runtime/epoch_files.h runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h
+  HEADERS runtime/channel.h runtime/door_sessions.h runtime/epoch_files.h runtime/fair_share.h
+          runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h
           runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h runtime/guarded_clock.h
   SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp
           runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/guarded_clock.cpp runtime/wall_clock.cpp

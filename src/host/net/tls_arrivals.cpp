@@ -88,7 +88,8 @@ std::string ban_name(const Party& party) {
 Result<Party> admit_client(const TlsTransportOptions& options, TlsConnection& connection, const Caller& who) {
   const TransportLimits& limits = options.limits;
   const bool is_door = connection.session().purpose() == Purpose::door;
-  Party client{FrameQueue(is_door ? limits.peer_queue : limits.client_queue), who, connection.shared_from_this()};
+  // A gateway's queue has room for a backup or a part of a record for each phone of a waiting room.
+  Party client{FrameQueue(is_door ? 4 * limits.peer_queue : limits.client_queue), who, connection.shared_from_this()};
   client.is_door = is_door;
   const auto* const member = who ? std::get_if<Identity>(&*who) : nullptr;
   const bool may_be_door = options.door_frame > 0 && member != nullptr && member->role == Role::hospital;

@@ -1,5 +1,7 @@
 #include "host/records/backup_keeper.h"
 
+#include "host/runtime/door_sessions.h"
+
 namespace caduceus {
 namespace {
 
@@ -22,6 +24,10 @@ void BackupKeeper::name_also(const std::string& address) {
   if (std::ranges::count(elsewhere_.items, address, [](const auto& one) { return one.value; }) > 0) return;
   elsewhere_.items.push_back({address});
   if (!decode<decltype(elsewhere_)>(encode(elsewhere_))) elsewhere_.items.pop_back();  // it is too long, or one too many
+}
+
+bool BackupKeeper::has_place() const {
+  return std::cmp_less(std::ranges::count_if(callers_, [](const auto& one) { return !DoorSessions::is_session(one.first); }), most_callers);
 }
 
 void BackupKeeper::connected(PeerId peer) {
@@ -56,8 +62,11 @@ void BackupKeeper::on(PeerId peer, roles::KeepBackup& keep) {
   if (!may_cost(peer, keep.backup.sealed.value.size())) return refuse(peer, Reject::hospital_busy);
   if (!has_room_()) return refuse(peer, Reject::backups_full);
   roles::WriteSet step = context_.step();
+  const auto before = roles::backup_at(step, keep.backup.locator());
+  const std::size_t size = keep.backup.sealed.value.size(), growth = size - std::min(size, before ? before->sealed.value.size() : 0);
   const auto kept = roles::keep_backup(step, limits_, std::move(keep.backup), context_.now());
   if (!kept) return refuse(peer, kept.error());
+  if (!growth_.take(callers_.at(peer), growth, context_.now())) return refuse(peer, Reject::hospital_busy);
   context_.write(step, [this, peer] { answer(peer, roles::BackupKept{}); });
 }
 

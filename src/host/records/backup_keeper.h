@@ -17,8 +17,8 @@ class BackupKeeper {
   // Adds the records port of a hospital that has joined to those that are named.
   void name_also(const std::string& address);
 
-  // Says whether one more caller is served.
-  [[nodiscard]] bool has_place() const { return callers_.size() < most_callers; }
+  // Says whether one more caller is served. Browsers take no places: DoorSessions limits them.
+  [[nodiscard]] bool has_place() const;
   void connected(PeerId peer);
   void disconnected(PeerId peer) { callers_.erase(peer); }
   void on_frame(PeerId peer, Bytes frame);
@@ -37,7 +37,8 @@ class BackupKeeper {
   static constexpr std::size_t most_callers = 64;
   static constexpr std::chrono::seconds longest_visit{60};
   static constexpr std::uint64_t least_cost = 4096;  // of a request
-  static constexpr std::uint64_t daily_cost = 256U << 20U;  // of a network
+  // A network may be a waiting room, whose wallets replace their backups all day. Only growth fills the disk.
+  static constexpr std::uint64_t daily_cost = 8ULL << 30U, daily_growth = 256U << 20U;
   static constexpr std::size_t most_networks = 4096;
 
   RecordContext& context_;
@@ -45,7 +46,7 @@ class BackupKeeper {
   decltype(roles::FoundBackup::elsewhere) elsewhere_;
   std::function<bool()> has_room_;
   roles::BackupLimits limits_;
-  DailyBudget budget_{daily_cost, most_networks};
+  DailyBudget budget_{daily_cost, most_networks}, growth_{daily_growth, most_networks};
   std::map<PeerId, std::string> callers_;  // with the network of each
 };
 

@@ -2,6 +2,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
+#include <unordered_map>
 
 #include "host/runtime/system.h"
 
@@ -65,13 +66,13 @@ Checked<void> DoorSessions::take(PeerId door, const door::Relayed& relayed) {
 Checked<void> DoorSessions::greet(PeerId door, const door::Relayed& relayed, const door::Hello& hello) {
   Door& of = doors_.at(door);
   const Time now = surroundings_.now();
-  if (distance(of.second, now) >= 1000) {
-    of.second = now;
-    of.hellos = 0;
+  if (distance(of.period, now) >= hello_period) {
+    of.period = now;
+    of.hellos = FairShare(most_hellos);
     keep_at_most(0, [&](const Browser& one) { return distance(one.heard, now) > longest_silence; });
     std::erase_if(banned_until_, [&](const auto& entry) { return entry.second <= now; });
   }
-  if (++of.hellos > hellos_a_second) return reject(Reject::hospital_busy);
+  if (!of.hellos.take(to_hex(relayed.network))) return reject(Reject::hospital_busy);
   TRY(auto welcomed, door::welcome(hello, {self_.key, self_.certificate}, surroundings_.rng));
   if (of.sessions.size() >= most_sessions) keep_at_most(most_sessions - 1, [&](const Browser& one) { return one.door == door; });
   of.sessions.emplace(welcomed.first.id(), ++last_);
@@ -89,13 +90,11 @@ Checked<void> DoorSessions::admit(PeerId peer, const door::Sealed& proof) {
     const auto* const member = std::get_if<Identity>(&*browser.who);
     if (member == nullptr || member->role != Role::patient) return reject(Reject::sender_other);
   }
-  // A door says itself which network a browser is of, so it must not get all places of those who show no certificate.
-  constexpr std::size_t most_nameless = 16;
-  if (!shown) keep_at_most(most_nameless - 1, [&](const Browser& one) { return one.is_up && !one.who && one.door == browser.door; });
   if (banned_until_.contains(browser.name()) || !admits_ || !admits_(browser.who)) return reject(Reject::hospital_busy);
   // A tab that was closed has said no goodbye, so the newer session takes the older one's place.
-  keep_at_most(limits_.client_connections - 1,
-               [&](const Browser& one) { return one.is_up && one.who == browser.who && (one.who || one.network == browser.network); });
+  // Nameless sessions have no limit by network, which may be a waiting room.
+  keep_at_most((shown ? limits_.client_connections : most_nameless) - 1,
+               [&](const Browser& one) { return one.is_up && one.who == browser.who && (one.who || one.door == browser.door); });
   return {};
 }
 
@@ -119,11 +118,15 @@ void DoorSessions::answer(PeerId door, std::uint64_t number, const door::Answer&
 }
 
 void DoorSessions::keep_at_most(std::size_t count, const std::function<bool(const Browser&)>& is_chosen) {
-  std::vector<std::tuple<bool, Time, PeerId>> chosen;
+  std::unordered_map<std::string_view, int> nameless;  // by network
   for (const auto& [peer, one] : browsers_) {
-    if (is_chosen(one)) chosen.emplace_back(one.who.has_value(), one.heard, peer);
+    if (!one.who && is_chosen(one)) ++nameless[one.network];
   }
-  std::ranges::sort(chosen);
+  std::vector<std::tuple<int, Time, PeerId>> chosen;
+  for (const auto& [peer, one] : browsers_) {
+    if (is_chosen(one)) chosen.emplace_back(one.who ? 0 : -nameless[one.network], one.heard, peer);
+  }
+  if (chosen.size() > count) std::ranges::partial_sort(chosen, chosen.end() - static_cast<std::ptrdiff_t>(count));
   for (std::size_t i = 0; i + count < chosen.size(); ++i) disconnect(std::get<PeerId>(chosen[i]));
 }
 

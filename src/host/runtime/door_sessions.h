@@ -7,13 +7,16 @@
 
 #include "core/door/session.h"
 #include "host/net/tls_transport.h"
+#include "host/runtime/fair_share.h"
 
 namespace caduceus {
 
 class DoorSessions final : public TlsTransport, public TransportEvents {
  public:
-  static constexpr std::size_t most_sessions = 2048;  // of one door; one more ends its idlest, a nameless one first
-  static constexpr unsigned hellos_a_second = 100;    // of one door
+  // These limits are of one door. One more session ends another: see keep_at_most().
+  static constexpr std::size_t most_sessions = 2048, most_nameless = 512;
+  static constexpr std::size_t most_hellos = 3000;  // in a period, shared fairly among networks
+  static constexpr std::uint64_t hello_period = 10'000;  // ms
   static constexpr std::uint64_t longest_silence = 120'000;  // ms
 
   struct Surroundings {
@@ -25,6 +28,8 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   DoorSessions(const TlsTransportOptions& options, TransportEvents& server, Surroundings surroundings);
   // REQUIRES: the transport has this as its events, and has made no callback yet.
   void start(std::unique_ptr<TlsTransport> below) { below_ = std::move(below); }
+  // Says whether a server's client is a browser, and so within the limits above.
+  [[nodiscard]] static bool is_session(PeerId peer) { return peer >= first_session; }
 
   void send(PeerId peer, Frame frame) override;
   void pause(PeerId peer) override;
@@ -46,7 +51,6 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
 
  private:
   static constexpr PeerId first_session{std::uint64_t{1} << 62U};  // no transport counts as far
-  [[nodiscard]] static bool is_session(PeerId peer) { return peer >= first_session; }
 
   struct Browser {
     door::Session session;
@@ -61,8 +65,8 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   };
   struct Door {
     std::map<door::SessionId, PeerId> sessions;
-    Time second;
-    unsigned hellos = 0;  // in that second
+    Time period;  // when it began
+    FairShare hellos{most_hellos};
   };
 
   [[nodiscard]] Checked<void> take(PeerId door, const door::Relayed& relayed);
@@ -70,7 +74,7 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   [[nodiscard]] Checked<void> admit(PeerId peer, const door::Sealed& proof);
   [[nodiscard]] Checked<void> hand_on(PeerId peer, std::uint64_t number, const door::Sealed& sealed);
   void answer(PeerId door, std::uint64_t number, const door::Answer& what);
-  // Ends the idlest of the chosen sessions until so many are left.
+  // Ends the idlest of the chosen sessions until so many are left. Nameless ones go first, of the network that has most.
   void keep_at_most(std::size_t count, const std::function<bool(const Browser&)>& is_chosen);
   [[nodiscard]] Browser* find(PeerId peer);
 

@@ -46,7 +46,7 @@ class door_sessions : public testing::Test, public TransportEvents {
     for (const auto& task : std::exchange(later, {})) task();
   }
   door::Answer post(const door::Request& request) {
-    sessions.on_frame(PeerId(1), encode(door::Relayed{7, {}, {encode(request)}}));
+    sessions.on_frame(PeerId(1), encode(door::Relayed{7, network, {encode(request)}}));
     turn();
     return decode<door::Answer>(decode<door::Relayed>(*wire->last).value().frame.value).value();
   }
@@ -64,11 +64,18 @@ class door_sessions : public testing::Test, public TransportEvents {
     EXPECT_EQ(exchange(made.first, made.second), refused);
     return std::move(made.first);
   }
+  door::Session connect_nameless() {
+    const door::ClientHandshake handshake({}, rng);
+    auto made = handshake.finish(std::get<door::Welcome>(post(handshake.hello())), std::nullopt, now).value();
+    EXPECT_EQ(exchange(made.first, made.second), "");
+    return std::move(made.first);
+  }
 
   const Identity h1{Role::hospital, {"h1"}, 1}, ann{Role::patient, {"ann"}, 1}, bo{Role::patient, {"bo"}, 1};
   Time now{1'800'000'000'000};
   const Validity validity{now, Time(4'000'000'000'000)};
   const TlsAuthority authority = make_tls_authority(validity);
+  ByteArray<8> network{};
   SeededRng rng{1};
   std::map<PeerId, std::string> clients;
   std::vector<std::function<void()>> later;
@@ -110,14 +117,27 @@ TEST_F(door_sessions, limits_and_bans_meet_only_who_caused_them) {
 }
 
 TEST_F(door_sessions, a_flood_of_hellos_ends_no_patients_session) {
-  auto hers = connect(ann);
+  auto hers = connect(ann), newcomer = connect_nameless();
+  network = {1};
   const door::Hello hello{1, {}, {9}};
-  for (std::size_t sent = 0; sent <= DoorSessions::most_sessions; sent += DoorSessions::hellos_a_second) {
-    now = now + 1000;
-    for (unsigned i = 0; i < DoorSessions::hellos_a_second; ++i) ASSERT_TRUE(std::holds_alternative<door::Welcome>(post(hello)));
+  for (std::size_t sent = 0; sent <= DoorSessions::most_sessions; sent += DoorSessions::most_hellos / 2) {
+    now = now + DoorSessions::hello_period;
+    for (unsigned i = 0; i < DoorSessions::most_hellos / 2; ++i) ASSERT_TRUE(std::holds_alternative<door::Welcome>(post(hello)));
     EXPECT_EQ(std::get<Refusal>(post(hello)).reason.value, "hospital_busy");
   }
   EXPECT_EQ(ask(hers), "caduceus:patient:ann:1");
+  EXPECT_EQ(ask(newcomer), "nobody");
+  network = {2};
+  connect(bo);
+}
+
+TEST_F(door_sessions, a_waiting_room_keeps_its_nameless_sessions_while_another_network_opens_too_many) {
+  std::vector<door::Session> room;
+  while (room.size() < 200) room.push_back(connect_nameless());
+  network = {1};
+  for (std::size_t i = 0; i < DoorSessions::most_nameless; ++i) connect_nameless();
+  EXPECT_EQ(clients.size(), DoorSessions::most_nameless);
+  for (door::Session& phone : room) EXPECT_EQ(ask(phone), "nobody");
 }
 
 }  // namespace
