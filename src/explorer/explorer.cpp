@@ -9,6 +9,7 @@
 
 #include "client/operation/report.h"
 #include "explorer/rate_limits.h"
+#include "host/net/callers.h"
 #include "host/runtime/system.h"
 #include "http/page_responses.h"
 
@@ -19,8 +20,8 @@ using nlohmann::json;
 
 constexpr std::string_view root = "/chain", json_ending = ".json";
 constexpr std::size_t buckets = 16'384;
-// What a request costs of its address's tokens.
-constexpr double costs_page = 1, costs_reading = 2, costs_search = 5;
+// What a request costs of its address's tokens. Files and the overview come from memory, and a whole waiting room asks for them.
+constexpr double costs_page = 0.1, costs_reading = 2, costs_search = 5;
 
 Language language_for(const HttpRequest& request) {
   const std::string_view asked = request.header("accept-language");
@@ -65,16 +66,13 @@ std::optional<Bytes32> hash_in(const std::string& text) {
 }
 
 // Answers with a body that a browser may keep: for ever, or until it asks whether there is another.
+// Only an address that names the network lasts, since another network may later be served under the same host name.
 HttpResponse cached(const HttpRequest& request, HttpResponse response, bool is_lasting) {
-  const std::string tag = "\"" + to_hex(ByteView(sha256(as_bytes(response.body))).first(8)) + "\"";
-  response.headers.emplace_back("ETag", tag);
-  response.headers.emplace_back("Cache-Control", is_lasting ? "public, max-age=31536000, immutable" : "no-cache");
+  const std::string tag = to_hex(ByteView(sha256(as_bytes(response.body))).first(8));
+  response.headers.emplace_back("Cache-Control",
+                                is_lasting && request.argument("network") ? "public, max-age=31536000, immutable" : "no-cache");
   response.headers.emplace_back("Vary", "Accept");
-  if (request.header("if-none-match").find(tag) != std::string_view::npos) {
-    response.status = 304;
-    response.body = {};
-  }
-  return response;
+  return tagged(request, std::move(response), tag);
 }
 
 HttpResponse json_text(const std::shared_ptr<const std::string>& text) {
@@ -216,6 +214,7 @@ Result<json> search_chains(const ChainView& view, std::string_view text) {
 Explorer::Explorer(const Source& source, Rng& rng)
     : source_(source),
       genesis_(encode(source.genesis)),
+      network_(to_hex(source.genesis.network())),
       limits_(buckets, {}, rng),
       committees_(source.genesis.committees()),
       overview_(source_.genesis, source_.hospital) {
@@ -229,9 +228,10 @@ void Explorer::stop() {
 
 tl::expected<std::uint64_t, HttpResponse> Explorer::admit(HttpRequest& request) {
   const bool is_search = request.path.starts_with("/chain/search");
-  const double cost = is_search ? costs_search : wants_json(request) ? costs_reading : costs_page;
-  const std::string_view asker = asker_of(request.from, request.header("x-forwarded-for"));
-  if (!limits_.take(asker, cost, RateLimits::Moment::clock::now())) return tl::unexpected(refused(request, 429, Phrase::chain_too_many));
+  const bool is_reading = wants_json(request) && !parts_of(request.path).empty();
+  const double cost = is_search ? costs_search : is_reading ? costs_reading : costs_page;
+  if (!limits_.take(request.from, cost, RateLimits::Moment::clock::now()))
+    return tl::unexpected(refused(request, 429, Phrase::chain_too_many));
   if (request.path.empty()) return tl::unexpected(refused(request, 400, Phrase::page_malformed));
   if (!request.only_looks()) return tl::unexpected(refused(request, 405, Phrase::page_wrong_method, {request.path, "GET"}));
   return 0;
@@ -243,6 +243,7 @@ HttpResponse Explorer::refuse(const HttpRequest& request, unsigned status) {
 
 void Explorer::serve(HttpRequest request, std::function<void(HttpResponse)> answer) {
   if (request.path == "/") return answer(secured({303, {{"Location", std::string(root)}}, {}, {}, false}));
+  if (request.argument("network").value_or(network_) != network_) return answer(refused(request, 404, Phrase::chain_not_here));
   if (request.path == "/chain/genesis") {
     return answer(secured(cached(request, HttpResponse::of(200, "application/octet-stream", genesis_), true)));
   }
@@ -253,13 +254,13 @@ void Explorer::serve(HttpRequest request, std::function<void(HttpResponse)> answ
     response.headers.emplace_back("Vary", "Accept");
     return answer(secured(std::move(response)));
   }
-  if (waiting_.fetch_add(1) >= most_waiting) {
-    --waiting_;
+  if (const std::scoped_lock lock(mutex_); !waiting_.take(caller_network(request.from))) {
     return answer(refused(request, 429, Phrase::page_too_much));
   }
   boost::asio::post(reader_, [this, request = std::move(request), answer = std::move(answer)] {
     answer(secured(answer_to(request)));
-    --waiting_;
+    const std::scoped_lock lock(mutex_);
+    waiting_.give_back(caller_network(request.from));
   });
 }
 

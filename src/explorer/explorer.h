@@ -6,13 +6,14 @@
 //   GET /chain/genesis  the consortium's genesis, as everybody has it
 #pragma once
 
-#include <atomic>
 #include <boost/asio/thread_pool.hpp>
 #include <map>
+#include <mutex>
 
 #include "client/words/phrases.h"
 #include "explorer/chain_pages.h"
 #include "explorer/rate_limits.h"
+#include "host/runtime/fair_share.h"
 #include "http/http_server.h"
 
 namespace caduceus {
@@ -73,7 +74,7 @@ class Explorer final : public HttpService {
   [[nodiscard]] HttpResponse refuse(const HttpRequest& request, unsigned status) override;
 
  private:
-  static constexpr int most_waiting = 64;  // requests that are to be read
+  static constexpr std::size_t most_waiting = 512;  // requests that are to be read
   static constexpr std::size_t most_kept = std::size_t{8} << 20U;  // bytes of answers that never change
   static constexpr std::uint64_t fresh = 1000;  // ms for which the first page is not drawn anew
   using Text = std::shared_ptr<const std::string>;
@@ -85,8 +86,10 @@ class Explorer final : public HttpService {
 
   Source source_;
   Bytes genesis_;  // encoded
+  std::string network_;  // its id, in hexadecimal
   RateLimits limits_;
-  std::atomic<int> waiting_ = 0;
+  std::mutex mutex_;  // guards waiting_
+  FairShare waiting_{most_waiting};
   // The thread that reads has all that follows.
   CommitteeChain committees_;
   Overview overview_;

@@ -68,7 +68,12 @@ TEST_F(explorer, one_address_is_a_page_and_json) {
 }
 
 TEST_F(explorer, what_never_changes_is_kept_for_ever) {
-  const HttpResponse first = get("/chain/med/3.json");
+  const std::string network = "?network=" + to_hex(consortium_.genesis.network());
+  for (const std::string path : {"/chain/med/3.json", "/chain/genesis"}) {
+    EXPECT_EQ(header(get(path), "Cache-Control"), "no-cache") << "the address does not name the network";
+    EXPECT_EQ(get(path + "?network=00").status, 404U);
+  }
+  const HttpResponse first = get("/chain/med/3.json" + network);
   EXPECT_NE(header(first, "Cache-Control").find("immutable"), std::string::npos);
   HttpRequest again = request("/chain/med/3.json");
   again.headers["if-none-match"] = header(first, "ETag");
@@ -76,7 +81,7 @@ TEST_F(explorer, what_never_changes_is_kept_for_ever) {
   EXPECT_EQ(same.status, 304U);
   EXPECT_TRUE(same.body.empty());
   EXPECT_EQ(get("/chain/med/3.json").body, first.body);
-  EXPECT_EQ(header(get("/chain/med/8.json"), "Cache-Control"), "no-cache");
+  EXPECT_EQ(header(get("/chain/med/8.json" + network), "Cache-Control"), "no-cache");
 }
 
 TEST_F(explorer, what_is_not_there_is_said_in_words) {
@@ -163,14 +168,6 @@ TEST_F(rate_limits, an_ipv6_network_counts_as_one) {
   EXPECT_TRUE(take("2001:db8:1:3::1"));
   use_up("::ffff:192.0.2.7");
   EXPECT_FALSE(take("192.0.2.7")) << "the same, written as IPv6";
-}
-
-TEST_F(rate_limits, a_proxy_on_this_computer_names_its_client) {
-  EXPECT_EQ(asker_of("192.0.2.7", ""), "192.0.2.7");
-  EXPECT_EQ(asker_of("192.0.2.7", "198.51.100.1"), "192.0.2.7") << "a stranger's word";
-  EXPECT_EQ(asker_of("127.0.0.1", ""), "127.0.0.1");
-  EXPECT_EQ(asker_of("127.0.0.1", "10.0.0.1, 198.51.100.1 "), "198.51.100.1") << "what stands before it is the client's word";
-  EXPECT_EQ(asker_of("::1", "2001:db8::1"), "2001:db8::1");
 }
 
 }  // namespace

@@ -46,12 +46,4 @@ bool RateLimits::take(std::string_view address, double tokens, Moment now) {
   return true;
 }
 
-std::string_view asker_of(std::string_view connected, std::string_view forwarded_for) {
-  if (forwarded_for.empty() || !parsed(connected).is_loopback()) return connected;
-  std::string_view last = forwarded_for.substr(forwarded_for.rfind(',') + 1);
-  while (last.starts_with(' ')) last.remove_prefix(1);
-  while (last.ends_with(' ')) last.remove_suffix(1);
-  return last;
-}
-
 }  // namespace caduceus

@@ -39,10 +39,6 @@ class RateLimits {
   std::vector<Bucket> buckets_;
 };
 
-// Returns whom a request counts for: who connected, or whom a proxy on this computer names. A proxy adds its client's
-// address at the end of X-Forwarded-For; what stands before that is the client's own word.
-[[nodiscard]] std::string_view asker_of(std::string_view connected, std::string_view forwarded_for);
-
 // Leaves the calling thread, and the threads that it starts, a tenth of the usual share of a busy processor.
 inline void lower_priority() {
   constexpr int niceness = 10;

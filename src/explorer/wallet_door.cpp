@@ -16,14 +16,19 @@ constexpr auto to_connect = 3s, to_send = 5s, to_answer = 65s;  // a transaction
 constexpr auto one_look = 5ms;  // for which a new frame waits at most, while answers to others are awaited
 
 constexpr std::string_view wallet_root = "/wallet", relay_path = "/wallet/relay", enrolling_at = "pkg@";
-// A waiting room may be behind one address, and a wallet that is recovered asks for all its records.
-constexpr RateLimits::Rate wallets_rate{3000, 150};
-constexpr double costs_frame = 1, costs_hello = 5, costs_file = 10;
+// A waiting room of 200 phones may be behind one address, and a wallet that is recovered asks for all its records.
+constexpr RateLimits::Rate wallets_rate{80'000, 1000};
+constexpr double costs_request = 1, costs_hello = 5;
+constexpr double frame_bytes_a_token = 4096, file_bytes_a_token = 32'768;
 constexpr std::string_view wallets_policy =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' blob:; frame-src blob:; object-src 'none'; " "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
 bool is_wallets(const HttpRequest& request) { return request.path == wallet_root || request.path.starts_with("/wallet/"); }
-std::string_view browser_of(const HttpRequest& request) { return asker_of(request.from, request.header("x-forwarded-for")); }
+
+double cost_of_request(const HttpRequest& request) {
+  const PageAsset* const file = find_asset("wallet", std::string_view(request.path).substr(wallet_root.size()));
+  return costs_request + (file == nullptr ? 0 : static_cast<double>(file->plain.size()) / file_bytes_a_token);
+}
 
 HttpResponse turned_away(const HttpRequest& request, unsigned status, Phrase why, std::initializer_list<std::string> with = {}) {
   return secured(problem(status, say(asked_language(request, Language::english), why, with)));
@@ -35,8 +40,9 @@ DoorRelay::DoorRelay(ClientOptions server) : server_(std::move(server)), thread_
 
 bool DoorRelay::pass(const ByteArray<8>& network, Bytes frame, Then then) {
   const std::scoped_lock lock(mutex_);
-  if (open_.size() >= most_open) return false;
-  open_.emplace(++last_, Open{std::move(then), Clock::now() + to_answer});
+  const std::size_t weight = 1 + frame.size() / (128U << 10U);
+  if (!shares_.take(to_hex(network), weight)) return false;
+  open_.emplace(++last_, Open{std::move(then), Clock::now() + to_answer, to_hex(network), weight});
   unsent_.push_back(encode(door::Relayed{last_, network, {std::move(frame)}}));
   wake_.notify_one();
   return true;
@@ -72,14 +78,21 @@ Result<void> DoorRelay::exchange(const std::vector<Bytes>& frames) {
   auto answer = decode<door::Relayed>(*came);
   if (!answer) return failure("{0}: {1}", {server_.address, Failure::of(answer.error())});
   const std::scoped_lock lock(mutex_);
-  if (const auto asked = open_.extract(answer->number)) asked.mapped().then(std::move(answer->frame.value));
+  finish(answer->number, std::move(answer->frame.value));
   return {};
+}
+
+void DoorRelay::finish(std::uint64_t number, std::optional<Bytes> answer) {
+  const auto asked = open_.extract(number);
+  if (!asked) return;
+  shares_.give_back(asked.mapped().network, asked.mapped().weight);
+  asked.mapped().then(std::move(answer));
 }
 
 void DoorRelay::give_up(Clock::time_point moment) {
   const std::scoped_lock lock(mutex_);
   while (!open_.empty() && open_.begin()->second.until <= moment) {
-    open_.extract(open_.begin()).mapped().then(std::nullopt);
+    finish(open_.begin()->first, std::nullopt);
     client_.reset();  // a server that has lost its power closes nothing
     moment = Clock::time_point::max();
   }
@@ -92,7 +105,7 @@ WalletDoor::WalletDoor(Setting setting, HttpService& others, Rng& rng)
 tl::expected<std::uint64_t, HttpResponse> WalletDoor::admit(HttpRequest& request) {
   if (!is_wallets(request)) return others_.admit(request);
   const bool is_frame = request.path == relay_path;
-  if (!limits_.take(browser_of(request), is_frame ? costs_frame : costs_file, RateLimits::Moment::clock::now())) {
+  if (!limits_.take(request.from, cost_of_request(request), RateLimits::Moment::clock::now())) {
     return tl::unexpected(turned_away(request, 429, Phrase::chain_too_many));
   }
   if (is_frame ? request.method != "POST" : !request.only_looks()) {
@@ -113,6 +126,9 @@ void WalletDoor::serve(HttpRequest request, std::function<void(HttpResponse)> an
 }
 
 void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
+  if (!limits_.take(request.from, static_cast<double>(request.body.size()) / frame_bytes_a_token, RateLimits::Moment::clock::now())) {
+    return answer(turned_away(request, 429, Phrase::chain_too_many));
+  }
   std::string to = request.argument("to").value_or("");
   // A wallet does not know who enrols at its invitation's address: the hospital of that port, or else the authority.
   const bool enrols = to.starts_with(enrolling_at);
@@ -123,7 +139,7 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
   if (server == setting_.servers.end()) return answer(turned_away(request, 404, Phrase::page_unknown_request, {request.path}));
   const auto frame = decode<door::Request>(as_bytes(request.body));
   if (!frame) return answer(turned_away(request, 400, Phrase::page_malformed));
-  if (std::holds_alternative<door::Hello>(*frame) && !limits_.take(browser_of(request), costs_hello, RateLimits::Moment::clock::now())) {
+  if (std::holds_alternative<door::Hello>(*frame) && !limits_.take(request.from, costs_hello, RateLimits::Moment::clock::now())) {
     return answer(turned_away(request, 429, Phrase::chain_too_many));
   }
 
@@ -132,7 +148,7 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
     relays_.emplace(name, ClientOptions{where.address, setting_.hospital.copy(), where.subject, door::most_answer, {}, true});
   }
   ByteArray<8> network;
-  std::copy_n(hash({salt_, as_bytes(caller_network(std::string(browser_of(request))))}).begin(), network.size(), network.begin());
+  std::copy_n(hash({salt_, as_bytes(caller_network(request.from))}).begin(), network.size(), network.begin());
   const auto then = [answer](std::optional<Bytes> came) {
     const unsigned status = came ? 200 : 503;
     answer(secured(HttpResponse::of(status, "application/octet-stream", std::move(came).value_or(Bytes()))));

@@ -15,6 +15,7 @@
 #include "core/door/session.h"
 #include "explorer/rate_limits.h"
 #include "host/net/client.h"
+#include "host/runtime/fair_share.h"
 #include "http/http_server.h"
 
 namespace caduceus {
@@ -22,14 +23,14 @@ namespace caduceus {
 // DoorRelay passes browsers' frames on to one port of one server, over one connection. It cannot read them.
 class DoorRelay {
  public:
-  static constexpr std::size_t most_open = 128;  // requests without an answer
+  static constexpr std::size_t most_open = 2048;  // requests without an answer; each 128 KiB count as one more
   // Then gets the server's frame, or nothing if the server does not answer. It is called once, on any thread.
   using Then = std::function<void(std::optional<Bytes>)>;
 
   // Connects with the first frame, and again after a failure.
   explicit DoorRelay(ClientOptions server);
 
-  // Returns false, and does not call `then`, if too many requests are open.
+  // Returns false, and does not call `then`, if the network has its share of open requests.
   [[nodiscard]] bool pass(const ByteArray<8>& network, Bytes frame, Then then);
 
  private:
@@ -37,6 +38,8 @@ class DoorRelay {
   struct Open {
     Then then;
     Clock::time_point until;
+    std::string network;
+    std::size_t weight = 0;
   };
 
   void run(const std::stop_token& stop);
@@ -44,6 +47,8 @@ class DoorRelay {
   [[nodiscard]] Result<void> exchange(const std::vector<Bytes>& frames);
   // Ends the requests whose time is up at this moment.
   void give_up(Clock::time_point moment);
+  // Ends a request, if it is open. REQUIRES: the mutex is held.
+  void finish(std::uint64_t number, std::optional<Bytes> answer);
 
   const ClientOptions server_;
   std::optional<Client> client_;
@@ -54,6 +59,7 @@ class DoorRelay {
   std::condition_variable_any wake_;
   std::vector<Bytes> unsent_;
   std::map<std::uint64_t, Open> open_;
+  FairShare shares_{most_open};
   std::uint64_t last_ = 0;
   std::jthread thread_;  // ends first
 };

@@ -24,7 +24,7 @@ struct HttpRequest {
   std::string method;  // "GET"
   std::string path;    // decoded, without the query: "/content/h2:1.2"; empty: it could not be decoded
   std::string query;   // as it came
-  std::string from;    // the IP address of who connected
+  std::string from;    // the client's IP address: who connected, or whom a trusted proxy names
   std::map<std::string, std::string, std::less<>> headers;  // by their names in small letters
   std::string body;
   std::shared_ptr<SentFile> file;  // gets the body in place of `body`

@@ -16,8 +16,10 @@
 #include <list>
 #include <thread>
 #include <tuple>
+#include <unordered_map>
 
 #include "core/base/secret.h"
+#include "host/net/callers.h"
 #include "http/byte_range.h"
 #include "http/http_stream.h"
 #include "http/http_tls.h"
@@ -47,6 +49,7 @@ struct Connection {
     from = this->socket().remote_endpoint(error).address();
     // Who listens on "::" hears IPv4, too, in this form.
     if (from.is_v6() && from.to_v6().is_v4_mapped()) from = asio::ip::make_address_v4(asio::ip::v4_mapped, from.to_v6());
+    holder = caller_network(from.to_string());
     std::ignore = this->socket().set_option(tcp::no_delay(true), error);
   }
   [[nodiscard]] tcp::socket& socket() { return stream.tcp().socket(); }
@@ -59,6 +62,8 @@ struct Connection {
   HttpStream stream;
   boost::beast::basic_flat_buffer<WipingAllocator<char>> buffer;  // a passphrase may come
   asio::ip::address from;
+  std::string holder;  // the network for which the connection counts
+  std::size_t body_bytes = 0;  // in memory, of a body that is on its way
   State state = State::waits;
   Clock::time_point since = Clock::now();
   bool is_closed = false;
@@ -108,6 +113,7 @@ class HttpServer::Sockets {
 
   Error listen(const HttpPlace& place) {
     is_https_only_ = place.is_https_only;
+    proxies_ = place.proxies;
     Error error;
     const tcp::endpoint endpoint(asio::ip::make_address(place.address, error), place.port);
     if (error) return error;
@@ -162,32 +168,59 @@ class HttpServer::Sockets {
       }
       if (is_stopped_) break;
       const auto made = std::make_shared<Connection>(std::move(socket), tls_ ? &tls_->context() : nullptr);
-      if (!make_room(made->from)) continue;
+      if (!make_room(*made)) continue;
       connections_.push_back(made);
       asio::co_spawn(loop_, serve(made), [this, made](const std::exception_ptr& /*what broke this one*/) { connections_.remove(made); });
     }
   }
 
-  // Closes the connection that has waited for its request for longest, if there are too many. Returns false if all have
-  // something to do.
-  bool make_room(const asio::ip::address& from) {
-    std::size_t all = 0, there = 0;
-    Connection *oldest = nullptr, *oldest_there = nullptr;  // of those that wait
-    const auto look = [](const std::shared_ptr<Connection>& one, Connection*& found) {
-      if (one->state == Connection::State::waits && (found == nullptr || one->since < found->since)) found = one.get();
-    };
+  // Closes a connection if there are too many. Nobody displaces an address that has fewer, and a connection that is at
+  // work gives way only if that makes the shares more even. Returns false if there is no room.
+  bool make_room(const Connection& made) {
+    std::size_t all = 0, own = 0;
     for (const auto& one : connections_) {
       if (one->is_closed) continue;
       ++all;
-      look(one, oldest);
-      if (one->from != from) continue;
-      ++there;
-      look(one, oldest_there);
+      if (one->holder == made.holder) ++own;
     }
-    if (all < limits_.connections && there < limits_.of_an_address) return true;
-    Connection* const given_up = there < limits_.of_an_address ? oldest : oldest_there;
-    if (given_up != nullptr) given_up->close();
-    return given_up != nullptr;
+    const bool has_too_many = own >= limits_.of_an_address && !proxies_.contains(made.from.to_string());
+    if (all < limits_.connections && !has_too_many) return true;
+    return close_one([](const Connection& /*one*/) { return std::size_t{1}; },
+                     [&](const Connection& one, std::size_t held) {
+                       if (has_too_many && one.holder != made.holder) return false;
+                       return one.state == Connection::State::waits ? held >= own : held > own + 1;
+                     });
+  }
+
+  // Notes how much of a body a connection has in memory, and closes connections, perhaps this one, while all have too much.
+  void hold_body(Connection& holding, std::size_t bytes) {
+    holding.body_bytes = bytes < piece_bytes ? 0 : bytes;
+    while (holding.body_bytes > 0) {
+      std::size_t all = 0;
+      for (const auto& one : connections_) all += one->is_closed ? 0 : one->body_bytes;
+      if (all <= limits_.body_bytes) return;
+      close_one([](const Connection& one) { return one.body_bytes; },
+                [](const Connection& one, std::size_t /*held*/) { return one.body_bytes > 0; });
+    }
+  }
+
+  // Closes a connection of the address whose connections weigh most: an idle one first, and of these the oldest. Returns
+  // false if none may go.
+  bool close_one(const std::function<std::size_t(const Connection&)>& weight,
+                 const std::function<bool(const Connection&, std::size_t held)>& may_go) {
+    std::unordered_map<std::string_view, std::size_t> held;
+    for (const auto& one : connections_) held[one->holder] += one->is_closed ? 0 : weight(*one);
+    Connection* chosen = nullptr;
+    std::tuple<std::size_t, bool, Clock::duration> highest;
+    for (const auto& one : connections_) {
+      const std::size_t of_holder = held[one->holder];
+      const std::tuple rank(of_holder, one->state == Connection::State::waits, -one->since.time_since_epoch());
+      if (one->is_closed || (chosen != nullptr && rank <= highest) || !may_go(*one, of_holder)) continue;
+      chosen = one.get();
+      highest = rank;
+    }
+    if (chosen != nullptr) chosen->close();
+    return chosen != nullptr;
   }
 
   // Agrees on keys, where there is TLS.
@@ -200,7 +233,10 @@ class HttpServer::Sockets {
 
   asio::awaitable<void> serve(std::shared_ptr<Connection> one) {
     bool goes_on = co_await begin(one);
-    while (goes_on && !one->is_closed) goes_on = co_await serve_request(one);
+    while (goes_on && !one->is_closed) {
+      goes_on = co_await serve_request(one);
+      one->holder = caller_network(one->from.to_string());
+    }
     // A socket that is closed with unread bytes takes its last answer back: they are read away.
     one->state = Connection::State::waits;
     Error error;
@@ -225,7 +261,8 @@ class HttpServer::Sockets {
     const auto [error, size] = co_await http::async_read_header(one->stream, one->buffer, *one->parser, quietly);
     one->state = Connection::State::works;
     one->request = request_of(one->parser->get());
-    one->request.from = one->from.to_string();
+    one->request.from = proxies_.client_of(one->from.to_string(), one->request.header("x-forwarded-for"));
+    one->holder = caller_network(one->request.from);
     if (error) {
       const bool is_request = error.category() == http::make_error_code(http::error::bad_version).category() &&
                               error != http::error::end_of_stream && error != http::error::partial_message;
@@ -246,7 +283,7 @@ class HttpServer::Sockets {
     if (one->buffer.size() == 0) one->buffer.shrink_to_fit();  // which wipes what was read
     one->response.reset();
     const ByteRange range(one->request);
-    service_.serve(std::move(one->request), [this, one](HttpResponse response) {
+    service_.serve(std::exchange(one->request, {}), [this, one](HttpResponse response) {
       asio::dispatch(loop_, [one, response = std::move(response)]() mutable {
         one->response = std::move(response);
         one->wake.cancel();
@@ -266,7 +303,7 @@ class HttpServer::Sockets {
   }
 
   // Reads at most so many bytes. Returns 0, or the status by which the request is refused.
-  asio::awaitable<unsigned> read_body(std::shared_ptr<Connection> one, std::uint64_t left) const {
+  asio::awaitable<unsigned> read_body(std::shared_ptr<Connection> one, std::uint64_t left) {
     Parser& parser = *one->parser;
     HttpRequest& request = one->request;
     if (parser.content_length().value_or(0) > left) co_return 413;
@@ -275,7 +312,9 @@ class HttpServer::Sockets {
       const auto [error, size] = co_await asio::async_write(one->stream, asio::buffer(go_on), quietly);
       if (error) co_return 400;
     }
-    std::vector<char, WipingAllocator<char>> piece(parser.is_done() ? 0 : piece_bytes);
+    std::vector<char, WipingAllocator<char>> piece(
+        parser.is_done() ? 0 : std::min<std::uint64_t>(piece_bytes, parser.content_length().value_or(piece_bytes)));
+    one->buffer.reserve(piece.size() / 4);  // Beast reads only 512 bytes at a time into a buffer without room
     // A short text would lie in the string itself, which leaves a copy of it behind wherever it is moved from.
     if (!request.file) request.body.reserve(std::max<std::size_t>(64, parser.content_length().value_or(0)));
     while (!parser.is_done()) {
@@ -289,6 +328,7 @@ class HttpServer::Sockets {
       left -= came.size();
       if (!request.file) {
         request.body += came;
+        hold_body(*one, request.body.size());
       } else if (!request.file->bytes.write(came.data(), static_cast<std::streamsize>(came.size()))) {
         co_return 507;
       }
@@ -297,10 +337,11 @@ class HttpServer::Sockets {
   }
 
   // Returns false if the reader has left, or does not read.
-  asio::awaitable<bool> write(std::shared_ptr<Connection> one, HttpResponse response, bool is_head, bool goes_on) const {
+  asio::awaitable<bool> write(std::shared_ptr<Connection> one, HttpResponse response, bool is_head, bool goes_on) {
     if (is_https_only_) response.headers.emplace_back("Strict-Transport-Security", "max-age=31536000");
     const std::string head = head_of(response, goes_on);
     const std::string_view body = is_head ? std::string_view() : response.body;
+    hold_body(*one, one->request.body.size() + (response.holder ? body.size() : 0));
     std::array parts{asio::buffer(head), asio::buffer(body.substr(0, piece_bytes))};
     one->stream.tcp().expires_after(limits_.piece);
     auto [error, size] = co_await asio::async_write(one->stream, parts, quietly);
@@ -308,6 +349,7 @@ class HttpServer::Sockets {
       one->stream.tcp().expires_after(limits_.piece);
       std::tie(error, size) = co_await asio::async_write(one->stream, asio::buffer(body.substr(at, piece_bytes)), quietly);
     }
+    hold_body(*one, one->request.body.size());  // of a request that was refused half-way
     co_return !error;
   }
 
@@ -345,6 +387,7 @@ class HttpServer::Sockets {
 
   HttpService& service_;
   HttpLimits limits_;
+  TrustedProxies proxies_;
   const std::unique_ptr<HttpTls> tls_;
   asio::io_context loop_{1};
   tcp::acceptor acceptor_;

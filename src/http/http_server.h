@@ -11,6 +11,7 @@
 
 #include "core/base/result.h"
 #include "http/http_message.h"
+#include "http/trusted_proxies.h"
 
 namespace caduceus {
 
@@ -27,6 +28,7 @@ struct HttpPlace {
   std::uint16_t port = 0;  // 0: any that is free
   std::optional<HttpCertificate> certificate;  // nothing: no TLS, which loopback and a proxy before it do without
   bool is_https_only = false;  // every response tells browsers never to reach this host without TLS (HSTS)
+  TrustedProxies proxies{};
 };
 
 // HttpService decides what a request gets. All of it runs on the sockets' thread, and may wait neither for the network
@@ -45,8 +47,9 @@ class HttpService {
 };
 
 struct HttpLimits {
-  // When there are so many connections, in all or of one address, a new one takes the place of the one that has been
-  // silent or slow for longest.
+  // When there are so many connections, in all or of one address, a new one replaces the longest-idle connection of the
+  // address that has most. An IPv6 /64 is one address. A trusted proxy has no limit of its own, and its connections count
+  // for the clients whose requests they carry.
   std::size_t connections = 100, of_an_address = 80;
   // Of a channel. A browser opens six connections, and one a tab may be an event stream: one more ends the oldest, which
   // its reader takes up again in its turn.
@@ -55,6 +58,8 @@ struct HttpLimits {
   std::chrono::milliseconds piece{20'000};  // in which 64 KiB of a body come, or go
   std::chrono::milliseconds pause{15'000};  // between two signs of life of an event stream
   std::uint32_t header_bytes = 8U << 10U;
+  // Of all large bodies in memory that are on their way in or out. Beyond it, the address that has most loses a connection.
+  std::size_t body_bytes = SIZE_MAX;
 };
 
 class HttpServer {

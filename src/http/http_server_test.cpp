@@ -22,7 +22,7 @@ class Echo final : public HttpService {
   }
   tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& request) override {
     if (request.path == "/refused") return tl::unexpected(HttpResponse::of(403, "text/plain", std::string("no")));
-    return 100;
+    return request.path == "/large" ? 1U << 20U : 100;
   }
   void serve(HttpRequest request, std::function<void(HttpResponse)> answer) override {
     HttpResponse response = HttpResponse::of(200, "text/plain", request.method + " " + request.path + " " + request.body);
@@ -46,7 +46,7 @@ class Echo final : public HttpService {
 class HttpServerTest : public testing::Test {
  protected:
   void start(const HttpLimits& limits) {
-    server_ = *HttpServer::listen({}, service_, limits);
+    server_ = *HttpServer::listen({"127.0.0.1", 0, {}, false, *TrustedProxies::parse({"127.0.0.9"})}, service_, limits);
     server_->start();
   }
   void SetUp() override {
@@ -63,6 +63,14 @@ class HttpServerTest : public testing::Test {
     service_.wait();
   }
   [[nodiscard]] TestClient client() const { return TestClient(server_->port()); }
+  // Returns a connection on which the server waits for a body of one byte.
+  [[nodiscard]] TestClient at_work(std::uint8_t from, const std::string& forwarded_for = "") const {
+    TestClient one(server_->port(), from);
+    one.send("POST / HTTP/1.1\r\nContent-Length: 1\r\nExpect: 100-continue\r\nX-Forwarded-For: " + forwarded_for + "\r\n\r\n");
+    EXPECT_TRUE(one.read_header().starts_with("HTTP/1.1 100 "));
+    return one;
+  }
+  static bool finishes(TestClient& one) { return one.send("x") && one.read_response().starts_with("HTTP/1.1 200 "); }
   // Returns the first line of the answer.
   [[nodiscard]] std::string status_of(const std::string& request) const {
     TestClient one = client();
@@ -150,6 +158,39 @@ TEST_F(HttpServerTest, has_room_for_a_new_client_however_many_are_silent) {
   silent.back()->send("st: x\r\n\r\n");
   silent.back()->send("GET / HTTP/1.1\r\n\r\n");
   EXPECT_TRUE(silent.back()->read_to("\r\n").starts_with("HTTP/1.1 "));
+}
+
+TEST_F(HttpServerTest, takes_room_from_the_address_that_has_most) {
+  start({.connections = 5, .of_an_address = 4});
+  TestClient idle(server_->port(), 2);
+  std::array busy{at_work(3), at_work(3), at_work(3), at_work(3, "192.0.2.1")};
+  EXPECT_TRUE(TestClient(server_->port(), 3).is_ended());
+  TestClient newcomer = at_work(4);
+  EXPECT_TRUE(finishes(newcomer));
+  EXPECT_TRUE(busy[0].is_ended());
+  EXPECT_TRUE(finishes(busy[1]));
+  idle.send("GET / HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(idle.read_response().starts_with("HTTP/1.1 200 "));
+}
+
+TEST_F(HttpServerTest, counts_the_connections_of_a_proxy_for_its_clients) {
+  start({.connections = 4, .of_an_address = 1});
+  TestClient first = at_work(9, "192.0.2.1");
+  std::array busy{at_work(9, "2001:db8::1"), at_work(9, "2001:db8::2"), at_work(9, "2001:db8::3")};
+  TestClient last = at_work(9, "192.0.2.2");
+  EXPECT_TRUE(busy[0].is_ended());
+  EXPECT_TRUE(finishes(first));
+  EXPECT_TRUE(finishes(last));
+}
+
+TEST_F(HttpServerTest, bounds_the_memory_of_unfinished_bodies) {
+  start({.body_bytes = 300'000});
+  TestClient modest(server_->port(), 2), greedy(server_->port(), 3);
+  const std::string request = "POST /large HTTP/1.1\r\nContent-Length: 100001\r\n\r\n" + std::string(100'000, 'x');
+  modest.send(request);
+  greedy.send("POST /large HTTP/1.1\r\nContent-Length: 900000\r\n\r\n" + std::string(400'000, 'x'));
+  EXPECT_TRUE(greedy.is_ended());
+  for (int i = 0; i < 5; ++i) EXPECT_TRUE(finishes(modest) && modest.send(request));
 }
 
 TEST_F(HttpServerTest, tells_all_who_hear_and_ends_the_oldest_of_too_many) {

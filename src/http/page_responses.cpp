@@ -109,18 +109,15 @@ HttpResponse problem(unsigned status, const std::string& detail) {
 HttpResponse asset_response(std::string_view face, const HttpRequest& request, Language language) {
   const PageAsset* const asset = find_asset(face, request.path);
   if (asset == nullptr) return plain_page(404, Phrase::page_not_here, {Phrase::page_to_first});
-  const std::string tag = "\"" + std::string(asset->tag) + "\"";
+  std::string tag(asset->tag);
   HttpResponse response;
-  response.headers = {{"ETag", tag}, {"Cache-Control", "no-cache"}, {"Vary", "Accept-Encoding"}};
-  if (request.header("if-none-match").find(tag) != std::string_view::npos) {
-    response.status = 304;
-    return response;
-  }
+  response.headers = {{"Cache-Control", "no-cache"}, {"Vary", "Accept-Encoding"}};
   const std::string_view accepted = request.header("accept-encoding");
   const bool is_brotli = !asset->brotli.empty() && accepts_coding(accepted, "br").value_or(false);
   const std::optional<bool> any = accepts_coding(accepted, "*");
   if (is_brotli || accepts_coding(accepted, "gzip").value_or(any.value_or(false))) {
     response.headers.emplace_back("Content-Encoding", is_brotli ? "br" : "gzip");
+    tag += is_brotli ? "-br" : "-gzip";  // so that nobody joins ranges of different codings
     response.body = is_brotli ? asset->brotli : asset->gzip;
   } else if (accepts_coding(accepted, "identity").value_or(any.value_or(true))) {
     response.body = asset->plain;
@@ -128,6 +125,19 @@ HttpResponse asset_response(std::string_view face, const HttpRequest& request, L
     return problem(406, say(language, Phrase::page_needs_gzip));
   }
   response.headers.emplace_back("Content-Type", asset->type);
+  return tagged(request, std::move(response), tag);
+}
+
+HttpResponse tagged(const HttpRequest& request, HttpResponse response, const std::string& tag) {
+  const std::string quoted = "\"" + tag + "\"";
+  response.headers.emplace_back("ETag", quoted);
+  if (request.header("if-none-match").find(quoted) == std::string_view::npos) {
+    response.headers.emplace_back("Accept-Ranges", "bytes");
+    return response;
+  }
+  std::erase_if(response.headers, [](const auto& one) { return one.first == "Content-Encoding" || one.first == "Content-Type"; });
+  response.status = 304;
+  response.body = {};
   return response;
 }
 

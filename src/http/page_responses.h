@@ -32,6 +32,8 @@ struct PageAsset {
 [[nodiscard]] HttpResponse problem(unsigned status, const std::string& detail);
 // Returns what the program has under a path for this face ("patient", "doctor", "desk").
 [[nodiscard]] HttpResponse asset_response(std::string_view face, const HttpRequest& request, Language language);
+// Adds an ETag and offers ranges, or makes it a 304 if the client has this version. The tag changes with the bytes.
+[[nodiscard]] HttpResponse tagged(const HttpRequest& request, HttpResponse response, const std::string& tag);
 // Tells in both languages how to get in.
 [[nodiscard]] HttpResponse how_to_get_in(const HttpRequest& request);
 // Adds what keeps a browser from running, showing and storing more of an answer than is meant.

@@ -231,7 +231,7 @@ TEST_F(PageServerTest, serves_the_pages_that_are_in_the_program) {
   EXPECT_TRUE(page.value("Content-Security-Policy").starts_with("default-src 'self'; "));
   EXPECT_TRUE(page.body.starts_with("\x1f\x8b"));
   const std::string tag = page.value("ETag");
-  EXPECT_EQ(ask("GET", "/", "If-None-Match: " + tag + "\r\n").status, 304);
+  EXPECT_EQ(ask("GET", "/", "Accept-Encoding: gzip\r\nIf-None-Match: " + tag + "\r\n").status, 304);
   EXPECT_EQ(ask("HEAD", "/", "Accept-Encoding: *\r\n").value("Content-Length"), std::to_string(page.body.size()));
   EXPECT_EQ(ask("GET", "/../page-link").status, 404);
   EXPECT_EQ(ask("GET", "/%zz").status, 400);

@@ -23,10 +23,12 @@ namespace caduceus {
 // A browser for tests, which also does what no browser does: it sends half a request, or waits.
 class TestClient {
  public:
-  // Connects to a port of 127.0.0.1.
-  explicit TestClient(std::uint16_t port) : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+  // Connects to a port of 127.0.0.1, from 127.0.0.`from`.
+  explicit TestClient(std::uint16_t port, std::uint8_t from = 1) : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
     sockaddr_in address{};
     address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK - 1 + from);
+    if (from != 1 && ::bind(socket_.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) return;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     const timeval patience{10, 0};

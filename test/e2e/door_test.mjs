@@ -81,7 +81,7 @@ async function askAsProgram(record) {
   expect(where.blocks[0].final, JSON.stringify(where));
   const { height } = where.blocks[0];
   const block = await until('the block never changes again', async () => {
-    const answer = await ask(`/med/${height}`);
+    const answer = await ask(`/med/${height}?network=${first.network}`);
     return /immutable/.test(answer.headers.get('cache-control')) && answer;
   });
   const again = await ask(`/med/${height}`, { Accept: 'application/json', 'If-None-Match': block.headers.get('etag') });

@@ -230,8 +230,8 @@ void PagesOptions::declare(const Command& command) {
       .needs(pages);
 }
 
-Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& options, const fs::path& hospital,
-                                                           const SecretBytes& passphrase, Language language) {
+Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& options, const TrustedProxies& proxies,
+                                                           const fs::path& hospital, const SecretBytes& passphrase, Language language) {
   auto made = std::make_unique<HospitalPages>();
   made->language_ = language;
   std::uint16_t port = 0;
@@ -253,6 +253,7 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   HouseSettings settings;
   settings.language = language;
   TRY(settings.place, house_place(options, language));
+  settings.place.proxies = proxies;
   TRY(const Member self, load_member(MemberFolder(hospital).known()));
   settings.name = self.identity.name.value;
   const auto words = std::make_shared<const SecretBytes>(passphrase.expose());

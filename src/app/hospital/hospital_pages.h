@@ -25,8 +25,9 @@ class HospitalPages {
  public:
   // Listens. Nobody is answered until start(). Errors: the options do not go together; the port is taken; what is wrong
   // with the certificate.
-  [[nodiscard]] static Result<std::unique_ptr<HospitalPages>> open(const PagesOptions& options, const std::filesystem::path& hospital,
-                                                                   const SecretBytes& passphrase, Language language);
+  [[nodiscard]] static Result<std::unique_ptr<HospitalPages>> open(const PagesOptions& options, const TrustedProxies& proxies,
+                                                                   const std::filesystem::path& hospital, const SecretBytes& passphrase,
+                                                                   Language language);
   // Begins to answer. Dismissals are read from the node's own stores, so an outage neither hides one nor locks anybody out.
   void start(std::shared_ptr<const store::Store> sup, std::shared_ptr<const store::Store> med, const CommitteeChain& committees);
   // Says where the pages are, to who starts the node.

@@ -35,6 +35,7 @@ struct HospitalServeOptions : LanguageOption {
   PagesOptions pages;
   DoorOptions door;
   NotificationOptions notifications;
+  std::vector<std::string> proxies;
   PassphraseOptions passphrase;
   bool json = false;
 
@@ -51,6 +52,10 @@ struct HospitalServeOptions : LanguageOption {
     pages.declare(command);
     door.declare(command);
     notifications.declare(command);
+    command
+        .add_option("--trusted-proxy", proxies,
+                    "The addresses or CIDR ranges of reverse proxies whose X-Forwarded-For is believed, separated by commas")
+        .delimiter(',');
     passphrase.declare(command);
     declare_language(command);
     command.add_flag("--json", json, "Print one JSON object once the server is listening");
@@ -111,6 +116,7 @@ SuccessorTokens::Options successor_options(const std::string& authority, const M
 
 Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
+  TRY(const TrustedProxies proxies, TrustedProxies::parse(options.proxies));
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const Network network, folder.network(genesis));
@@ -131,14 +137,14 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
 
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it
   if (!options.pages.place.empty()) {
-    TRY(pages, HospitalPages::open(options.pages, options.directory, passphrase, language_of(options.language)));
+    TRY(pages, HospitalPages::open(options.pages, proxies, options.directory, passphrase, language_of(options.language)));
   }
 
   TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));
-  TRY(const auto door, PublicDoor::open(options.door, {genesis, self.name.value, *sup_store, *med_store, options.directory}, network,
-                                        secrets.credentials(), options));
+  TRY(const auto door, PublicDoor::open(options.door, proxies, {genesis, self.name.value, *sup_store, *med_store, options.directory},
+                                        network, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY_VOID(keep_rules(*record_store, secrets, config));

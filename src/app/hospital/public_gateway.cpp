@@ -1,5 +1,9 @@
 #include "app/hospital/public_gateway.h"
 
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <iostream>
 #include <thread>
 
 #include "explorer/rate_limits.h"
@@ -9,12 +13,25 @@
 namespace caduceus {
 namespace {
 
-// Behind a proxy all connections are the proxy's.
-HttpLimits limits_of(const HttpPlace& place) {
+// Raises the limit on open files, which is 1,024 in a login shell, and returns it.
+std::size_t raise_open_files() {
+  constexpr rlim_t wanted = 65'536;
+  rlimit files{1024, 1024};
+  if (::getrlimit(RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= wanted) return files.rlim_cur;
+  const rlimit raised{std::min(wanted, files.rlim_max), files.rlim_max};
+  return ::setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : files.rlim_cur;
+}
+
+// One address may be a waiting room, in which each phone opens six connections. Half of the files stay for the node.
+HttpLimits gateway_limits(std::size_t open_files) {
+  constexpr std::size_t most = 4096;
   HttpLimits limits;
-  limits.connections = 500;
-  const bool is_loopback = place.address.starts_with("127.") || place.address == "::1";
-  limits.of_an_address = is_loopback ? limits.connections : 20;
+  limits.connections = std::min(most, open_files / 2);
+  limits.of_an_address = limits.connections / 2;
+  limits.body_bytes = 256U << 20U;
+  if (limits.connections < most) {
+    std::clog << "gateway: limited to " << limits.connections << " connections; raise the limit on open files to " << 2 * most << '\n';
+  }
   return limits;
 }
 
@@ -59,8 +76,9 @@ void DoorOptions::declare(const Command& command) {
       .needs(door);
 }
 
-Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const Explorer::Source& source, const Network& network,
-                                                     TlsCredentials hospital, const LanguageOption& words) {
+Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const TrustedProxies& proxies,
+                                                     const Explorer::Source& source, const Network& network, TlsCredentials hospital,
+                                                     const LanguageOption& words) {
   if (options.place.empty()) return nullptr;
   auto place = parse_listen_address(options.place);
   if (!place) return words.fail(Phrase::door_wants_place, {options.place});
@@ -68,6 +86,7 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
     place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
   }
   place->is_https_only = place->certificate || options.url.starts_with("https://");  // a proxy may do the TLS
+  place->proxies = proxies.empty() ? TrustedProxies::on_loopback() : proxies;
   std::unique_ptr<PublicDoor> door(new PublicDoor(source));
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
@@ -76,7 +95,7 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
     door->wallet_link_ = *link;
     service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
   }
-  auto server = HttpServer::listen(*place, *service, limits_of(*place));
+  auto server = HttpServer::listen(*place, *service, gateway_limits(raise_open_files()));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
   door->server_ = *std::move(server);
   const std::string address = options.place.substr(0, options.place.rfind(':'));

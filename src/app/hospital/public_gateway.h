@@ -22,9 +22,10 @@ class PublicDoor {
  public:
   // Listens; who comes waits until start(). Returns nothing without --door. Errors: no address of this computer, or one
   // that is taken; what is wrong with the certificate. REQUIRES: what `source` refers to outlives the door.
-  [[nodiscard]] static Result<std::unique_ptr<PublicDoor>> open(const DoorOptions& options, const Explorer::Source& source,
-                                                                const Network& network, TlsCredentials hospital,
-                                                                const LanguageOption& words);
+  // Without `proxies`, a proxy on this computer is trusted.
+  [[nodiscard]] static Result<std::unique_ptr<PublicDoor>> open(const DoorOptions& options, const TrustedProxies& proxies,
+                                                                const Explorer::Source& source, const Network& network,
+                                                                TlsCredentials hospital, const LanguageOption& words);
   PublicDoor(const PublicDoor&) = delete;
   PublicDoor& operator=(const PublicDoor&) = delete;
   ~PublicDoor();

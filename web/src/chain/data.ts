@@ -75,7 +75,8 @@ export type Found = { chain: "med" | "sup"; height: number; hash?: string } | { 
 // Returns the answer, or nothing where there is no such thing. What fails is an Error whose message is for people.
 export async function ask<T>(path: Path, query = ""): Promise<T | undefined> {
   const headers = { Accept: "application/json", "Accept-Language": language() };
-  const response = await fetch(`${addressOf(...path)}.json${query}`, { headers });
+  // The browser may hold an answer of another network, which an earlier release marked as immutable.
+  const response = await fetch(`${addressOf(...path)}.json${query}`, { headers, cache: "no-cache" });
   if (response.status === 404) return undefined;
   if (!response.ok) throw problemOf(response.status, await response.text());
   return (await response.json()) as T;

@@ -34,7 +34,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
   const [isBusy, setBusy] = useState(false);
 
   useEffect(() => {
-    void fetch("/chain/genesis")
+    void fetch("/chain/genesis", { cache: "no-cache" })
       .then((response) => response.arrayBuffer())
       .then((bytes) => basisOf(bytes, false))
       .then((given) => setBasis((own) => own ?? given))
