@@ -32,8 +32,11 @@ find_package(pugixml REQUIRED)
 
 caduceus_library(formats
   HEADERS formats/any_file.h formats/derived.h
+          formats/hl7v2.h formats/hl7v2_message.h formats/hl7v2_patients.h formats/hl7v2_translation.h formats/hl7v2_types.h
           formats/text_decoding.h
   SOURCES formats/derived.cpp formats/text_decoding.cpp
+          formats/hl7v2.cpp formats/hl7v2_documents.cpp formats/hl7v2_findings.cpp formats/hl7v2_medicines.cpp formats/hl7v2_message.cpp
+          formats/hl7v2_patients.cpp formats/hl7v2_results.cpp formats/hl7v2_translation.cpp formats/hl7v2_types.cpp
   USES fhir
   PRIVATE_USES crypto pugixml::pugixml)
 

@@ -1,0 +1,236 @@
+// Translates orders and their results (OBR, OBX). Each result has versions of its own, so that a message which
+// corrects one leaves the others (docs/hl7v2.md, "Corrections").
+#include <algorithm>
+
+#include "host/formats/hl7v2_translation.h"
+
+namespace caduceus::formats::v2 {
+namespace {
+
+// The chart warns of a status that is passed on untranslated.
+std::string result_status(const std::string& code) {
+  return translated(code,
+                    {{"F U V", "final"},
+                     {"P R S", "preliminary"},
+                     {"C M", "corrected"},
+                     {"A B", "amended"},
+                     {"I", "registered"},
+                     {"X N", "cancelled"},
+                     {"D W", "entered-in-error"},
+                     {"O", "unknown"}},
+                    code.empty() ? "unknown" : code);
+}
+
+std::string report_status(const std::string& code) {
+  return clinical::first_of({translated(code, {{"O S N", "registered"}, {"A", "preliminary"}}), result_status(code)});
+}
+
+// Returns OBX-5 as people would write it.
+std::string value_text(const Translation& to, const Segment& obx) {
+  const std::string type = obx[2].code();
+  if (!clinical::is_among(type, {"CE", "CWE", "CNE", "CF", "SN", "DT", "DTM", "TS", "RP"})) return obx[5].text();
+  std::string all;
+  for (const Field& one : obx[5].repetitions()) {
+    if (!all.empty()) all += "; ";
+    if (type == "SN") {
+      for (const std::size_t part : {1U, 2U, 3U, 4U}) all += one[part].text();
+    } else if (type.starts_with('C')) {
+      all += words_of(one);
+    } else {
+      all += clinical::first_of({type == "RP" ? one[1].text() : to.time(one), one.text()});
+    }
+  }
+  return all;
+}
+
+// One result, which for a text may take an OBX a line.
+struct Measured {
+  const Segment* obx = nullptr;
+  std::string key{};  // tells it from the order's other results
+  std::string time{}, status{}, text{}, notes{};
+  std::vector<Field> flags{};
+  bool is_text = false;
+};
+
+void add_value(Json& observation, const Measured& result) {
+  const Segment& obx = *result.obx;
+  const std::string type = obx[2].code(), unit = unit_in(obx[6]), range = obx[7].text();
+  // A text without a unit may be a serial number, whose leading zeros count.
+  const bool may_be_number = type == "NM" || type == "SN" || (!unit.empty() && !type.starts_with('C'));
+  if (const Json quantity = quantity_of(result.text, unit); may_be_number && !quantity.is_null()) {
+    observation["valueQuantity"] = quantity;
+  } else if (clinical::is_among(type, {"CE", "CWE", "CNE"}) && obx[5].repetitions().size() == 1 && unit.empty()) {
+    observation["valueCodeableConcept"] = concept_of(obx[5]);
+  } else if (!result.text.empty()) {
+    observation["valueString"] = unit.empty() ? result.text : result.text + " " + unit;
+  }
+  Json limits = range_of(range, unit);
+  limits["text"] = range;
+  observation["referenceRange"] = list_of(std::move(limits));
+  for (const Field& flag : result.flags) {
+    const std::string code = translated(flag.code(), {{"↑", "H"}, {"↓", "L"}, {"↑↑", "HH"}, {"↓↓", "LL"}}, flag.code());
+    Json meaning = standard_concept("v3-ObservationInterpretation", code);
+    meaning["text"] = translated(code, {{"S", "Susceptible"}, {"R", "Resistant"}, {"I", "Intermediate"}}, words_of(flag));
+    observation["interpretation"].push_back(std::move(meaning));
+  }
+}
+
+class OrderTranslator {
+ public:
+  OrderTranslator(Translation& to, Segments order, const std::string& specimen)
+      : to_(to),
+        order_(order),
+        obr_(first_named(order, "OBR")),
+        orc_(first_named(order, "ORC")),
+        collected_(obr_[7].otherwise(first_named(order, "SPM")[17][1]).code()),
+        time_(to.time(obr_[7].otherwise(first_named(order, "SPM")[17][1]))),
+        issued_(clinical::first_of({to.time(obr_[22]).size() > 10 ? to.time(obr_[22]) : "", to.sent.size() > 10 ? to.sent : ""})),
+        status_(report_status(obr_[25].code())),
+        // The parent result of a susceptibility panel names the organism.
+        specimen_(clinical::joined({clinical::first_of({specimen, obr_[15][1].code(2), obr_[15][1].code()}), obr_[26].code(3)}, ", ")),
+        name_(clinical::first_of({obr_[4].code(2), obr_[4].code(5), obr_[4].code()})),
+        is_questionnaire_(clinical::is_among(to.type, {"VXU", "ORM", "OML", "OMG"}) && status_ == "unknown") {
+    const std::string filler = obr_[3].otherwise(orc_[3]).code(), placer = obr_[2].otherwise(orc_[2]).code();
+    // A standing order keeps its placer number for every specimen.
+    if (!filler.empty() || !placer.empty())
+      number_ = (filler.empty() ? placer + "/" + collected_ : filler) + "/" + obr_[4].code() + "/" + obr_[26].code(2);
+  }
+
+  void translate() {
+    const std::vector<Measured> all = results();
+    std::map<std::string, std::size_t> uses;
+    for (const Measured& one : all) ++uses[one.key];
+    Json members = Json::array();
+    for (const Measured& one : all) {
+      const bool is_file = (*one.obx)[2].code() == "ED";
+      Json resource = is_file ? file_of(one) : observation_of(one);
+      if (resource.is_null()) continue;
+      identify(resource, one, uses[one.key] == 1);
+      Json reference = to_.derived.add(std::move(resource));
+      if (!is_file) members.push_back(std::move(reference));
+    }
+    if (obr_.text.empty() || (to_.type == "MDM" && all.empty())) return;
+    to_.head(name_, time_);
+    if (to_.derived.heading.author.empty()) to_.derived.heading.author = clinician_in(obr_[32][1]);
+    const bool is_correction = std::ranges::any_of(
+        all, [](const Measured& one) { return clinical::is_among(one.status, {"corrected", "amended", "entered-in-error"}); });
+    add_report(std::move(members), is_correction);
+  }
+
+ private:
+  [[nodiscard]] std::vector<Measured> results() const {
+    std::vector<Measured> all;
+    for (Segments rest = order_; !rest.empty(); rest = rest.subspan(1)) {
+      const Segment& obx = rest.front();
+      if (obx.name() != "OBX" || (order_.front().name() == "TXA" && is_document_body(obx))) continue;
+      Measured next{&obx,
+                    clinical::first_of({obx[3].code(), obx[3].code(4), obx[3].code(2)}),
+                    clinical::first_of({to_.time(obx[14]), time_}),
+                    obx[11].empty() ? status_ : result_status(obx[11].code()),
+                    value_text(to_, obx),
+                    to_.take_notes(rest),
+                    obx[8].repetitions(),
+                    clinical::is_among(obx[2].code(), {"TX", "FT", "ST"}) && obx[6].empty()};
+      next.key.append("/").append(obx[4].text()).append(obx[2].code() == "ED" ? "/file" : "");
+      if (all.empty() || !continue_text(all.back(), next)) all.push_back(std::move(next));
+    }
+    return all;
+  }
+
+  static bool continue_text(Measured& result, const Measured& line) {
+    const bool is_void_alike = (result.status == "entered-in-error") == (line.status == "entered-in-error");
+    if (!result.is_text || !line.is_text || result.key != line.key || result.time != line.time || !is_void_alike) return false;
+    result.text.append(result.text.empty() ? "" : "\n").append(line.text);
+    result.notes.append(result.notes.empty() || line.notes.empty() ? "" : "\n").append(line.notes);
+    result.flags.insert(result.flags.end(), line.flags.begin(), line.flags.end());
+    if (line.status != "final") result.status = line.status;
+    return true;
+  }
+
+  // The address survives a change of the result's own time, and the identifier a corrected time of collection.
+  void identify(Json& resource, const Measured& result, bool is_unique) {
+    // A result that becomes final without being sent again (OBX-11 U) must not replace its value by nothing.
+    if (result.text.empty() && clinical::is_among(result.status, {"final", "unknown"})) return;
+    if (number_.empty() && result.time.size() <= 10) return;
+    std::string key = (number_.empty() ? result.time + specimen_ : number_) + "/" + result.key;
+    if (const std::size_t earlier = to_.results_by_key[key + result.time]++; earlier > 0) key += "/" + std::to_string(earlier);
+    resource["identifier"] = to_.identifiers(key);
+    const bool is_first = to_.results_by_key["@" + key + collected_]++ == 0;
+    if (is_unique && is_first && !collected_.empty()) to_.give_address(resource, key + "/" + collected_);
+  }
+
+  [[nodiscard]] Json observation_of(const Measured& result) const {
+    const Field test = (*result.obx)[3];
+    const std::string category =
+        translated(test.code(), {{"8302-2 29463-7 3141-9 39156-5 8310-5 8867-4 9279-1 8480-6 8462-4 59408-5", "vital-signs"}},
+                   is_questionnaire_ ? "survey" : "");
+    Json observation{{"resourceType", "Observation"},
+                     {"status", result.status},
+                     {"category", list_of(standard_concept("observation-category", category))},
+                     {"code", test.empty() ? Json{{"text", clinical::first_of({name_, "OBX"})}} : concept_of(test, to_.local_system())},
+                     {"effectiveDateTime", result.time},
+                     {"issued", issued_},
+                     {"specimen", {{"display", specimen_}}},
+                     {"method", concept_of((*result.obx)[17])},
+                     {"bodySite", concept_of((*result.obx)[20])},
+                     {"note", list_of("text", result.notes)}};
+    if (result.status != "entered-in-error") add_value(observation, result);
+    return observation;
+  }
+
+  Json file_of(const Measured& result) {
+    const Segment& obx = *result.obx;
+    const std::string title = clinical::first_of({obx[3].code(2), name_, obx[3].code(), "OBX"});
+    const bool is_void = clinical::is_among(result.status, {"entered-in-error", "cancelled"});
+    Json content = is_void ? list_of("attachment", {{"title", title}}) : attachments_in(to_, obx, title);
+    if (!result.notes.empty()) to_.derived.narrative.push_back({title, result.notes});
+    if (content.empty()) return {};
+    return {{"resourceType", "DocumentReference"},
+            {"status", is_void ? "entered-in-error" : "current"},
+            {"docStatus", translated(result.status, {{"preliminary registered", "preliminary"}, {"corrected amended", "amended"}})},
+            {"date", result.time.size() > 10 ? result.time : ""},
+            {"description", title},
+            {"content", std::move(content)}};
+  }
+
+  void add_report(Json members, bool is_correction) {
+    const std::string notes = to_.take_notes(order_.subspan(static_cast<std::size_t>(&obr_ - order_.data())));
+    const Json code = obr_[4].empty() ? Json{{"text", "OBR"}} : concept_of(obr_[4], to_.local_system());
+    if (!clinical::is_among(to_.type, {"ORU", "OUL"}) && status_ == "unknown") {
+      const std::string status = translated(orc_[1].code(), {{"CA OC CR DC OD DR", "revoked"}, {"HD OH HR", "on-hold"}}, "active");
+      to_.derived.add({{"resourceType", "ServiceRequest"},
+                       {"identifier", to_.identifiers(number_)},
+                       {"status", translated(orc_[5].code(), {{"CM", "completed"}, {"CA DC", "revoked"}}, status)},
+                       {"intent", "order"},
+                       {"code", code},
+                       {"occurrenceDateTime", time_},
+                       {"note", list_of("text", notes)}});
+      return;
+    }
+    // A correction that does not repeat the report's comment leaves it in force.
+    const bool is_partial = is_correction && notes.empty() && status_ != "entered-in-error";
+    if (is_partial && members.empty()) return;
+    to_.derived.add({{"resourceType", "DiagnosticReport"},
+                     {"identifier", to_.identifiers(is_partial ? "" : number_)},
+                     {"status", status_},
+                     {"code", code},
+                     {"effectiveDateTime", time_},
+                     {"issued", issued_},
+                     {"result", std::move(members)},
+                     {"conclusion", notes}});
+  }
+
+  Translation& to_;
+  Segments order_;
+  const Segment &obr_, &orc_;
+  std::string collected_;  // as it was written, whatever zone it is read in
+  std::string time_, issued_, status_, specimen_, name_;
+  bool is_questionnaire_;  // the OBX segments answer questions about an order or a vaccination
+  std::string number_;
+};
+
+}  // namespace
+
+void translate_results(Translation& to, Segments order, const std::string& specimen) { OrderTranslator(to, order, specimen).translate(); }
+
+}  // namespace caduceus::formats::v2

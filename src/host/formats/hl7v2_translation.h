@@ -1,0 +1,57 @@
+// The state that the translators of one patient's segments share. Only the HL7 v2 reader includes this header.
+#pragma once
+
+#include <map>
+#include <set>
+#include <span>
+
+#include "host/formats/hl7v2_types.h"
+
+namespace caduceus::formats::v2 {
+
+using Segments = std::span<const Segment>;
+
+// Returns the first segment of this name, or one whose fields are all empty.
+[[nodiscard]] const Segment& first_named(Segments segments, std::string_view name);
+// Says whether a segment only adds to the one before it, as a note does.
+[[nodiscard]] bool is_annex(const Segment& segment);
+
+struct Translation {
+  explicit Translation(const Message& message);
+
+  const std::string type, event, sender;
+  const std::string zone;  // of MSH-7, which is the default for the whole message
+  const std::string sent;
+  Derived derived;
+  clinical::Texts titles;
+  std::map<std::string, std::size_t> results_by_key;
+  std::set<const Segment*> annotated;  // segments whose notes were taken
+
+  [[nodiscard]] std::string time(const Field& field) const { return date_time(field, zone); }
+  // Returns the system of the sender's own codes. Codes without a system count within one hospital.
+  [[nodiscard]] std::string local_system() const;
+  // Returns the identifiers of a resource that the sender knows by this key. An empty key gives none.
+  [[nodiscard]] Json identifiers(const std::string& key) const;
+  // Makes a resource a version of all others with this key, whatever their times and wordings.
+  void give_address(Json& resource, const std::string& key) const;
+  // Returns the text of the NTE segments that follow the first segment, once. Notes that nobody takes become narrative.
+  [[nodiscard]] std::string take_notes(Segments from);
+  // Adds to the title. The first date that is given stays.
+  void head(const std::string& title, const std::string& date);
+  void leave_unread(Unread::Topic topic, const Segment& segment);
+};
+
+// Translates the first segment if it is an allergy, a diagnosis, a problem or a procedure.
+void translate_finding(Translation& to, Segments from);
+// Translate one order: the segments from an ORC, or from an OBR or RX segment without one, to the next.
+void translate_medicines(Translation& to, Segments order);
+void translate_results(Translation& to, Segments order, const std::string& specimen);
+// Translates a TXA and the segments after it.
+void translate_document(Translation& to, Segments document);
+
+// Returns the files of an OBX of the type ED as the content of a DocumentReference. Those that cannot be read are counted.
+[[nodiscard]] Json attachments_in(Translation& to, const Segment& obx, const std::string& title);
+// Says whether an OBX is part of a document's body, when it follows a TXA.
+[[nodiscard]] bool is_document_body(const Segment& segment);
+
+}  // namespace caduceus::formats::v2
