@@ -17,9 +17,9 @@ set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};$
 
 caduceus_library(fhir
   HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
-          fhir/validate.h fhir/visits.h
+          fhir/validate.h fhir/visits.h fhir/json_edit.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
-          fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp
+          fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp
   USES base clinical nlohmann_json::nlohmann_json)
 
 caduceus_test(fhir
@@ -128,7 +128,7 @@ caduceus_library(notify
 caduceus_library(records
   HEADERS records/backup_keeper.h records/daily_budget.h records/enrolment_front.h records/successor_tokens.h records/key_issuer.h records/record_access.h
           records/record_admin.h records/record_answers.h records/record_backings.h records/record_context.h records/record_deliveries.h
-          records/patient_submissions.h records/service_signers.h
+          records/patient_submissions.h records/service_signers.h records/record_intake.h
           records/record_letters.h records/record_publisher.h records/record_server.h records/record_store.h records/record_streams.h
           records/record_vault.h records/record_vault_parts.h records/record_visits.h records/record_history.h records/share_keeper.h
           records/record_front_desk.h
@@ -137,7 +137,7 @@ caduceus_library(records
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/successor_tokens.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
-          records/patient_submissions.cpp records/service_signers.cpp
+          records/patient_submissions.cpp records/service_signers.cpp records/record_intake.cpp
           records/record_letters.cpp records/record_publisher.cpp records/record_server.cpp records/record_store.cpp
           records/record_streams.cpp records/record_vault.cpp records/record_visits.cpp records/record_history.cpp records/share_keeper.cpp
           records/record_front_desk.cpp

@@ -176,6 +176,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const auto admits = [&server = *records](const Caller& caller) { return server.admits(caller); };
   listeners.push_back(
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
+  listeners.back().options.limits.owner = self;
   for (ServedPort& port : listeners) {
     port.options.accepts_key = [&](const Identity& who, const CallerKey& key) { return may_be_genuine(chains.sup(), self, who, key); };
   }

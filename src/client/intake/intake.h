@@ -17,11 +17,14 @@ struct IntakeSource {
   // What the node has, or has deleted, is replaced only by a resource whose `meta` proves it newer, and by no document.
   bool is_back_catalogue = false;
   Language language = Language::english;  // of IntakeOutcome::why
+  std::string base{};  // the address that it sends to, which its absolute references may have
 };
 
 // One FHIR R4 resource, or the order to delete one. It is recognised by its id, else by an identifier, else by its content.
 struct IntakeEntry {
-  enum class Action : std::uint8_t { write, create_if_absent, remove };
+  // `write` trusts the resource's id. `create` is FHIR's POST, whose ids may be local to one bundle: it corrects an
+  // earlier resource only if patient, code and time agree as well.
+  enum class Action : std::uint8_t { write, create_if_absent, remove, create, unsupported };
 
   std::string resource{};  // JSON; empty for `remove`
   std::string full_url{};  // by which other entries of the call may refer to it
@@ -36,6 +39,7 @@ struct IntakeDocument {
     replace,   // corrects the earlier record, or withdraws it if that is another patient's
     add,       // leaves the earlier record; the key then counts for this patient alone
     withdraw,  // withdraws the earlier record; `record` is not stored
+    create,  // corrects the earlier record only if patient, title and date agree, since senders reuse the key
   };
 
   clinical::Person patient{};  // with a medical record number, or with the id of a Patient that this source has sent

@@ -14,7 +14,8 @@ constexpr std::chrono::seconds connecting{5};
 std::chrono::seconds patience_for(const roles::RecordRequest& request) {
   const bool is_long = std::holds_alternative<roles::CompleteBacking>(request) || std::holds_alternative<roles::AnswerDispute>(request) ||
                        std::holds_alternative<roles::Deliver>(request) || std::holds_alternative<roles::MakeCheckpoint>(request) ||
-                       std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::HandOver>(request);
+                       std::holds_alternative<roles::Readmit>(request) || std::holds_alternative<roles::HandOver>(request) ||
+                       std::holds_alternative<roles::AskIntake>(request);
   return std::chrono::seconds(is_long ? 60 : 15);
 }
 

@@ -30,7 +30,7 @@ const std::set<Reject> between_programs{
     // Keys, certificates and requests that only a program makes.
     Reject::aggregate_w_not_own, Reject::signer_set_padding, Reject::signer_set_size, Reject::quorum_too_small,
     Reject::multi_signature_invalid, Reject::emergency_kind, Reject::revocation_root, Reject::contract_unknown, Reject::reply_kind,
-    Reject::record_proof_other,
+    Reject::record_proof_other, Reject::intake_conflict,
     // SUP.
     Reject::genesis_parameters, Reject::genesis_certificate, Reject::timeout_high_views, Reject::timeout_attachment, Reject::block_body,
     Reject::block_view, Reject::block_justification, Reject::block_height, Reject::block_time, Reject::block_roots, Reject::block_parent,

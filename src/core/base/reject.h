@@ -317,6 +317,7 @@
   X(document_quota, "the patient's quota of documents is used up")                                                \
   X(document_other, "not a document that this patient provided")                                                  \
   X(signer_missing, "the hospital could not enrol its service signer")                                            \
+  X(intake_conflict, "another write has changed the same resources meanwhile")                                    \
   X(submission_unsupported, "a hospital whose release takes no documents or error reports")                       \
   /* Sealed data. */                                                                                              \
   X(sealed_invalid, "changed, or encrypted under another key or for another use")                                 \

@@ -19,6 +19,7 @@ caduceus_library(hospital_roles
           hospital/hospital_notifications.h hospital/notification_addresses.h hospital/hospital_succession.h
           hospital/audit_index.h hospital/console_page.h hospital/console_service.h hospital/emergency_review.h
           hospital/hospital_documents.h hospital/hospital_error_reports.h hospital/service_records.h
+          hospital/hospital_intake.h intake_request.h
           hospital/hospital_patients.h hospital/hospital_publishing.h hospital/hospital_readmission.h hospital/hospital_records.h
           hospital/hospital_sealed_backups.h hospital/hospital_shares.h hospital/hospital_sharing.h hospital/hospital_history.h
           hospital/hospital_endings.h hospital/hospital_renewals.h hospital/hospital_lookup.h
@@ -28,6 +29,7 @@ caduceus_library(hospital_roles
           hospital/hospital_notifications.cpp hospital/notification_addresses.cpp hospital/hospital_succession.cpp
           hospital/audit_index.cpp hospital/console_service.cpp hospital/emergency_review.cpp
           hospital/hospital_documents.cpp hospital/hospital_error_reports.cpp hospital/service_records.cpp
+          hospital/hospital_intake.cpp
           hospital/hospital_patients.cpp hospital/hospital_publishing.cpp hospital/hospital_readmission.cpp hospital/hospital_records.cpp
           hospital/hospital_sealed_backups.cpp hospital/hospital_shares.cpp hospital/hospital_sharing.cpp hospital/hospital_history.cpp
           hospital/hospital_endings.cpp hospital/hospital_renewals.cpp hospital/hospital_lookup.cpp

@@ -281,6 +281,12 @@ struct AskFrontDesk {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
+// The hospital's own: an IntakePart (intake_request.h). Answered by a ConsoleAnswer with the encoded answer.
+struct AskIntake {
+  Blob<1, 1'100'000> part;
+  static auto fields(auto& self, auto visit) { return visit(self.part); }
+};
+
 // Binds the caller's name to one TLS key (docs/protocol.md R28). Answered by Done once that is on disk.
 struct BindKey {
   Blob<1, 4096> certificate;  // a member's own (core/door/x509.h), for the key of this connection
@@ -295,7 +301,7 @@ using RecordRequest =
                  AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
                  AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
                  ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                 AskNumbers>;
+                 AskNumbers, AskIntake>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.

@@ -97,6 +97,15 @@ std::string title_of(const Visit& visit, const std::vector<Accepted>& all, const
   return all[one].resource.type + (title.empty() ? "" : ": " + title);
 }
 
+Emr visit_record(const std::vector<Accepted>& all, const Visit& visit, std::optional<std::size_t> patient, const std::string& members) {
+  const Record record(all, visit.resources, "collection", members);
+  Emr emr = record.emr(patient);
+  if (visit.encounter) emr.encounter = shown_text(all[*visit.encounter].resource.id, most_id);
+  emr.date = visit.date;
+  emr.title = dated(emr.date, title_of(visit, all, record));
+  return emr;
+}
+
 // Makes records of the resources of one patient (docs/commands.md, "Import").
 // One for each visit, and one for what belongs to none. Reject::fhir_records.
 Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const References& references, std::optional<std::size_t> patient,
@@ -104,14 +113,8 @@ Checked<std::vector<Emr>> records_of(const std::vector<Accepted>& all, const Ref
   if (all.empty()) return std::vector<Emr>{};
   TRY(const std::vector<Visit> visits, visits_of(all, references, patient));
   std::vector<Emr> records;
-  for (const Visit& visit : visits) {
-    const Record record(all, visit.resources, "collection", members);
-    Emr emr = record.emr(patient);
-    if (visit.encounter) emr.encounter = shown_text(all[*visit.encounter].resource.id, most_id);
-    emr.date = visit.date;
-    emr.title = dated(emr.date, title_of(visit, all, record));
-    records.push_back(std::move(emr));
-  }
+  records.reserve(visits.size());
+  for (const Visit& visit : visits) records.push_back(visit_record(all, visit, patient, members));
   return records;
 }
 
@@ -225,6 +228,18 @@ std::string_view what_to_do(Reject reason) {
 }
 
 }  // namespace
+
+Emr record_of(const std::vector<Accepted>& all) {
+  Visit visit;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const Resource& one = all[i].resource;
+    visit.resources.push_back(i);
+    if (visit.encounter || is_context(one)) continue;
+    if (one.type == "Encounter") visit.encounter = i;
+    if (visit.encounter || seconds_of(visit.date) < seconds_of(one.date)) visit.date = one.date;
+  }
+  return visit_record(all, visit, std::nullopt, {});
+}
 
 std::string OperationOutcome::to_json() const {
   nlohmann::ordered_json all = nlohmann::ordered_json::array();

@@ -26,4 +26,7 @@ struct Visit {
 [[nodiscard]] Checked<std::vector<Visit>> visits_of(const std::vector<Accepted>& all, const References& references,
                                                     std::optional<std::size_t> patient);
 
+// Makes one record of resources that are known to be one patient's, with the title and date of a visit.
+[[nodiscard]] Emr record_of(const std::vector<Accepted>& all);
+
 }  // namespace caduceus::fhir

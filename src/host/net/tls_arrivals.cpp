@@ -142,7 +142,7 @@ Result<PeerId> TlsSwitchboard::place_client(TlsConnection& connection, const Cal
   const std::string name = ban_name(client);
   if (bans_.has(name, Clock::now())) return failure(name + " is banned");
   const auto same = std::ranges::count_if(clients_, [&](const auto& entry) { return ban_name(entry.second) == name; });
-  if (std::cmp_greater_equal(same, options_.limits.client_connections)) return failure(name + " has too many connections");
+  if (std::cmp_greater_equal(same, options_.limits.connections_of(who))) return failure(name + " has too many connections");
   make_room(name);
   const PeerId id(++next_client_);
   Party& placed = clients_.emplace(id.value(), std::move(client)).first->second;

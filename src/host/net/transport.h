@@ -39,6 +39,9 @@ struct TransportLimits {
   std::size_t client_connections = 2;   // connections of one identity; one more is refused
   std::size_t handshakes = 64;          // under way; one more ends the oldest, of the address that has most
   std::size_t later_peers = 0;          // that add_peer() may add
+  Caller owner{};  // of the node, whose staff and systems all connect under this one identity
+
+  [[nodiscard]] std::size_t connections_of(const Caller& who) const { return who && who == owner ? 64 : client_connections; }
 };
 
 // TransportEvents is what the node implements. Each on_up is followed by one on_down, and the peer's frames come

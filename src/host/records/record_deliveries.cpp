@@ -27,6 +27,7 @@ Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
     const bool is_linked = context_.visit_of(caller) && !context_.step().get(roles::replaced_patients, caller);
     return is_linked ? Checked<void>() : reject(Reject::visit_unknown);
   }
+  if (caller == context_.self()) return {};
   if (caller.role != Role::hospital) return context_.check_own_doctor(caller);
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
   const auto gone = context_.chains().sup().departure(caller);

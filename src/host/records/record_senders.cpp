@@ -13,7 +13,7 @@ constexpr bool is_sent_by(Sender sender) {
   using namespace roles;
   if constexpr (is_among<T, AskRecordStatus, EraseRecord, AskLog, AskDisputes, AnswerDispute, MakeCheckpoint, ResetPinKey, AskRecordList,
                          NamePatient, AskPatientNames, TakeOver, AskToHandOver, NameSystems, AskNumbers, AskConsole, OfferLicence,
-                         UpdateDirectory>) {
+                         UpdateDirectory, AskIntake>) {
     return sender == administrator;
   } else if constexpr (is_among<T, Meet, ConfirmMeeting, AskOwn, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, DisputedRecords,
                                 TellAgain, ManageChannels, RetireTokens, SetExclusion, AskHistory, AskLetters, ReserveBackup, CancelCode,
@@ -27,7 +27,7 @@ constexpr bool is_sent_by(Sender sender) {
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;
   } else if constexpr (is_among<T, Upload>) {
-    return sender == doctor || sender == hospital || sender == patient;
+    return sender != other;
   } else if constexpr (is_among<T, AskIssuer>) {
     return sender == administrator || sender == hospital;
   } else if constexpr (is_among<T, AskRegister>) {

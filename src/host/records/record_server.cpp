@@ -251,6 +251,7 @@ void RecordServer::dispatch(RecordCall call, roles::RecordRequest request) {
 
                  [&](roles::Upload& one) { deliveries_.on(std::move(call), std::move(one)); },
                  [&](roles::Deliver& one) { deliveries_.on(std::move(call), std::move(one)); },
+                 [&](const roles::AskIntake& one) { intake_.on(call, one, has_room()); },
                  [&](const roles::ReportError& one) { submissions_.on(call, one); },
                  [&](const roles::AskErrorReports& one) { submissions_.on(call, one); },
                  [&](const roles::AddDocument& one) { submissions_.on(call, one); },

@@ -14,6 +14,7 @@
 #include "host/records/record_deliveries.h"
 #include "host/records/record_front_desk.h"
 #include "host/records/record_history.h"
+#include "host/records/record_intake.h"
 #include "host/records/record_notifications.h"
 #include "host/records/record_publisher.h"
 #include "host/records/record_vault.h"
@@ -106,6 +107,7 @@ class RecordServer final : public TransportEvents {
   RecordHandovers handovers_;
   ServiceSigners signers_;
   PatientSubmissions submissions_;
+  RecordIntake intake_{*context_, deliveries_, signers_, letters_};
   RecordPublisher publisher_;
   EnrolmentFront front_;
   SuccessorTokens successors_;

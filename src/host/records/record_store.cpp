@@ -128,20 +128,17 @@ Result<void> RecordStore::erase_orphans(const std::set<RecordId>& in_doubt) {
 }
 
 Result<RecordWriter> RecordStore::create(const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type) {
+  return create(rng_->bytes<sizeof(RecordId)>(), salt, size, std::move(media_type));
+}
+
+Result<RecordWriter> RecordStore::create(const RecordId& id, const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type) {
   CHECK(media_type.check());
-  const RecordId id = rng_->bytes<sizeof(RecordId)>();
   TRY(auto blob, blobs_->create(id));
   KeptRecord kept{size, {}, std::move(media_type), salt.copy(), {}};
   rng_->fill(kept.key.expose());
   RecordWriter writer(*this, id, std::move(blob), std::move(kept), rng_->bytes<stream_header_size>());
   TRY_VOID(writer.append_chunk({}));  // the header, and all of an empty record
   return writer;
-}
-
-Result<void> RecordStore::keep(const RecordId& id, const KeptRecord& record) {
-  store::Batch batch;
-  batch.put(Columns::records, id, seal(record_key_, id, encode_secret(record).expose(), *rng_));
-  return store_->write(batch);
 }
 
 Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const {
@@ -204,9 +201,16 @@ const Bytes32& RecordWriter::hash() const {
 }
 
 Result<void> RecordWriter::commit() {
+  store::Batch keys;
+  TRY_VOID(commit_into(keys));
+  return store_->keep(keys);
+}
+
+Result<void> RecordWriter::commit_into(store::Batch& keys) {
   kept_.hash = hash();
   TRY_VOID(blob_->commit());
-  return store_->keep(id_, kept_);
+  keys.put(RecordStore::Columns::records, id_, seal(store_->record_key_, id_, encode_secret(kept_).expose(), *store_->rng_));
+  return {};
 }
 
 RecordReader::RecordReader(const RecordId& id, KeptRecord kept, std::unique_ptr<store::BlobReader> blob,

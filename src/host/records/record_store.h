@@ -47,6 +47,8 @@ class RecordWriter {
   [[nodiscard]] const Bytes32& hash() const;
   // The last call, when all is here (CHECK).
   [[nodiscard]] Result<void> commit();
+  // Does the same, but leaves the key for RecordStore::keep(). REQUIRES: the record is in doubt until then.
+  [[nodiscard]] Result<void> commit_into(store::Batch& keys);
 
  private:
   friend class RecordStore;
@@ -106,6 +108,10 @@ class RecordStore {
 
   // A new record, under a random id. Its salt is the doctor's, who signs hEMR; so many bytes will come.
   [[nodiscard]] Result<RecordWriter> create(const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type);
+  // Does the same under a random id that the caller chose.
+  [[nodiscard]] Result<RecordWriter> create(const RecordId& id, const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type);
+  // Makes the keys of many records durable with one sync.
+  [[nodiscard]] Result<void> keep(const store::Batch& keys) { return store_->write(keys); }
   // Nothing where there is no such record, or it was erased, or its body alone was lost, which the log has then: nobody need ask again.
   [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id) const;
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.
@@ -118,7 +124,6 @@ class RecordStore {
       : store_(&store), blobs_(&blobs), record_key_(std::move(record_key)), rng_(&rng) {}
   [[nodiscard]] Result<void> find_mark();
   [[nodiscard]] Result<void> erase_orphans(const std::set<RecordId>& in_doubt);
-  [[nodiscard]] Result<void> keep(const RecordId& id, const KeptRecord& record);
 
   store::Store* store_;
   store::BlobStore* blobs_;

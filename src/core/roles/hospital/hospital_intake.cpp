@@ -1,0 +1,90 @@
+#include "core/roles/hospital/hospital_intake.h"
+
+#include <set>
+
+#include "core/roles/hospital/hospital_endings.h"
+#include "core/roles/hospital/hospital_readmission.h"
+
+namespace caduceus::roles {
+namespace {
+
+std::optional<HeldRecord> record_of_row(const WriteSet& step, const IntakeRow& row) {
+  auto held = row.record ? step.get(held_records, *row.record) : std::nullopt;
+  if (held && held->is_erased) held.reset();
+  return held;
+}
+
+}  // namespace
+
+FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask) {
+  constexpr std::size_t beside_note = 512;  // bytes
+  FoundIntakeRows found;
+  std::size_t size = 0;
+  for (const Bytes32& key : ask.keys.items) {
+    const IntakeRow row = step.get(intake_rows, key).value_or(IntakeRow{});
+    found.items.push_back({row.revision, row.note});
+    if (const auto held = record_of_row(step, row)) {
+      const Identity patient = present_name(step, held->patient);
+      const bool is_moving = patient != held->patient || step.get(ended_agreements, patient);
+      found.items.back().record = FiledRecord{patient, held->title, held->size, is_moving};
+    }
+    size += row.note.value.size() + beside_note;
+    if (size > most_intake_answer) break;
+  }
+  return found;
+}
+
+Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask) {
+  const IntakeRow row = step.get(intake_rows, ask.key).value_or(IntakeRow{});
+  const auto held = record_of_row(step, row);
+  if (!held || row.revision != ask.revision) return reject(Reject::intake_conflict);
+  return held->body;
+}
+
+IntakeSources intake_sources(const WriteSet& step) {
+  IntakeSources all;
+  step.for_each_under(intake_counts, {}, [&](const auto& /*source*/, const IntakeCounts& counts) {
+    all.items.push_back(counts);
+    return all.items.size() < ListIntakeSources::most;
+  });
+  return all;
+}
+
+Checked<void> check_intake(const WriteSet& step, const WriteIntake& order) {
+  std::set<Bytes32> keys;
+  std::set<ByteArray<16>> uploads;
+  for (const IntakeChange& change : order.changes.items) {
+    const bool shares_upload = change.record && change.record->upload && !uploads.insert(*change.record->upload).second;
+    if (shares_upload || !keys.insert(change.key).second) return reject(Reject::delivery_records);
+    const IntakeRow row = step.get(intake_rows, change.key).value_or(IntakeRow{});
+    // A correction must not bring back what was erased after it was read.
+    const bool is_erased = change.record && row.record && !record_of_row(step, row);
+    if (row.revision != change.revision || is_erased) return reject(Reject::intake_conflict);
+  }
+  return {};
+}
+
+Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const IntakeTerms& terms) {
+  std::map<Identity, std::vector<IncomingRecord>> batches;
+  for (const IntakeChange& change : order.changes.items) {
+    IntakeRow row{change.revision + 1, change.note};
+    if (const auto& record = change.record) {
+      const UploadedRecord& body = terms.bodies.at(change.key);
+      const RecordNote note{record->keywords, step.get(intake_rows, change.key).value_or(IntakeRow{}).record, record->withdraws};
+      batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});
+      if (!record->withdraws) row.record = hash_of(RecordTerms{terms.signer, terms.hospital, body.hash, terms.now});
+    }
+    step.put(intake_rows, change.key, row);
+  }
+  for (const auto& [patient, records] : batches) {
+    TRY_VOID(take_service_records(step, {patient, terms.signer, terms.hospital}, *terms.agreed.at(patient), records));
+  }
+  const IntakeCounts& more = order.counts;
+  const IntakeCounts before = step.get(intake_counts, more.source).value_or(IntakeCounts{});
+  step.put(intake_counts, more.source,
+           {more.source, before.written + more.written, before.repeated + more.repeated, before.not_member + more.not_member,
+            before.refused + more.refused, terms.now});
+  return {};
+}
+
+}  // namespace caduceus::roles

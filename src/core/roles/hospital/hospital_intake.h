@@ -1,0 +1,38 @@
+// Keeps the rows by which a hospital recognises what its systems have sent before (docs/protocol.md §5, "Intake").
+#pragma once
+
+#include "core/roles/hospital/service_records.h"
+#include "core/roles/intake_request.h"
+
+namespace caduceus::roles {
+
+struct IntakeRow {
+  std::uint64_t revision = 0;
+  IntakeNote note{};
+  std::optional<TransactionHash> record{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.revision, self.note, self.record); }
+};
+
+inline constexpr Table<Bytes32, IntakeRow> intake_rows{232};
+inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{233};
+
+[[nodiscard]] FoundIntakeRows find_intake_rows(const WriteSet& step, const FindIntakeRows& ask);
+// Returns where the record's bytes are. Errors: Reject::intake_conflict if the row has changed, or has no record.
+[[nodiscard]] Checked<Bytes32> intake_body(const WriteSet& step, const ReadIntakeRecord& ask);
+[[nodiscard]] IntakeSources intake_sources(const WriteSet& step);
+
+// Errors: Reject::intake_conflict if a row has changed since it was found; delivery_records if a key or upload comes twice.
+[[nodiscard]] Checked<void> check_intake(const WriteSet& step, const WriteIntake& order);
+
+struct IntakeTerms {
+  Identity signer, hospital;
+  Time now;
+  std::map<Bytes32, UploadedRecord> bodies{};          // by the key of each change that has a record
+  std::map<Identity, const InitialFactors*> agreed{};  // of each record's patient
+};
+// Stores one batch for each patient, and changes the rows and the counts.
+// REQUIRES: check_intake() holds; as take_service_records(). Errors: as that function; the step is then to be dropped.
+[[nodiscard]] Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const IntakeTerms& terms);
+
+}  // namespace caduceus::roles

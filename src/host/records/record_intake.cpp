@@ -1,0 +1,185 @@
+#include "host/records/record_intake.h"
+
+#include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_intake.h"
+#include "host/records/record_visits.h"
+#include "host/runtime/stored_value.h"
+
+namespace caduceus {
+
+struct RecordIntake::Write {
+  RecordCall call;
+  roles::WriteIntake order;
+  roles::IntakeTerms terms{};
+  std::vector<const roles::IntakeChange*> unstored{};  // whose bytes came in the message
+  store::Batch keys{};                                 // of the bodies that are stored
+  std::set<Identity> patients{};                       // whose turn is still to be taken
+  std::vector<RecordCall> turns{};
+
+  // Stores a few bodies, so that a doctor's request need not wait for them all. The keys of all share one sync.
+  Result<void> store_some(RecordStore& records, Rng& rng) {
+    constexpr std::size_t at_once = 16;
+    for (std::size_t i = 0; i < at_once && !unstored.empty(); ++i, unstored.pop_back()) {
+      roles::UploadedRecord& body = terms.bodies.at(unstored.back()->key);
+      const Secret<Bytes32> salt(rng.bytes<32>());
+      TRY(RecordWriter writer, records.create(body.body, salt, static_cast<std::uint32_t>(body.size), {{"application/octet-stream"}}));
+      TRY_VOID(writer.append(unstored.back()->record->bytes.value));
+      TRY_VOID(writer.commit_into(keys));
+      body.hash = writer.hash();
+    }
+    return unstored.empty() ? records.keep(keys) : Result<void>();
+  }
+};
+
+RecordIntake::RecordIntake(RecordContext& context, RecordDeliveries& uploads, ServiceSigners& signers, RecordLetters& letters)
+    : context_(context),
+      uploads_(uploads),
+      signers_(signers),
+      letters_(letters),
+      key_(derive_key(KeyHash::hsk, "intake rows", {context.keys().tables.expose()})) {}
+
+Checked<Bytes> RecordIntake::collect(const roles::AskIntake& ask) {
+  constexpr std::uint64_t life = 120'000;  // ms
+  constexpr std::size_t most_arriving = 16;
+  TRY(auto part, decode<roles::IntakePart>(ask.part.value));
+  std::erase_if(arriving_, [&](const auto& one) { return one.second.touched + life < context_.now(); });
+  auto earlier = arriving_.extract(part.id);
+  Bytes bytes = earlier ? std::move(earlier.mapped().bytes) : Bytes();
+  if (bytes.size() != part.offset) return reject(Reject::intake_conflict);
+  if (bytes.size() + part.bytes.value.size() > roles::most_intake_message) return reject(Reject::too_long);
+  bytes.insert(bytes.end(), part.bytes.value.begin(), part.bytes.value.end());
+  if (part.is_last) return bytes;
+  if (arriving_.size() >= most_arriving) return reject(Reject::hospital_busy);
+  arriving_.emplace(part.id, Arriving{std::move(bytes), context_.now()});
+  return Bytes();
+}
+
+void RecordIntake::answer(const RecordCall& call, Bytes message) {
+  roles::ConsoleAnswer whole;
+  whole.message.emplace().value = std::move(message);
+  context_.answer(call, std::move(whole));
+}
+
+void RecordIntake::on(const RecordCall& call, const roles::AskIntake& ask, bool has_room) {
+  const auto message = collect(ask);
+  if (!message) return context_.refuse(call, message.error());
+  if (message->empty()) return answer(call, {});
+  auto request = decode<roles::IntakeRequest>(*message);
+  if (!request) return context_.refuse(call, request.error());
+  const auto hide = [&](Bytes32& key) { key = mac(key_, {key}); };
+  if (auto* const find = std::get_if<roles::FindIntakeRows>(&*request)) {
+    std::ranges::for_each(find->keys.items, hide);
+    return answer(call, encode(roles::find_intake_rows(context_.step(), *find)));
+  }
+  if (auto* const part = std::get_if<roles::ReadIntakeRecord>(&*request)) {
+    hide(part->key);
+    const auto body = roles::intake_body(context_.step(), *part);
+    return body ? read(call, *body, part->offset) : context_.refuse(call, body.error());
+  }
+  auto* const order = std::get_if<roles::WriteIntake>(&*request);
+  if (order == nullptr) return answer(call, encode(roles::intake_sources(context_.step())));
+  if (!has_room) return context_.refuse(call, Reject::hospital_busy);
+  if (context_.chains().sup().departure(context_.self())) return context_.refuse(call, Reject::hospital_gone);
+  for (roles::IntakeChange& change : order->changes.items) hide(change.key);
+  claim(std::make_shared<Write>(Write{call, std::move(*order)}));
+}
+
+void RecordIntake::read(const RecordCall& call, const Bytes32& body, std::uint64_t offset) {
+  context_.work(
+      [this, body, offset](RecordContext::Worker& /*own*/) -> Checked<Bytes> {
+        TRY(auto reader, or_busy(context_.records().read(body)));
+        if (!reader) return reject(Reject::record_erased);
+        Bytes part;
+        for (std::uint64_t at = 0; at < reader->size() && part.size() < roles::most_intake_answer;) {
+          TRY(const ByteView chunk, or_busy(reader->next()));
+          const ByteView wanted = chunk.subspan(std::clamp<std::uint64_t>(offset, at, at + chunk.size()) - at);
+          part.insert(part.end(), wanted.begin(), wanted.end());
+          at += chunk.size();
+        }
+        return part;
+      },
+      [this, call](Checked<Bytes> part) { part ? answer(call, *std::move(part)) : context_.refuse(call, part.error()); });
+}
+
+void RecordIntake::claim(const Writing& job) {
+  const auto& changes = job->order.changes.items;
+  if (std::ranges::any_of(changes, [&](const auto& one) { return claimed_.contains(one.key); })) return waiting_.push_back(job);
+  if (const auto fits = roles::check_intake(context_.step(), job->order); !fits) return context_.refuse(job->call, fits.error());
+  for (const roles::IntakeChange& change : changes) {
+    claimed_.insert(change.key);
+    if (change.record) job->patients.insert(change.record->patient);
+  }
+  if (job->patients.empty()) return take_turns(job);
+  signers_.with_signer(roles::RecordOrigin::system, [this, job](const Checked<Identity>& signer) {
+    if (!signer) return finish(job, reject(signer.error()));
+    job->terms.signer = *signer;
+    expect_bodies(job);
+  });
+}
+
+// The bodies of a write that fails stay in doubt, and go when the records are opened again.
+void RecordIntake::expect_bodies(const Writing& job) {
+  roles::WriteSet step = context_.step();
+  for (const roles::IntakeChange& change : job->order.changes.items) {
+    if (!change.record) continue;
+    if (const auto visit = context_.visit_of(change.record->patient); !visit) return finish(job, reject(visit.error()));
+    if (change.record->upload) continue;
+    const roles::UploadedRecord body{context_.random().bytes<32>(), {}, change.record->bytes.value.size()};
+    roles::expect_bodies(step, {&body, 1});
+    job->terms.bodies.emplace(change.key, body);
+    job->unstored.push_back(&change);
+  }
+  context_.write(step, [this, job] { store_bodies(job); });
+}
+
+void RecordIntake::store_bodies(const Writing& job) {
+  if (job->unstored.empty()) return take_turns(job);
+  context_.work([this, job](RecordContext::Worker& own) { return or_busy(job->store_some(context_.records(), own.random)); },
+                [this, job](const Checked<void>& stored) { stored ? store_bodies(job) : finish(job, stored); });
+}
+
+// All writes take turns in the same order, so no two wait for each other.
+void RecordIntake::take_turns(const Writing& job) {
+  if (!job->patients.empty()) {
+    const Bytes about = about_patient(job->patients.extract(job->patients.begin()).value());
+    return context_.run_exclusive(job->call, about, [this, job](RecordCall turn) {
+      job->turns.push_back(std::move(turn));
+      context_.after({}, [this, job] { take_turns(job); });
+    });
+  }
+  roles::WriteSet step = context_.step();
+  if (const auto taken = take(step, *job); !taken) return finish(job, taken);
+  context_.write(step, [this, job] {
+    letters_.send_soon();
+    finish(job, {});
+  });
+}
+
+Checked<void> RecordIntake::take(roles::WriteSet& step, Write& job) {
+  TRY_VOID(roles::check_intake(step, job.order));
+  std::vector<std::shared_ptr<const roles::Visit>> visits;
+  std::vector<RecordDeliveries::UploadId> uploads;
+  for (const roles::IntakeChange& change : job.order.changes.items) {
+    if (!change.record) continue;
+    TRY(visits.emplace_back(), context_.visit_of(change.record->patient));
+    job.terms.agreed[change.record->patient] = &visits.back()->agreement.factors();
+    if (!change.record->upload) continue;
+    const RecordDeliveries::Arriving* const upload = uploads_.find(uploads.emplace_back(context_.self(), *change.record->upload));
+    if (upload == nullptr || !upload->whole) return reject(Reject::upload_unknown);
+    job.terms.bodies.emplace(change.key, *upload->whole);
+  }
+  job.terms.hospital = context_.self();
+  job.terms.now = context_.now();
+  TRY_VOID(roles::take_intake(step, job.order, job.terms));
+  for (const RecordDeliveries::UploadId& id : uploads) uploads_.release(id);
+  return {};
+}
+
+void RecordIntake::finish(const Writing& job, const Checked<void>& done) {
+  for (const RecordCall& turn : job->turns) static_cast<void>(context_.end_turn(turn));
+  for (const roles::IntakeChange& change : job->order.changes.items) claimed_.erase(change.key);
+  done ? answer(job->call, {}) : context_.refuse(job->call, done.error());
+  for (const Writing& next : std::exchange(waiting_, {})) claim(next);
+}
+
+}  // namespace caduceus

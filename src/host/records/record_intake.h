@@ -1,0 +1,50 @@
+// Serves the hospital's own AskIntake (core/roles/intake_request.h). A write goes through these stages:
+//
+//   claim its rows → get the signer → note the bodies as in doubt → store them → take the patients' turns → one step
+#pragma once
+
+#include <set>
+
+#include "host/records/record_deliveries.h"
+#include "host/records/service_signers.h"
+
+namespace caduceus {
+
+class RecordIntake {
+ public:
+  RecordIntake(RecordContext& context, RecordDeliveries& uploads, ServiceSigners& signers, RecordLetters& letters);
+
+  // Without room on the disk, writes are refused.
+  void on(const RecordCall& call, const roles::AskIntake& ask, bool has_room);
+
+ private:
+  struct Arriving {
+    Bytes bytes;
+    Time touched;
+  };
+  struct Write;
+  using Writing = std::shared_ptr<Write>;
+
+  // Returns the whole message with its last part, and else no bytes. Errors: Reject::intake_conflict, hospital_busy.
+  [[nodiscard]] Checked<Bytes> collect(const roles::AskIntake& ask);
+  void answer(const RecordCall& call, Bytes message);
+  void read(const RecordCall& call, const Bytes32& body, std::uint64_t offset);
+
+  void claim(const Writing& job);
+  void expect_bodies(const Writing& job);
+  void store_bodies(const Writing& job);
+  void take_turns(const Writing& job);
+  [[nodiscard]] Checked<void> take(roles::WriteSet& step, Write& job);
+  void finish(const Writing& job, const Checked<void>& done);
+
+  RecordContext& context_;
+  RecordDeliveries& uploads_;
+  ServiceSigners& signers_;
+  RecordLetters& letters_;
+  SecretKey key_;  // hides the rows' keys, which are hashes of guessable names, on the disk
+  std::map<ByteArray<16>, Arriving> arriving_;
+  std::set<Bytes32> claimed_;     // rows of the writes under way, so that a conflict is found before any body is stored
+  std::vector<Writing> waiting_;  // for claimed rows
+};
+
+}  // namespace caduceus
