@@ -38,6 +38,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and audit",
      "records erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
+    {"hospital", "Connecting other systems", "feeds"},
     {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
     {"hospital", "Consortium membership", "members apply admit expel rotate shares take-over close"},
     {"sup", "Running the node", "init serve"},

@@ -84,7 +84,7 @@ caduceus_library(doctor_client
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
-          hospital/hospital_directory.h
+          hospital/hospital_directory.h hospital/intake_port.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
@@ -92,7 +92,7 @@ caduceus_library(hospital_client
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
-          hospital/error_work_list.cpp
+          hospital/error_work_list.cpp hospital/feed_counts.cpp hospital/intake_port.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp
@@ -100,6 +100,13 @@ caduceus_library(hospital_client
           hospital/record_search.cpp hospital/seat_changes.cpp hospital/identifier_systems.cpp hospital/peer_progress.cpp
   USES operation scan_client directory_client records nlohmann_json::nlohmann_json
   PRIVATE_USES OpenSSL::SSL OpenSSL::Crypto)
+
+caduceus_library(intake
+  HEADERS intake/entry_subjects.h intake/entry_writer.h intake/filing.h intake/intake.h intake/node_rows.h
+          intake/record_drafts.h intake/sent_entries.h intake/subject.h
+  SOURCES intake/entry_subjects.cpp intake/entry_writer.cpp intake/filing.cpp intake/intake.cpp intake/node_rows.cpp
+          intake/record_drafts.cpp intake/sent_entries.cpp intake/subject.cpp
+  USES hospital_client fhir formats nlohmann_json::nlohmann_json)
 
 caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp

@@ -122,6 +122,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_number_commands(of_node);
   add_hospital_directory(of_node);
   add_disputes(of_node);
+  add_feed_counts(of_node);
   add_error_work_list(of_node);
   add_readmission(of_node);
   add_members(of_node);

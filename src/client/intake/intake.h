@@ -39,7 +39,7 @@ struct IntakeDocument {
     replace,   // corrects the earlier record, or withdraws it if that is another patient's
     add,       // leaves the earlier record; the key then counts for this patient alone
     withdraw,  // withdraws the earlier record; `record` is not stored
-    create,  // corrects the earlier record only if patient, title and date agree, since senders reuse the key
+    create,  // leaves the earlier record, which keeps the key: the files of a study share one, and senders reuse them
   };
 
   clinical::Person patient{};  // with a medical record number, or with the id of a Patient that this source has sent

@@ -1,0 +1,306 @@
+#include "client/intake/filing.h"
+
+#include <numeric>
+
+#include "core/base/shown_text.h"
+#include "core/crypto/hash.h"
+#include "host/fhir/visits.h"
+
+namespace caduceus::intake {
+namespace {
+
+using State = Known::State;
+
+// The row of an alias. A name in it counts only while the name's own row has the alias.
+constexpr std::size_t most_alias_holders = 64;
+using AliasHolders = List<Text<1, 512>, most_alias_holders>;
+
+}  // namespace
+
+bool Stamp::is_before(const Stamp& other) const {
+  if (updated != 0 && other.updated != 0 && updated != other.updated) return updated < other.updated;
+  return version != 0 && version < other.version;
+}
+
+void Filing::prefetch(std::span<const std::string> names, std::span<const std::string> aliases) {
+  const auto key_of = [&](const std::string& name) { return rows_.key_of(name); };
+  std::vector<Bytes32> keys, next;
+  std::ranges::transform(names, std::back_inserter(keys), key_of);
+  std::ranges::transform(aliases, std::back_inserter(keys), key_of);
+  rows_.prefetch(keys);
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (i >= names.size()) {
+      std::ranges::transform(rows_.get<AliasHolders>(keys[i]).items, std::back_inserter(next), key_of, &Text<1, 512>::value);
+    } else if (const auto record = rows_.get<Known>(keys[i]).record) {
+      next.push_back(*record);
+    }
+  }
+  rows_.prefetch(std::move(next));
+}
+
+std::vector<std::string> Filing::names_of(const std::string& alias) {
+  const Bytes32 key = rows_.key_of(alias);
+  std::vector<std::string> names;
+  for (const auto& name : rows_.get<AliasHolders>(key).items) {
+    const Known row = known(name.value);
+    if (row.state == State::current && std::ranges::count(row.aliases.items, key) > 0) names.push_back(name.value);
+  }
+  return names;
+}
+
+void Filing::keep_aliases(const Version& version, Known& row) {
+  row.aliases.items.clear();
+  for (const std::string& alias : std::span(version.aliases).first(std::min(version.aliases.size(), Known::most_aliases))) {
+    const Bytes32 key = row.aliases.items.emplace_back(rows_.key_of(alias));
+    auto holders = rows_.get<AliasHolders>(key);
+    if (std::ranges::count(holders.items, version.name, &Text<1, 512>::value) > 0) continue;
+    if (holders.items.size() == most_alias_holders) holders.items.erase(holders.items.begin());
+    holders.items.push_back({version.name});
+    rows_.put(key, holders);
+  }
+}
+
+std::optional<Identity> Filing::owner_of(const std::string& name, const Known& row) {
+  if (const auto found = unplaced_.find(name); found != unplaced_.end()) return found->second.subject->member;
+  return row.record ? drafts_.owner_of(*row.record) : std::nullopt;
+}
+
+bool Filing::is_about(const std::string& name, const Subject* subject) {
+  const Known row = known(name);
+  if (subject == nullptr) return row.subject == Bytes32{};
+  const auto owner = owner_of(name, row);
+  return owner ? owner == subject->member : row.subject == subject->digest;
+}
+
+bool Filing::may_have(const std::string& name, const Version& version) {
+  const Known row = known(name);
+  const bool has_patient = is_about(name, version.subject) || (version.subject != nullptr && is_misfiled(name, *version.subject));
+  if (row.state == State::superseded) return has_patient;
+  return row.essence == Bytes32{} || (has_patient && row.essence == version.essence);
+}
+
+StatedSubject Filing::completed(clinical::Person person) {
+  const Known row = person.id.empty() ? Known{} : known("Patient/" + person.id);
+  if (row.state != State::current) return {std::move(person)};
+  const std::string json(as_text(row.json.value));
+  clinical::Person sent = clinical::person_of(clinical::Value::parse(json));
+  // The remembered number must not make up for another one that is stated now.
+  std::erase_if(sent.identifiers,
+                [&](const auto& one) { return std::ranges::count(person.identifiers, one.system, &clinical::Identifier::system) > 0; });
+  std::ranges::move(sent.identifiers, std::back_inserter(person.identifiers));
+  if (person.names.empty()) person.names = sent.names;
+  if (person.birth_date.empty()) person.birth_date = sent.birth_date;
+  return {std::move(person), json, row.is_disputed};
+}
+
+bool Filing::is_outdated(const Known& row, const Stamp& stamp) const {
+  if (row.state == State::absent || row.state == State::superseded) return row.state == State::superseded;
+  return source_.is_back_catalogue ? row.state == State::deleted || !row.stamp.is_before(stamp) : stamp.is_before(row.stamp);
+}
+
+bool Filing::is_moving(const std::optional<Bytes32>& record) {
+  return record && rows_.record_at(*record) && rows_.record_at(*record)->is_moving;
+}
+
+IntakeOutcome Filing::wait_for_move() const {
+  const Failure why("the earlier record can be corrected once its patient has linked their new keys to this hospital");
+  return explained(Status::try_again, "patient_moved", why, source_.language);
+}
+
+Bytes32 Filing::medicines_of(const Version& version, IntakeOutcome& outcome) {
+  Bytes32 digest{};
+  for (const std::string& name : version.resource.resource.references) {
+    if (!names_medicine(name)) continue;
+    const Known row = may_name_shared(name) ? known(name) : Known{};
+    digest = hash({digest, row.digest});
+    if (!row.json.value.empty() || version.subject == nullptr) continue;
+    const Failure why("{0} is not known here, so the chart may lack the medicine's name: send it, too", {shown_text(name, 100)});
+    outcome = explained(Status::written, "reference_unknown", why, source_.language);
+  }
+  return digest;
+}
+
+IntakeOutcome Filing::write(Version version) {
+  Known row = known(version.name);
+  const Bytes32 subject = version.subject == nullptr ? Bytes32{} : version.subject->digest;
+  IntakeOutcome outcome = version.subject == nullptr ? IntakeOutcome{} : version.subject->verdict;
+  const Bytes32 medicines = medicines_of(version, outcome);
+  const bool has_content = row.state == State::current && row.digest == version.digest;
+  const bool is_repeat = has_content && is_about(version.name, version.subject);
+  const bool is_rebound = has_content && row.subject == subject;
+  const bool is_old = !version.is_addition && is_outdated(row, version.stamp);
+  if (!is_repeat && !is_rebound && is_old) {
+    outcome = explained(Status::outdated, "outdated", Failure("a later version or a deletion has come already"), source_.language);
+    outcome.location = version.name;
+    return outcome;
+  }
+  if (is_moving(row.record)) return wait_for_move();
+  if (is_repeat) {
+    if (row.medicines != medicines && row.record && drafts_.owner_of(*row.record)) drafts_.refresh(*row.record);
+  } else if (version.subject == nullptr) {
+    store_shared(version, row, outcome);
+  } else {
+    store(version, row);
+  }
+  outcome.status = is_repeat ? Status::repeat : Status::written;
+  outcome.location = version.name;
+  outcome.is_update = !is_repeat && !version.is_addition && row.state == State::current;
+  if (!is_repeat || row.stamp.is_before(version.stamp)) row.stamp = version.stamp;
+  row.state = State::current;
+  row.is_disputed = row.is_disputed && is_old;
+  std::tie(row.digest, row.essence, row.subject, row.medicines) = std::tie(version.digest, version.essence, subject, medicines);
+  if (!is_repeat || version.aliases.size() > row.aliases.items.size()) keep_aliases(version, row);
+  keep(version.name, row);
+  return outcome;
+}
+
+void Filing::store_shared(const Version& version, Known& row, IntakeOutcome& outcome) {
+  take_out(version.name, row);
+  const std::string& json = version.resource.resource.text;
+  row.json.value.assign(json.begin(), json.end());
+  rows_.prefetch(row.users.items);
+  for (const Bytes32& user : row.users.items) {
+    row.has_other_users = row.has_other_users || is_moving(user);
+    if (drafts_.owner_of(user) && !is_moving(user)) drafts_.refresh(user);
+  }
+  if (!row.has_other_users) return;
+  const Failure why("some earlier records do not get this version: send the resources that refer to it again to correct them");
+  outcome = explained(Status::written, "copies_unchanged", why, source_.language);
+}
+
+void Filing::store(Version& version, Known& row) {
+  const Subject& subject = *version.subject;
+  const bool is_whole = version.whole != nullptr;
+  if (version.is_addition) row.record.reset();
+  if (owner_of(version.name, row) != subject.member || row.is_whole != is_whole) take_out(version.name, row);
+  row.is_whole = is_whole;
+  row.json.value.clear();
+  if (version.name.starts_with("Patient/")) row.json.value.assign(subject.patient_json.begin(), subject.patient_json.end());
+  if (is_whole) {
+    if (!version.replaces.empty() && version.replaces != version.name) supersede(version, row);
+    if (!row.record) row.record = drafts_.begin(*subject.member);
+    drafts_.put_whole(*row.record, version.whole);
+  } else if (row.record) {
+    for (const std::string& name : version.resource.resource.references) referrers_.emplace(name, *row.record);
+    drafts_.put(*row.record, std::move(version.resource), subject.patient_json);
+  } else {
+    unplaced_[version.name] = {arrivals_++, &subject, std::move(version.resource)};
+  }
+}
+
+// The replaced document is outdated from now on, even if it has not come yet.
+void Filing::supersede(const Version& version, Known& row) {
+  Known earlier = known(version.replaces);
+  if (earlier.state != State::absent && (!is_about(version.replaces, version.subject) || is_moving(earlier.record))) return;
+  if (!row.record && earlier.is_whole && owner_of(version.replaces, earlier)) std::swap(row.record, earlier.record);
+  take_out(version.replaces, earlier);
+  earlier.state = State::superseded;
+  earlier.subject = version.subject->digest;
+  keep(version.replaces, earlier);
+}
+
+void Filing::take_out(const std::string& name, Known& row) {
+  unplaced_.erase(name);
+  const auto record = std::exchange(row.record, std::nullopt);
+  if (record && drafts_.owner_of(*record)) row.is_whole ? drafts_.put_whole(*record, nullptr) : drafts_.remove(*record, name);
+}
+
+IntakeOutcome Filing::remove(const std::string& name) {
+  Known row = known(name);
+  if (is_moving(row.record)) return wait_for_move();
+  const bool is_there = row.state == State::current;
+  take_out(name, row);
+  row.state = State::deleted;
+  // A shared resource stays for the corrections of records that have it.
+  if (!may_name_shared(name)) row.json.value.clear();
+  keep(name, row);
+  return {is_there ? Status::written : Status::repeat, {}, {}, {}, is_there};
+}
+
+IntakeOutcome Filing::disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict) {
+  const Known row = known(name);
+  if (row.state != State::current || is_outdated(row, stamp)) return verdict;
+  if (remove(name).status == Status::try_again) return wait_for_move();
+  const Failure why("{0}; the earlier version was withdrawn from the chart that had it", {verdict.why});
+  IntakeOutcome outcome = explained(verdict.status, verdict.code, why, source_.language);
+  outcome.is_update = true;
+  return outcome;
+}
+
+void Filing::dispute(const std::string& name, const Stamp& stamp) {
+  Known row = known(name);
+  if (row.state != State::current || is_outdated(row, stamp)) return;
+  row.is_disputed = true;
+  keep(name, row);
+}
+
+void Filing::place(Unplaced& one, const Bytes32& record) {
+  const std::string name = name_of(one.resource.resource);
+  Known row = known(name);
+  row.record = record;
+  keep(name, row);
+  drafts_.put(record, std::move(one.resource), std::exchange(one.subject, nullptr)->patient_json);
+}
+
+// Each resource is in one record only, and records are small, since a correction writes the whole record again.
+void Filing::place_by_encounter(std::vector<Unplaced>& of_patient) {
+  constexpr std::size_t most_resources = 1000, enough_bytes = 8U << 20U;
+  std::ranges::sort(of_patient, {}, &Unplaced::order);
+  std::vector<fhir::Accepted> all;
+  fhir::References references;
+  for (Unplaced& one : of_patient) {
+    references.add(one.resource, all.size());
+    all.push_back(std::move(one.resource));
+  }
+  auto visits = fhir::visits_of(all, references, std::nullopt).value_or(std::vector<fhir::Visit>());
+  auto& rest = visits.emplace_back().resources;
+  rest.resize(all.size());
+  std::iota(rest.begin(), rest.end(), 0);
+  for (const fhir::Visit& visit : visits) {
+    Bytes32 record{};
+    std::size_t resources = most_resources, bytes = 0;
+    for (const std::size_t i : visit.resources) {
+      if (of_patient[i].subject == nullptr) continue;
+      if (resources == most_resources || bytes > enough_bytes) {
+        record = drafts_.begin(*of_patient[i].subject->member);
+        resources = bytes = 0;
+      }
+      ++resources;
+      bytes += all[i].resource.type == "Binary" ? 0 : all[i].resource.text.size();  // It stays with its DocumentReference.
+      of_patient[i].resource = std::move(all[i]);
+      place(of_patient[i], record);
+    }
+  }
+}
+
+std::string Filing::shared_text(const std::string& name, const Bytes32& record) {
+  Known row = known(name);
+  if (names_medicine(name) && std::ranges::count(row.users.items, record) == 0) {
+    // The threads of an import would all contend for the rows of common medicines.
+    if (row.users.items.size() == Known::most_users || source_.is_back_catalogue) {
+      row.has_other_users = true;
+    } else {
+      row.users.items.push_back(record);
+    }
+    keep(name, row);
+  }
+  return std::string(as_text(row.json.value));
+}
+
+void Filing::finish() {
+  std::map<Identity, std::vector<Unplaced>> by_patient;
+  for (auto& [name, one] : unplaced_) {
+    const Identity& patient = *one.subject->member;
+    const auto referrer = referrers_.find(name);
+    if (referrer != referrers_.end() && drafts_.owner_of(referrer->second) == patient) {
+      place(one, referrer->second);
+    } else {
+      by_patient[patient].push_back(std::move(one));
+    }
+  }
+  for (auto& of_patient : by_patient) place_by_encounter(of_patient.second);
+  unplaced_.clear();
+  drafts_.finish([this](const std::string& name, const Bytes32& record) { return shared_text(name, record); });
+}
+
+}  // namespace caduceus::intake

@@ -1,0 +1,115 @@
+// Decides what a version of a resource or a document does to the records: it is new, a repeat, outdated, a correction,
+// or has moved to another patient (docs/hospital-fhir.md, "Versions"). Each has a name, "Type/id", within its source.
+#pragma once
+
+#include "client/intake/record_drafts.h"
+#include "client/intake/subject.h"
+
+namespace caduceus::intake {
+
+// A resource's meta.lastUpdated, in seconds, and its numeric meta.versionId. 0: it has none.
+struct Stamp {
+  std::uint64_t updated = 0, version = 0;
+
+  [[nodiscard]] bool is_before(const Stamp& other) const;
+  static auto fields(auto& self, auto visit) { return visit(self.updated, self.version); }
+};
+
+// The row of a name (docs/formats.md, "Intake").
+struct Known {
+  static constexpr std::size_t most_text = 900'000, most_aliases = 16, most_users = 64;
+  enum class State : std::uint8_t { absent, current, deleted, superseded };
+
+  State state = State::absent;
+  Bytes32 digest{}, essence{}, subject{}, medicines{};
+  Stamp stamp{};
+  std::optional<Bytes32> record{};
+  bool is_whole = false;  // it is its record, and not one resource in it
+  List<Bytes32, most_aliases> aliases{};
+  Blob<0, most_text> json{};          // of a shared resource, or of a Patient's heading
+  bool is_disputed = false;           // of a Patient
+  List<Bytes32, most_users> users{};  // of a medicine: records that refer to it
+  bool has_other_users = false;
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.state, self.digest, self.essence, self.subject, self.medicines, self.stamp, self.record, self.is_whole, self.aliases,
+                 self.json, self.is_disputed, self.users, self.has_other_users);
+  }
+};
+constexpr bool is_known(Known::State state) { return state <= Known::State::superseded; }
+
+struct Version {
+  std::string name{};
+  const Subject* subject = nullptr;  // a member, who outlives the filing; null for a shared resource
+  Bytes32 digest{};                  // of the content
+  Bytes32 essence{};                 // of what no correction changes unless it comes under a trusted id
+  Stamp stamp{};
+  std::vector<std::string> aliases{};  // other names, which need not be unique: "Type?system|value"
+  fhir::Accepted resource{};           // or else
+  const fhir::Emr* whole = nullptr;    // which outlives the filing
+  bool is_addition = false;            // it leaves the earlier version as it is
+  std::string replaces{};              // the name of another document
+};
+
+class Filing {
+ public:
+  Filing(NodeRows& rows, const IntakeSource& source) : rows_(rows), source_(source), drafts_(rows) {}
+
+  [[nodiscard]] const IntakeSource& source() const { return source_; }
+  // Reads the rows of names and aliases, and those of their records, with few round trips.
+  void prefetch(std::span<const std::string> names, std::span<const std::string> aliases = {});
+  [[nodiscard]] Known known(const std::string& name) { return rows_.get<Known>(rows_.key_of(name)); }
+  // Returns the current names that have this alias.
+  [[nodiscard]] std::vector<std::string> names_of(const std::string& alias);
+  // Says whether a name's latest version is about this member, or like a null subject about nobody.
+  [[nodiscard]] bool is_about(const std::string& name, const Subject* subject);
+  // Says whether a name was filed under this member's number while that was bound to somebody else.
+  [[nodiscard]] bool is_misfiled(const std::string& name, const Subject& subject) {
+    return known(name).subject == subject.digest && !is_about(name, &subject);
+  }
+  // Says whether a version may have a name that senders reuse: it is free, or has the same patient and essence.
+  [[nodiscard]] bool may_have(const std::string& name, const Version& version);
+  // Adds what this source has said about the Patient with the person's id.
+  [[nodiscard]] StatedSubject completed(clinical::Person person);
+
+  // REQUIRES: shared resources come before those that refer to them.
+  [[nodiscard]] IntakeOutcome write(Version version);
+  [[nodiscard]] IntakeOutcome remove(const std::string& name);
+  // Takes a version about somebody who has not joined: what a member had under its name is withdrawn.
+  [[nodiscard]] IntakeOutcome disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict);
+  // Refuses references to a known Patient until it is written again.
+  void dispute(const std::string& name, const Stamp& stamp);
+  // Groups the new resources by patient and encounter, and passes all records to the rows.
+  void finish();
+
+ private:
+  struct Unplaced {
+    std::size_t order = 0;
+    const Subject* subject = nullptr;
+    fhir::Accepted resource{};
+  };
+
+  void keep(const std::string& name, const Known& row) { rows_.put(rows_.key_of(name), row); }
+  [[nodiscard]] std::optional<Identity> owner_of(const std::string& name, const Known& row);
+  [[nodiscard]] bool is_outdated(const Known& row, const Stamp& stamp) const;
+  [[nodiscard]] bool is_moving(const std::optional<Bytes32>& record);
+  [[nodiscard]] IntakeOutcome wait_for_move() const;
+  [[nodiscard]] Bytes32 medicines_of(const Version& version, IntakeOutcome& outcome);
+  void keep_aliases(const Version& version, Known& row);
+  void take_out(const std::string& name, Known& row);
+  void supersede(const Version& version, Known& row);
+  void store_shared(const Version& version, Known& row, IntakeOutcome& outcome);
+  void store(Version& version, Known& row);
+  void place(Unplaced& one, const Bytes32& record);
+  void place_by_encounter(std::vector<Unplaced>& of_patient);
+  [[nodiscard]] std::string shared_text(const std::string& name, const Bytes32& record);
+
+  NodeRows& rows_;
+  const IntakeSource& source_;
+  RecordDrafts drafts_;
+  std::map<std::string, Unplaced> unplaced_;
+  std::size_t arrivals_ = 0;
+  std::map<std::string, Bytes32> referrers_;  // for each name, the record of a corrected resource that refers to it
+};
+
+}  // namespace caduceus::intake

@@ -1,0 +1,65 @@
+// One transaction on the rows that the hospital's node keeps for a source (core/roles/intake_request.h). Rows are read
+// once, changed in memory, and written together, unless somebody else has changed one of them meanwhile.
+#pragma once
+
+#include "client/network/node_client.h"
+#include "core/roles/intake_request.h"
+#include "host/fhir/bundle.h"
+
+namespace caduceus::intake {
+
+// Failure: the file cannot be read, or has 4 GiB or more.
+[[nodiscard]] Result<Bytes32> content_digest(const fhir::Emr& record);
+
+// After a failure every row that was not read yet seems absent, and commit() returns that failure.
+class NodeRows {
+ public:
+  NodeRows(RecordsClient& node, const Identity& hospital, const std::string& source) : node_(node), hospital_(hospital), source_(source) {}
+
+  [[nodiscard]] Bytes32 key_of(std::string_view name) const;
+  // Reads many rows with few round trips. Without it, each row takes one.
+  void prefetch(std::vector<Bytes32> keys);
+
+  template <class Note>
+  [[nodiscard]] Note get(const Bytes32& key) {
+    const Bytes& bytes = row(key).note.value;
+    auto note = bytes.empty() ? Checked<Note>() : decode<Note>(bytes);
+    if (!note) fail(Failure::of(note.error()));
+    return std::move(note).value_or(Note{});
+  }
+  template <class Note>
+  void put(const Bytes32& key, const Note& note) {
+    put_bytes(key, encode(note));
+  }
+
+  // Returns a random key, of a row that does not exist.
+  [[nodiscard]] Bytes32 new_key();
+  [[nodiscard]] const std::optional<roles::FiledRecord>& record_at(const Bytes32& key) { return row(key).record; }
+  // REQUIRES: the row has a record.
+  [[nodiscard]] std::string read_record(const Bytes32& key);
+  // Corrects or withdraws the row's record, if it has one. Large contents are uploaded at once.
+  void put_record(const Bytes32& key, const Identity& patient, const fhir::Emr& record, bool withdraws);
+
+  // Forgets all changes.
+  void roll_back();
+  // Returns the number of new records. Failure with the reason `intake_conflict`: begin again.
+  [[nodiscard]] Result<std::size_t> commit(const roles::IntakeCounts& counts) &&;
+
+ private:
+  roles::FoundIntakeRow& row(const Bytes32& key);
+  void put_bytes(const Bytes32& key, Bytes note);
+  void fail(const Failure& why);
+  [[nodiscard]] Result<void> fetch(std::span<const Bytes32> keys);
+  [[nodiscard]] Result<void> upload(const ByteArray<16>& id, const fhir::Emr& record);
+
+  RecordsClient& node_;
+  const Identity& hospital_;
+  const std::string& source_;
+  std::map<Bytes32, roles::FoundIntakeRow> rows_;
+  std::map<Bytes32, roles::IntakeNote> notes_;  // that have changed
+  std::vector<roles::IntakeChange> records_;    // in the order in which patients get them
+  std::size_t inline_bytes_ = 0;
+  std::optional<Failure> failure_;
+};
+
+}  // namespace caduceus::intake

@@ -1,0 +1,125 @@
+#include "client/intake/record_drafts.h"
+
+#include <set>
+
+#include "core/base/bounded_json.h"
+#include "core/crypto/hash.h"
+#include "host/fhir/json_edit.h"
+#include "host/fhir/json_text.h"
+#include "host/fhir/visits.h"
+
+namespace caduceus::intake {
+namespace {
+
+// Like every notice that a hospital stores as a record, it has both languages.
+fhir::Emr withdrawal_of(const std::string& title) {
+  const std::string text = "The hospital's system has withdrawn the record \"" + title +
+                           "\". It was deleted there, or filed under the wrong patient.\n\n医院信息系统已撤回病历“" + title +
+                           "”：该病历已在院内删除，或此前误归入您的名下。\n";
+  fhir::Emr notice;
+  notice.title = "Withdrawal / 撤回: " + title;
+  notice.media_type = "text/plain";
+  notice.content = Bytes(text.begin(), text.end());
+  return notice;
+}
+
+}  // namespace
+
+bool is_shared(const fhir::Resource& resource) {
+  return fhir::is_context(resource) && resource.patients.empty() && resource.type != "Patient" && resource.type != "RelatedPerson";
+}
+
+bool may_name_shared(std::string_view reference) {
+  fhir::Resource named;
+  named.type = reference.substr(0, reference.find('/'));
+  return is_shared(named);
+}
+
+bool names_medicine(std::string_view reference) {
+  return clinical::is_among(reference.substr(0, reference.find_first_of("/?")), {"Medication", "Substance"});
+}
+
+std::optional<Identity> RecordDrafts::owner_of(const Bytes32& key) {
+  if (const auto found = drafts_.find(key); found != drafts_.end()) return found->second.patient;
+  const auto& record = rows_.record_at(key);
+  return record ? std::optional(record->patient) : std::nullopt;
+}
+
+Bytes32 RecordDrafts::begin(const Identity& patient) {
+  drafts_.emplace(order_.emplace_back(rows_.new_key()), Draft{patient});
+  return order_.back();
+}
+
+RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resources) {
+  const auto [place, is_new] = drafts_.try_emplace(key);
+  Draft& one = place->second;
+  if (!is_new) return one;
+  order_.push_back(key);
+  one.patient = rows_.record_at(key)->patient;
+  if (!needs_resources) return one;
+  const std::string text = rows_.read_record(key);
+  one.before = sha256(as_bytes(text));
+  const auto entries = fhir::elements_of(fhir::member_json(text, "entry"), SIZE_MAX).value_or(std::vector<std::string_view>());
+  for (const std::string_view entry : entries) {
+    const std::string_view json = fhir::member_json(entry, "resource");
+    fhir::Resource resource = fhir::read_resource(parse_json(json), json);
+    if (resource.type == "Patient") {
+      one.patient_json = json;
+    } else if (!is_shared(resource)) {
+      one.resources.push_back({std::move(resource), fhir::text_member(entry, "fullUrl"), 0});
+    }
+  }
+  return one;
+}
+
+void RecordDrafts::put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json) {
+  Draft& one = draft(key, true);
+  one.patient_json = patient_json;
+  const auto earlier = std::ranges::find_if(one.resources, [&](const fhir::Accepted& other) {
+    return other.resource.id == resource.resource.id && other.resource.type == resource.resource.type;
+  });
+  (earlier == one.resources.end() ? one.resources.emplace_back() : *earlier) = std::move(resource);
+}
+
+void RecordDrafts::remove(const Bytes32& key, const std::string& name) {
+  std::erase_if(draft(key, true).resources, [&](const fhir::Accepted& one) { return name_of(one.resource) == name; });
+}
+
+const fhir::Accepted& RecordDrafts::parsed(const std::string& json) {
+  const auto [place, is_new] = parsed_.try_emplace(json);
+  if (is_new) place->second.resource = fhir::read_resource(parse_json(json), json);
+  return place->second;
+}
+
+fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText& shared_text) {
+  std::vector<fhir::Accepted> all = std::move(one.resources);
+  all.insert(all.begin(), parsed(one.patient_json));
+  std::set<std::string> seen;
+  for (const fhir::Accepted& own : all) seen.insert(name_of(own.resource));
+  // The address keeps charts from taking two systems' Observation/7 for versions of one resource.
+  const std::string base = "caduceus://" + to_hex(rows_.key_of("")).substr(0, 16) + "/";
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i].full_url.empty()) all[i].full_url = base + name_of(all[i].resource);
+    for (const std::string& name : std::exchange(all[i].resource.references, {})) {
+      if (!may_name_shared(name) || !seen.insert(name).second) continue;
+      if (const std::string json = shared_text(name, key); !json.empty()) all.push_back(parsed(json));
+    }
+  }
+  return fhir::record_of(all);
+}
+
+void RecordDrafts::finish(const SharedText& shared_text) {
+  for (const Bytes32& key : order_) {
+    Draft& one = drafts_.at(key);
+    if (one.whole != nullptr) {
+      rows_.put_record(key, one.patient, *one.whole, false);
+    } else if (!one.resources.empty()) {
+      const fhir::Emr record = compose(key, one, shared_text);
+      if (sha256(std::get<Bytes>(record.content)) != one.before) rows_.put_record(key, one.patient, record, false);
+    } else if (const auto& earlier = rows_.record_at(key)) {
+      rows_.put_record(key, one.patient, withdrawal_of(earlier->title.value), true);
+    }
+  }
+}
+
+}  // namespace caduceus::intake

@@ -1,0 +1,61 @@
+// Composes the records of one transaction. A record and its corrections have one key. A correction has all resources
+// of the record that did not change; a record that has none left is withdrawn.
+#pragma once
+
+#include "client/intake/node_rows.h"
+#include "host/fhir/references.h"
+
+namespace caduceus::intake {
+
+// Every record calls its patient so, whatever the sender did, and whichever keys the patient has.
+inline constexpr std::string_view subject_reference = "Patient/subject";
+
+// Says whether a resource is about nobody, and is copied into the records that refer to it.
+[[nodiscard]] bool is_shared(const fhir::Resource& resource);
+// Says whether a reference is "Type/id" with a type of such resources.
+[[nodiscard]] bool may_name_shared(std::string_view reference);
+// Says whether a reference is to a Medication or a Substance, without which an order or an allergy has no name.
+[[nodiscard]] bool names_medicine(std::string_view reference);
+[[nodiscard]] inline std::string name_of(const fhir::Resource& resource) { return resource.type + "/" + resource.id; }
+
+class RecordDrafts {
+ public:
+  // Returns the JSON of a shared resource that the record with this key refers to; empty if there is none.
+  using SharedText = std::function<std::string(const std::string& name, const Bytes32& record)>;
+
+  explicit RecordDrafts(NodeRows& rows) : rows_(rows) {}
+
+  // Returns nothing for a record that was erased or withdrawn.
+  [[nodiscard]] std::optional<Identity> owner_of(const Bytes32& key);
+  [[nodiscard]] Bytes32 begin(const Identity& patient);
+
+  // These REQUIRE that the record has an owner. A null `whole` withdraws it; any other outlives this.
+  void put_whole(const Bytes32& key, const fhir::Emr* whole) { draft(key, false).whole = whole; }
+  void put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json);
+  void remove(const Bytes32& key, const std::string& name);
+  // Corrects the record if a shared resource in it has changed.
+  void refresh(const Bytes32& key) { draft(key, true); }
+
+  // Passes the records to the rows.
+  void finish(const SharedText& shared_text);
+
+ private:
+  struct Draft {
+    Identity patient{};
+    const fhir::Emr* whole = nullptr;
+    std::string patient_json{};
+    std::vector<fhir::Accepted> resources{};  // without shared ones
+    Bytes32 before{};                         // the hash of the record that was read
+  };
+
+  Draft& draft(const Bytes32& key, bool needs_resources);
+  [[nodiscard]] const fhir::Accepted& parsed(const std::string& json);
+  [[nodiscard]] fhir::Emr compose(const Bytes32& key, Draft& one, const SharedText& shared_text);
+
+  NodeRows& rows_;
+  std::map<Bytes32, Draft> drafts_;
+  std::vector<Bytes32> order_;
+  std::map<std::string, fhir::Accepted> parsed_;
+};
+
+}  // namespace caduceus::intake

@@ -1,0 +1,225 @@
+#include "client/intake/sent_entries.h"
+
+#include <charconv>
+
+#include "core/base/shown_text.h"
+#include "host/fhir/bundle_reader.h"
+#include "host/fhir/json_edit.h"
+#include "host/fhir/json_text.h"
+#include "host/fhir/validate.h"
+
+namespace caduceus {
+namespace intake {
+namespace {
+
+using Action = IntakeEntry::Action;
+
+bool has_own_address(const fhir::Accepted& one) {
+  return one.full_url.starts_with("http") && one.full_url.ends_with("/" + name_of(one.resource));
+}
+
+Result<void> read_target(const std::string& target, SentEntry& entry) {
+  fhir::Resource& resource = entry.sent.resource;
+  const std::size_t end = std::min(target.size(), target.find_first_of("/?"));
+  const std::string type = target.substr(0, end), rest = target.substr(end);
+  if (entry.action == Action::remove) resource.type = type;
+  if (!fhir::is_resource_type(resource.type)) return failure("this is no resource of FHIR R4: check its resourceType and its URL");
+  if (!target.empty() && type != resource.type) return failure("a {0} was sent to {1}", {resource.type, shown_text(type, 80)});
+  if (rest.starts_with('/') || rest.starts_with("?_id=")) {
+    const std::string id = rest.substr(rest.find_first_of("/=") + 1);
+    if (!resource.id.empty() && resource.id != id) return failure("the resource's id differs from the id in its URL");
+    resource.id = id;
+    entry.has_trusted_id = true;
+  } else if (!rest.empty() || entry.action == Action::remove) {
+    entry.condition = alias_in(target);
+    if (entry.condition.empty()) return failure("name the resource as TYPE/ID, or by one condition: TYPE?identifier=SYSTEM|VALUE");
+  }
+  if ((entry.has_trusted_id || !resource.id.empty()) && !is_resource_id(resource.id))
+    return failure("an id has 1 to 256 letters, digits, hyphens, underscores or dots");
+  constexpr std::size_t uuid_digits = 32;
+  const bool is_trusted = entry.action == Action::write || has_own_address(entry.sent) || resource.id.size() >= uuid_digits;
+  entry.has_trusted_id = entry.has_trusted_id || (is_trusted && !resource.id.empty());
+  return {};
+}
+
+void read_labels(std::string_view json, SentEntry& entry) {
+  const auto meta = clinical::Value::parse(fhir::member_json(json, "meta"));
+  entry.stamp.updated = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, fhir::seconds_of(meta["lastUpdated"].raw()).value_or(0)));
+  const std::string& version = meta["versionId"].raw();
+  const char* const end = version.data() + version.size();
+  if (std::from_chars(version.data(), end, entry.stamp.version).ptr != end) entry.stamp.version = 0;
+  const auto add = [&](std::string alias) {
+    const bool has_room = entry.aliases.size() < Known::most_aliases;
+    if (has_room && !alias.empty() && std::ranges::count(entry.aliases, alias) == 0) entry.aliases.push_back(std::move(alias));
+  };
+  add(entry.condition);
+  const std::string& type = entry.resource().type;
+  if (has_own_address(entry.sent) && (type == "Patient" || is_shared(entry.resource()))) add(entry.sent.full_url);
+  for (const std::string_view member : {"masterIdentifier", "identifier"}) {
+    const auto identifiers = clinical::Value::parse(fhir::member_json(json, member));
+    for (const clinical::Value& one : identifiers.list()) {
+      if (!one["value"].raw().empty()) add((type + "?").append(one["system"].raw()).append("|").append(one["value"].raw()));
+    }
+  }
+}
+
+Failure failure_of(const fhir::Issue& issue) {
+  return issue.expression.empty() ? Failure("{0}", {issue.diagnostics}) : Failure("{0}: {1}", {issue.expression, issue.diagnostics});
+}
+
+Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
+  if (fhir::text_member(json, "type") != "document") return failure("a bundle within a bundle must be a document: send it by itself");
+  auto imported = fhir::import_bundle(as_bytes(json));
+  if (!imported) return tl::unexpected(Failure::of(imported.error()));
+  if (!imported->refused.empty()) return tl::unexpected(failure_of(imported->refused.front().outcome.issues.front()));
+  if (!imported->refusal.empty()) return tl::unexpected(Failure("{0}", {imported->refusal}));
+  if (imported->records.size() != 1) return tl::unexpected(Failure::of(Reject::fhir_resource));
+  entry.whole = std::move(imported->records.front());
+  entry.sent.resource.text = as_text(std::get<Bytes>(entry.whole->content));
+  for (clinical::Person& one : subjects_of(clinical::Resources(entry.resource().text))) entry.people.push_back({std::move(one)});
+  entry.has_subject = true;
+  return {};
+}
+
+void read_people(const nlohmann::json& json, SentEntry& entry) {
+  fhir::Resource& resource = entry.sent.resource;
+  entry.has_subject = json.contains("subject") || json.contains("patient");
+  if (resource.type == "Patient") {
+    entry.people.push_back({clinical::person_of(clinical::Value::parse(resource.text)), resource.text});
+    resource.patients.clear();
+  }
+  if (const std::string whose = fhir::text_at(json, "/securityContext/reference"); !whose.empty())
+    resource.patients.push_back({whose, {}, true});
+  if (!json.contains("contained")) return;
+  const auto contained = clinical::Value::parse(fhir::member_json(resource.text, "contained"));
+  for (const clinical::Value& one : contained.list()) {
+    const auto is_subject = [&](const fhir::PatientLink& link) { return link.is_about && link.reference == "#" + one["id"].raw(); };
+    if (one["resourceType"].raw() != "Patient" || std::ranges::none_of(resource.patients, is_subject)) continue;
+    entry.people.push_back({clinical::person_of(one)});
+    entry.people.back().person.id.clear();
+  }
+}
+
+Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::VersionGuess& version) {
+  if (given.action == Action::unsupported) {
+    return failure("this address only takes POST, PUT and DELETE. Reading needs the patient's consent: use a doctor's FHIR API");
+  }
+  fhir::Resource& resource = entry.sent.resource;
+  if (given.action == Action::remove) return read_target(given.target, entry);
+  resource.type = fhir::type_of(given.resource);
+  resource.id = fhir::text_member(given.resource, "id");
+  TRY_VOID(read_target(given.target, entry));
+  if (resource.type == "Bundle") {
+    TRY_VOID(read_document_bundle(given.resource, entry));
+  } else {
+    const fhir::Examined examined = fhir::examine_resource(given.resource);
+    if (examined.resource.is_object()) version.add(examined.resource);
+    if (!examined.is_readable()) return tl::unexpected(failure_of(examined.issues.front()));
+    if (!examined.issues.empty()) entry.flaw = failure_of(examined.issues.front()).message;
+    const std::string id = resource.id;
+    resource = fhir::read_resource(examined.resource, given.resource);
+    resource.id = id;
+    read_people(examined.resource, entry);
+  }
+  read_labels(given.resource, entry);
+  return {};
+}
+
+IntakeEntry entry_in_bundle(std::string_view json) {
+  const std::string_view request = fhir::member_json(json, "request");
+  const std::string method = fhir::text_member(request, "method"), unless = fhir::text_member(request, "ifNoneExist");
+  IntakeEntry entry{std::string(fhir::member_json(json, "resource")), fhir::text_member(json, "fullUrl"), Action::create};
+  if (method == "PUT" || method == "DELETE") {
+    entry.action = method == "PUT" ? Action::write : Action::remove;
+    entry.target = fhir::text_member(request, "url");
+    // An absolute URL counts from its type on.
+    const std::size_t query = entry.target.find('?');
+    std::size_t slash = entry.target.rfind('/', query);
+    if (query == std::string::npos && slash != std::string::npos && slash > 0) slash = entry.target.rfind('/', slash - 1);
+    entry.target.erase(0, slash + 1);
+  } else if (!method.empty() && method != "POST") {
+    entry.action = Action::unsupported;
+  } else if (!unless.empty()) {
+    entry.action = Action::create_if_absent;
+    entry.target = fhir::type_of(entry.resource) + "?" + unless.substr(unless.find('?') + 1);
+  }
+  return entry;
+}
+
+}  // namespace
+
+bool is_resource_id(std::string_view id) {
+  constexpr std::size_t longest = 256;  // R4 allows 64, which large EHRs exceed
+  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._";
+  return !id.empty() && id.size() <= longest && id.find_first_not_of(allowed) == std::string_view::npos;
+}
+
+std::string alias_in(const std::string& reference) {
+  const std::size_t query = reference.find('?');
+  if (query == std::string::npos) return reference.starts_with("http") ? reference : "";
+  const std::string lower = clinical::lower_case(reference);
+  const bool has_system = lower.find('|') != std::string::npos || lower.find("%7c") != std::string::npos;
+  const auto asked = clinical::person_behind("Patient" + reference.substr(query), {}).identifiers;
+  if (!has_system || reference.find_first_of("&,") != std::string::npos || asked.empty() || asked.front().value.empty()) return {};
+  return reference.substr(0, query + 1) + asked.front().system + "|" + asked.front().value;
+}
+
+std::string relative(const std::string& reference, const SentEntry& from, const IntakeSource& source) {
+  std::string plain = reference.substr(0, reference.find("/_history/"));
+  for (const std::string& base : {fhir::absolute("", from.sent.full_url), source.base + "/"}) {
+    if (plain.starts_with(base)) plain.erase(0, base.size());
+  }
+  return plain;
+}
+
+SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language) : all(entries.size()) {
+  fhir::VersionGuess version;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    SentEntry& entry = all[i];
+    entry.action = entries[i].action;
+    entry.sent.full_url = entries[i].full_url;
+    if (const auto read = read_entry(entries[i], entry, version); !read) {
+      entry.refusal = explained(Status::refused, entry.action == Action::unsupported ? "write_only" : "invalid", read.error(), language);
+    }
+    if (entry.action == Action::remove) continue;
+    for (const std::string& alias : entry.aliases) by_alias.emplace(alias, i);
+    if (references.add(entry.sent, i)) continue;
+    // References lead to the first entry of a name, so that one is about the people of all.
+    const auto first = references.find(entry.sent.full_url).value_or(references.find(name_of(entry.resource())).value_or(i));
+    if (first != i && entry.resource().type == "Patient") std::ranges::copy(entry.people, std::back_inserter(all[first].people));
+    references.add({{}, entry.sent.full_url, i}, i);
+  }
+  const std::string other(version.other_than_r4());
+  for (SentEntry& entry : all) {
+    if (other.empty() || entry.flaw.empty()) continue;
+    entry.refusal = explained(Status::refused, "invalid", Failure("this is FHIR {0}: send FHIR R4 ({1})", {other, entry.flaw}), language);
+  }
+}
+
+std::optional<std::size_t> SentEntries::find(const std::string& reference, const SentEntry& from) const {
+  if (reference.find('?') == std::string::npos) return references.find(reference, from.sent.full_url);
+  const auto [first, last] = by_alias.equal_range(alias_in(reference));
+  return first != last && std::next(first) == last ? std::optional(first->second) : std::nullopt;
+}
+
+}  // namespace intake
+
+Result<std::vector<IntakeEntry>> intake_entries(std::string_view json) {
+  if (json.starts_with("\xef\xbb\xbf")) json.remove_prefix(3);
+  const auto resources = fhir::resources_in(json, fhir::most_entries);
+  if (!resources || resources->empty()) return tl::unexpected(Failure::of(resources ? Reject::fhir_resource : resources.error()));
+  std::vector<IntakeEntry> all;
+  for (const std::string_view one : *resources) {
+    const bool is_bundle = fhir::type_of(one) == "Bundle";
+    if (!is_bundle || fhir::text_member(one, "type") == "document") {
+      all.push_back({std::string(one), {}, is_bundle ? IntakeEntry::Action::create : IntakeEntry::Action::write});
+    } else if (const std::string_view list = fhir::member_json(one, "entry"); !list.empty()) {
+      const auto entries = fhir::elements_of(list, fhir::most_entries);
+      if (!entries) return tl::unexpected(Failure::of(entries.error() == Reject::too_long ? Reject::fhir_resources : entries.error()));
+      std::ranges::transform(*entries, std::back_inserter(all), intake::entry_in_bundle);
+    }
+  }
+  return all;
+}
+
+}  // namespace caduceus

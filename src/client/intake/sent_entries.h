@@ -1,0 +1,41 @@
+// Reads and validates the FHIR entries of one call, as far as that needs no node.
+#pragma once
+
+#include "client/intake/filing.h"
+
+namespace caduceus::intake {
+
+struct SentEntry {
+  IntakeEntry::Action action = IntakeEntry::Action::write;
+  fhir::Accepted sent{};                   // with the target's type and id
+  bool has_trusted_id = false;             // the sender means the same resource by it in every call
+  std::string condition{};                 // an alias
+  std::vector<std::string> aliases{};
+  Stamp stamp{};
+  std::optional<fhir::Emr> whole{};        // of a document bundle
+  std::vector<StatedSubject> people{};     // whom it describes itself: a Patient, a contained one, a document's
+  bool has_subject = false;                // even if that names no patient
+  std::optional<IntakeOutcome> refusal{};
+  std::string flaw{};                      // a violation of R4 that does not keep it from being read
+
+  [[nodiscard]] const fhir::Resource& resource() const { return sent.resource; }
+  [[nodiscard]] bool is_written() const { return !refusal && action != IntakeEntry::Action::remove; }
+};
+
+struct SentEntries {
+  std::vector<SentEntry> all;
+  fhir::References references;
+  std::multimap<std::string, std::size_t> by_alias;
+
+  SentEntries(std::span<const IntakeEntry> entries, Language language);
+  // Returns the entry that a reference means, which may be conditional.
+  [[nodiscard]] std::optional<std::size_t> find(const std::string& reference, const SentEntry& from) const;
+};
+
+// Returns the alias that a conditional or an absolute reference asks for; empty for any other.
+[[nodiscard]] std::string alias_in(const std::string& reference);
+// Returns a reference without its version, and without the address of the sender or of this server.
+[[nodiscard]] std::string relative(const std::string& reference, const SentEntry& from, const IntakeSource& source);
+[[nodiscard]] bool is_resource_id(std::string_view id);
+
+}  // namespace caduceus::intake

@@ -1,0 +1,30 @@
+// Says whom an entry or a document is about, from what the sender stated (docs/hospital-fhir.md, "Patients").
+#pragma once
+
+#include "client/intake/intake.h"
+#include "core/roles/number_request.h"
+
+namespace caduceus::intake {
+
+using Status = IntakeOutcome::Status;
+
+[[nodiscard]] IntakeOutcome explained(Status status, std::string code, const Failure& why, Language language);
+
+struct StatedSubject {
+  clinical::Person person{};
+  std::string patient_json{};  // the sender's Patient, if there is one
+  bool is_disputed = false;    // its id has been sent for different people
+};
+
+struct Subject {
+  std::optional<Identity> member{};
+  IntakeOutcome verdict{};     // why there is no member; with a member, a warning or nothing
+  Bytes32 digest{};            // of the member's number, which outlasts their keys
+  std::string patient_json{};  // heads the member's records: only numbers, name, sex and birth date
+};
+
+// Failure: the node does not answer.
+[[nodiscard]] Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital,
+                                                          std::span<const StatedSubject> stated, Language language);
+
+}  // namespace caduceus::intake
