@@ -31,14 +31,17 @@ caduceus_test(fhir
 find_package(pugixml REQUIRED)
 
 caduceus_library(formats
-  HEADERS formats/any_file.h formats/derived.h
-          formats/hl7v2.h formats/hl7v2_message.h formats/hl7v2_patients.h formats/hl7v2_translation.h formats/hl7v2_types.h
+  HEADERS formats/any_file.h formats/bulk_export.h formats/cda.h formats/derived.h formats/dicom.h formats/dicom_study.h formats/hl7v2.h
+          formats/hl7v2_message.h formats/hl7v2_patients.h formats/hl7v2_translation.h formats/hl7v2_types.h formats/json_syntax.h
           formats/text_decoding.h
-  SOURCES formats/derived.cpp formats/text_decoding.cpp
+  SOURCES formats/any_file.cpp formats/bulk_export.cpp formats/ccda_findings.cpp formats/ccda_medicines.cpp formats/ccda_results.cpp
+          formats/ccda_section.cpp formats/ccda_section.h formats/cda.cpp formats/cda_document.cpp formats/cda_document.h
+          formats/cda_narrative.cpp formats/cda_narrative.h formats/derived.cpp formats/dicom.cpp formats/dicom_study.cpp
           formats/hl7v2.cpp formats/hl7v2_documents.cpp formats/hl7v2_findings.cpp formats/hl7v2_medicines.cpp formats/hl7v2_message.cpp
           formats/hl7v2_patients.cpp formats/hl7v2_results.cpp formats/hl7v2_translation.cpp formats/hl7v2_types.cpp
+          formats/json_syntax.cpp formats/text_decoding.cpp formats/wst500.cpp formats/wst500.h
   USES fhir
-  PRIVATE_USES crypto pugixml::pugixml)
+  PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB)
 
 find_package(PNG 1.6 REQUIRED)
 find_package(TIFF 4.5 REQUIRED)

@@ -22,13 +22,6 @@ constexpr auto systems = std::to_array<System>({
     {"http://www.whocc.no/atc", "urn:oid:2.16.840.1.113883.6.73", "ATC"},
 });
 
-std::string canonical_system(std::string system) {
-  if (system.starts_with("https://")) system.erase(4, 1);
-  if (system.ends_with('/')) system.pop_back();
-  const auto known = std::ranges::find(systems, std::string_view(system), &System::oid);
-  return known == systems.end() ? system : std::string(known->uri);
-}
-
 struct Term {
   std::string_view code;
   Wording meaning;
@@ -249,6 +242,13 @@ std::string leading_words(std::string phrase) {
 }
 
 }  // namespace
+
+std::string canonical_system(std::string system) {
+  if (system.starts_with("https://")) system.erase(4, 1);
+  if (system.ends_with('/')) system.pop_back();
+  const auto known = std::ranges::find(systems, std::string_view(system), &System::oid);
+  return known == systems.end() ? system : std::string(known->uri);
+}
 
 std::span<const Value> codings_of(const Value& coded) { return coded["coding"].is_null() ? coded.list() : coded["coding"].list(); }
 

@@ -16,6 +16,8 @@ struct Code {
   friend bool operator==(const Code&, const Code&) = default;
 };
 
+// Returns the URI of a well-known code system for its OID or another spelling.
+[[nodiscard]] std::string canonical_system(std::string system);
 // Returns the codings of a CodeableConcept. A Coding is a list of itself.
 [[nodiscard]] std::span<const Value> codings_of(const Value& coded);
 // Returns a concept's text, or else its first display.

@@ -24,6 +24,7 @@ struct NamedBytes {
 
 struct ReadOptions {
   // An existing directory. A study of several files becomes a tar archive there, which the caller moves or removes.
+  // An existing file is overwritten with the archive. Without either, the study's content is an empty path.
   std::filesystem::path scratch{};
   fhir::Progress progress{};
   fhir::Recognise recognise{};
@@ -44,5 +45,11 @@ struct Reading {
 // Failure: the input is empty, unreadable, or a broken file of a format that is read. The message gives the cause, with
 // the line where there is one, and follows "cannot import FILE: ".
 [[nodiscard]] Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options = {});
+
+// Reads the header of a record that is not FHIR: a DICOM file or study, or a CDA document that was imported as it was.
+[[nodiscard]] std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type);
+
+// Returns at most so many bytes of a regular file.
+[[nodiscard]] Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most);
 
 }  // namespace caduceus::formats

@@ -197,6 +197,12 @@ std::string fhir_time(std::string_view time) {
          zone.substr(2);
 }
 
+std::string full_name(const std::string& given, const std::string& family) {
+  constexpr std::size_t longest_part = 120;
+  const Json name{{"given", shown_text(given, longest_part)}, {"family", shown_text(family, longest_part)}};
+  return clinical::human_name(clinical::Value::parse(name.dump()));
+}
+
 fhir::Emr headed_record(const Heading& heading) {
   fhir::Emr emr;
   emr.title = shown_text(heading.date.substr(0, 10) + " " + clinical::first_of({heading.title, "Document"}), fhir::most_title);

@@ -55,6 +55,9 @@ struct Derived {
 // without a zone, so such a time gives its day. Empty if the text is no date.
 [[nodiscard]] std::string fhir_time(std::string_view time);
 
+// Returns a name in the order of its language.
+[[nodiscard]] std::string full_name(const std::string& given, const std::string& family);
+
 // Returns a record that has only its title, date and patient so far.
 [[nodiscard]] fhir::Emr headed_record(const Heading& heading);
 

@@ -88,7 +88,12 @@ Result<std::string> decoded_text(std::string_view bytes, std::string_view declar
     return strictly_converted(bytes, "Windows-1252");
   }
   return failure("line {0} has bytes that are not UTF-8: export the file again, as UTF-8",
-                 {std::to_string(std::ranges::count(bytes.substr(0, invalid), '\n') + 1)});
+                 {line_at(bytes, invalid)});
+}
+
+std::string line_at(std::string_view text, std::size_t offset) {
+  const char end = text.find('\n') == std::string_view::npos ? '\r' : '\n';
+  return std::to_string(std::ranges::count(text.substr(0, offset), end) + 1);
 }
 
 }  // namespace caduceus::formats

@@ -17,4 +17,7 @@ namespace caduceus::formats {
 // fits, the text is taken for GB18030 or Windows-1252. Failure: the message names the encoding and the cause.
 [[nodiscard]] Result<std::string> decoded_text(std::string_view bytes, std::string_view declared = {});
 
+// Returns the number of the line that has this offset, whichever line ends the text uses.
+[[nodiscard]] std::string line_at(std::string_view text, std::size_t offset);
+
 }  // namespace caduceus::formats

@@ -1,0 +1,146 @@
+#include "host/formats/any_file.h"
+
+#include <algorithm>
+#include <fstream>
+
+#include "core/base/shown_text.h"
+#include "host/fhir/file.h"
+#include "host/fhir/resource.h"
+#include "host/formats/cda.h"
+#include "host/formats/dicom.h"
+#include "host/formats/dicom_study.h"
+#include "host/formats/hl7v2.h"
+#include "host/formats/json_syntax.h"
+
+namespace caduceus::formats {
+namespace {
+
+constexpr std::size_t sniffed_size = std::size_t{64} << 10U, typed_size = 4096;
+
+Reading single_record(Format format, fhir::Emr record) {
+  Reading reading{format};
+  reading.imported.records.push_back(std::move(record));
+  return reading;
+}
+
+// Finds an ASCII word in UTF-16, too.
+bool has_ascii_word(std::string_view bytes, std::string_view word) {
+  std::string wide;
+  for (const char c : word) wide.append({c, '\0'});
+  wide.pop_back();
+  return bytes.find(word) != std::string_view::npos || bytes.find(wide) != std::string_view::npos;
+}
+
+// FHIR behind a comment or in a Markdown fence is meant to be FHIR. A letter that quotes some is not.
+Format sniffed_format(std::string_view beginning, const std::string& media_type, const std::filesystem::path& name) {
+  if (is_cda(beginning)) return Format::cda;
+  if (is_hl7v2(beginning)) return Format::hl7v2;
+  if (media_type == dicom_media_type) return Format::dicom;
+  const bool is_meant = clinical::lower_case(name.extension().string()).ends_with("json") || clinical::is_among(beginning.substr(0, 2), {"``", "//", "/*"});
+  return media_type == "application/json" || (is_meant && has_ascii_word(beginning, "resourceType")) ? Format::fhir : Format::other;
+}
+
+// Nothing: there is no FHIR in it.
+Result<std::optional<Reading>> fhir_reading(std::string_view bytes, const ReadOptions& options) {
+  auto imported = fhir::import_json(as_bytes(bytes), options.progress, options.recognise);
+  const auto is_unparsed = [](const fhir::RefusedResource& one) { return one.outcome.issues.front().diagnostics.find("parse error") != std::string::npos; };
+  const bool is_sound = imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
+  if (!is_sound && has_ascii_word(bytes, "resourceType")) TRY_VOID(check_fhir_syntax(bytes));
+  TRY(auto bundle, std::move(imported));
+  if (!bundle) return std::nullopt;
+  return Reading{Format::fhir, *std::move(bundle)};
+}
+
+Result<std::optional<Reading>> text_reading(Format format, std::string_view bytes, const ReadOptions& options) {
+  if (format == Format::fhir) return fhir_reading(bytes, options);
+  if (format == Format::hl7v2) return read_hl7v2_file(as_bytes(bytes));
+  TRY(const Derived derived, read_cda(bytes));
+  TRY(fhir::Emr record, derived_record(derived, as_bytes(bytes), cda_media_type));
+  Reading reading = single_record(format, std::move(record));
+  reading.imported.resources = derived.resources.size();
+  reading.headings = {derived.heading};
+  reading.unread = derived.unread.size();
+  return reading;
+}
+
+// Takes a record whose content is the input itself. Only DICOM has a heading then.
+Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, const std::optional<Heading>& heading) {
+  if (!heading) {
+    if (format != Format::fhir && (format != Format::other || has_ascii_word(beginning, "<ClinicalDocument")))
+      kept.advice = Failure("it looks like CDA, HL7 v2 or DICOM, but is damaged, wrapped or too large: it is kept unread, and its patient is not checked").message;
+    return single_record(Format::other, std::move(kept));
+  }
+  fhir::Emr record = headed_record(*heading);
+  record.media_type = std::move(kept.media_type);
+  record.content = std::move(kept.content);
+  Reading reading = single_record(Format::dicom, std::move(record));
+  reading.headings = {*heading};
+  return reading;
+}
+
+bool is_read_whole(Format format, std::uint64_t size) { return format != Format::other && format != Format::dicom && size <= fhir::most_bundle_size; }
+
+Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& options) {
+  const std::string_view bytes = as_text(input.bytes), beginning = bytes.substr(0, sniffed_size);
+  if (bytes.empty()) return failure("it is empty");
+  fhir::Emr kept;
+  kept.media_type = fhir::media_type_of(as_bytes(bytes.substr(0, typed_size)), input.name);
+  const Format format = sniffed_format(beginning, kept.media_type, input.name);
+  if (is_read_whole(format, bytes.size())) {
+    TRY(auto reading, text_reading(format, bytes, options));
+    if (reading) return *std::move(reading);
+  }
+  if (kept.media_type == "application/fhir+xml") return failure("it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)");
+  kept.title = shown_text(input.name, fhir::most_title);
+  kept.content = Bytes(input.bytes.begin(), input.bytes.end());
+  return kept_reading(std::move(kept), format, beginning, format == Format::dicom ? read_dicom(bytes) : std::nullopt);
+}
+
+Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options) {
+  if (files.empty()) return failure("it is empty");
+  const std::filesystem::path& file = files.front();
+  auto kept = fhir::import_file(file);
+  if (!kept) {
+    const std::string cannot = "cannot import " + file.string() + ": ", &why = kept.error().message;
+    return failure(why.substr(why.starts_with(cannot) ? cannot.size() : 0));
+  }
+  TRY(const std::string beginning, file_part(file, 0, sniffed_size));
+  const Format format = files.size() > 1 ? Format::dicom : sniffed_format(beginning, kept->media_type, file);
+  if (std::error_code error; is_read_whole(format, std::filesystem::file_size(file, error))) {
+    TRY(const std::string bytes, file_part(file, 0, fhir::most_bundle_size));
+    TRY(auto reading, text_reading(format, bytes, options));
+    if (reading) return *std::move(reading);
+  }
+  if (files.size() > 1) {
+    kept->media_type = study_media_type;
+    TRY(kept->content, options.scratch.empty() ? std::filesystem::path() : pack_study(files, options.scratch));
+  }
+  return kept_reading(*std::move(kept), format, beginning, format == Format::dicom ? dicom_heading(file) : std::nullopt);
+}
+
+}  // namespace
+
+Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most) {
+  std::error_code error;
+  const std::size_t size = std::filesystem::file_size(file, error);
+  if (error) return failure("cannot read {0}", {file.string()});
+  std::string bytes(std::min(most, size - std::min(size, offset)), '\0');
+  std::ifstream in(file, std::ios::binary);
+  in.seekg(static_cast<std::streamoff>(offset)).read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+  if (in.fail()) return failure("cannot read {0}", {file.string()});
+  return bytes;
+}
+
+Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options) {
+  return std::visit([&](const auto& one) { return input_reading(one, options); }, input);
+}
+
+std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type) {
+  if (media_type == dicom_media_type) return dicom_heading(file);
+  if (media_type == study_media_type) return dicom_heading(file, tar_block);
+  if (media_type != cda_media_type) return std::nullopt;
+  const auto derived = file_part(file, 0, fhir::most_bundle_size).and_then(read_cda);
+  return derived ? std::optional(derived->heading) : std::nullopt;
+}
+
+}  // namespace caduceus::formats

@@ -1,0 +1,131 @@
+// Translates the allergies and problems of C-CDA.
+#include <algorithm>
+
+#include "core/clinical/terminology.h"
+#include "host/formats/ccda_section.h"
+
+namespace caduceus::formats::cda {
+namespace {
+
+Concept snomed_concept(const char* code) { return {{{"http://snomed.info/sct", code, {}}}}; }
+
+// Returns the denial that negating a whole type of allergy means. Empty: there is no code for it.
+Concept denial_of(const std::string& type) {
+  if (is_among(type, {"416098002", "419511003"})) return snomed_concept("409137002");
+  if (is_among(type, {"414285001", "418471000"})) return snomed_concept("429625007");
+  return is_among(type, {"419199007", "420134006", "418038007", "106190000", "609328004"}) ? snomed_concept("716186003") : Concept();
+}
+
+// Systems negate "No known allergies", too, and mean no double negative.
+bool is_worded_as_denial(const Concept& what) {
+  return clinical::is_denial(clinical::Value::parse(what.json().dump())) || lower_case(what.name()).starts_with("no ");
+}
+
+std::string severity_below(Node act) {
+  for (const Node one : acts_below(act)) {
+    if (code_in(one) != "SEV") continue;
+    const std::string code = code_in(one, "value"), name = lower_case(attribute_of(one.child("value"), "displayName"));
+    if (is_among(code, {"24484000", "371924009", "399166001", "442452003", "H"}) || name == "severe") return "severe";
+    if (is_among(code, {"6736007", "371923003", "M"}) || name == "moderate") return "moderate";
+    if (is_among(code, {"255604002", "L"}) || name == "mild") return "mild";
+  }
+  return {};
+}
+
+void set_statuses(Json& resource, const std::string& status, bool is_refuted) {
+  const bool is_allergy = resource["resourceType"] == "AllergyIntolerance";
+  const char* const verification = is_allergy ? "allergyintolerance-verification" : "condition-ver-status";
+  if (status == "entered-in-error" || is_refuted) resource["verificationStatus"] = coded(verification, status == "entered-in-error" ? status : "refuted");
+  if (status == "entered-in-error" || is_refuted) return;
+  const char* const clinical = is_allergy ? "allergyintolerance-clinical" : "condition-clinical";
+  resource["clinicalStatus"] = coded(status == "unknown" ? "data-absent-reason" : clinical, status);
+}
+
+}  // namespace
+
+// Many systems mark every concern "completed", so that alone ends nothing.
+std::string SectionReader::finding_status(Node observation, const std::string& concern, const Row* row) {
+  if (concern == "nullified") return "entered-in-error";
+  const Node high = observation.child("effectiveTime").child("high");
+  const bool has_end = is_over(time_of(high)), is_allergy = listing_ == Listing::allergies;
+  const Stated stated = stated_status(observation, row);
+  if (stated == Stated::ended) return "inactive";
+  if (stated == Stated::active) return has_end ? "unknown" : "active";
+  if (stated != Stated::nothing) return "unknown";
+  if (has_end) return is_allergy && concern != "completed" ? "unknown" : "resolved";
+  if (!is_allergy && concern == "completed" && attribute_of(high, "nullFlavor") == "UNK") return "resolved";
+  return is_among(concern, {"", "active"}) && listing_ != Listing::earlier_problems ? "active" : "unknown";
+}
+
+void SectionReader::add_reactions(Node observation, Json& allergy) {
+  const std::string overall = severity_below(observation);
+  if (overall == "severe") allergy["criticality"] = "high";
+  for (const Node one : acts_below(observation)) {
+    if (code_in(one, "value") == "CRITH") allergy["criticality"] = "high";
+    if (code_in(one, "value") == "CRITL" && !allergy.contains("criticality")) allergy["criticality"] = "low";
+    const bool is_reaction = attribute_of(one.parent(), "typeCode") == "MFST" || has_template(one, {"4.9"});
+    if (!is_reaction || is_negated(one) || is_negated(one.parent())) continue;
+    Concept sign = document_.concept_of(one.child("value"));
+    if (sign.name().empty()) sign.text = document_.words_of(one.child("text"));
+    const std::string severity = first_of({severity_below(one), overall});
+    if (severity == "severe") allergy["criticality"] = "high";
+    if (!sign.empty()) allergy["reaction"].push_back({{"manifestation", Json::array({sign.json()})}, {"severity", severity}});
+  }
+}
+
+void SectionReader::read_allergy(Node observation, const std::string& concern) {
+  constexpr std::size_t most_allergens = 16;
+  std::vector<Node> entities;
+  for (const Node participant : observation.children("participant")) {
+    if (is_among(attribute_of(participant, "typeCode"), {"", "CSM", "CAGNT"})) entities.push_back(participant.child("participantRole").child("playingEntity"));
+  }
+  if (entities.size() > most_allergens) return leave_unread(observation);
+  if (entities.empty()) entities.emplace_back();
+  for (const Node entity : entities) read_allergen(observation, entity, concern);
+}
+
+void SectionReader::read_allergen(Node observation, Node entity, const std::string& concern) {
+  const std::string type = code_in(observation, "value");
+  Concept what = document_.concept_of(entity.child("code"));
+  if (what.name().empty() || !what.has_specific_code()) what.text = first_of({document_.words_of(entity.child("name")), what.text});
+  if (!what.has_specific_code()) what.codings.clear();
+  if (Concept value = document_.concept_of(observation.child("value")); what.empty() && value.has_specific_code()) what = std::move(value);
+  Json allergy{{"resourceType", "AllergyIntolerance"}, {"recordedDate", document_.date()}};
+  add_reactions(observation, allergy);
+  const Row* const row = row_of(observation, entity.child("code"), what);
+  const bool is_denied = is_negated(observation), is_general = what.empty() || is_worded_as_denial(what);
+  if (is_denied && (allergy.contains("reaction") || (!is_general && what.codings.empty()))) return leave_unread(observation);
+  // A negation of "another" substance is about one that the entry does not name.
+  if (is_denied && what.empty() && attribute_of(entity.child("code"), "nullFlavor") != "OTH" && observation.attribute("nullFlavor").empty()) what = denial_of(type);
+  if (what.empty() && !allergy.contains("reaction")) return leave_unread(observation);
+  std::string status = finding_status(observation, concern, row);
+  if (is_denied && status == "unknown") status = "active";
+  set_statuses(allergy, status, is_denied && !is_general);
+  if (!observation.attribute("nullFlavor").empty() && !allergy.contains("verificationStatus"))
+    allergy["verificationStatus"] = coded("allergyintolerance-verification", "unconfirmed");
+  if (is_among(type, {"59037007", "235719002", "782197009"})) allergy["type"] = "intolerance";
+  allergy["code"] = what.json();
+  allergy["onsetDateTime"] = time_of(observation.child("effectiveTime"));
+  add(std::move(allergy), observation, is_denied && is_general ? nullptr : row, what, true);
+}
+
+void SectionReader::read_problem(Node observation, const std::string& concern) {
+  const Node value = observation.child("value");
+  Concept what = document_.concept_of(value);
+  const bool is_denied = is_negated(observation), is_general = is_among(code_in(observation, "value"), {"55607006", "64572001"});
+  if (is_general) what.codings.clear();
+  if (what.name().empty()) what.text = document_.words_of(observation.child("text"));
+  const Row* const row = row_of(observation, value, what);
+  if (is_denied && is_general) what = snomed_concept("160245001");
+  const bool is_refuted = is_denied && !is_worded_as_denial(what);
+  if (what.empty() || (is_refuted && what.codings.empty()) || !observation.attribute("nullFlavor").empty()) return leave_unread(observation);
+  Json problem{{"resourceType", "Condition"}, {"code", what.json()}, {"recordedDate", document_.date()}, {"onsetDateTime", time_of(observation.child("effectiveTime"))}};
+  const std::string status = finding_status(observation, concern, row);
+  set_statuses(problem, status, is_refuted);
+  if (is_among(status, {"inactive", "resolved"})) problem["abatementDateTime"] = time_of(observation.child("effectiveTime").child("high"));
+  for (const Node site : observation.children("targetSiteCode")) problem["bodySite"].push_back(document_.concept_of(site).json());
+  for (const Node qualifier : value.children("qualifier")) add_note(problem, document_.concept_of(qualifier.child("value")).name());
+  add(std::move(problem), observation, row, what, status == "unknown");
+}
+
+}  // namespace caduceus::formats::cda

@@ -1,0 +1,19 @@
+// Reads documents of HL7 CDA R2: C-CDA, China's WS/T 500, and the header and narrative of any other (docs/documents.md).
+#pragma once
+
+#include <string_view>
+
+#include "host/formats/derived.h"
+
+namespace caduceus::formats {
+
+inline constexpr std::string_view cda_media_type = "application/hl7-v3+xml";
+
+// Says whether the root element is ClinicalDocument, in any encoding.
+[[nodiscard]] bool is_cda(std::string_view beginning);
+
+// Never expands an entity or opens another file. Failure: the XML is broken, declares entities or exceeds a limit, or
+// the document is about several patients.
+[[nodiscard]] Result<Derived> read_cda(std::string_view bytes);
+
+}  // namespace caduceus::formats

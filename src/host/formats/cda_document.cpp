@@ -1,0 +1,182 @@
+#include "host/formats/cda_document.h"
+
+#include <algorithm>
+
+#include "core/base/shown_text.h"
+#include "core/clinical/terminology.h"
+#include "host/formats/cda_narrative.h"
+#include "host/formats/text_decoding.h"
+
+namespace caduceus::formats::cda {
+namespace {
+
+constexpr std::size_t deepest_element = 100;
+constexpr std::ptrdiff_t most_markup = 2'000'000;
+
+std::string_view declared_encoding(std::string_view text) {
+  text = text.substr(0, std::min<std::size_t>(text.find('>'), 200));
+  const std::size_t quote = text.find_first_of("\"'", text.find("encoding", text.find("<?xml")));
+  if (quote == std::string_view::npos) return {};
+  return text.substr(quote + 1, text.find(text[quote], quote + 1) - quote - 1);
+}
+
+std::string system_of(const std::string& root) {
+  constexpr std::size_t uuid_size = 36;
+  if (root.empty() || root.find(':') != std::string::npos) return root;
+  return root.size() == uuid_size && root[8] == '-' ? "urn:uuid:" + lower_case(root) : "urn:oid:" + root;
+}
+
+}  // namespace
+
+Texts Concept::names() const {
+  Texts all{text};
+  for (const Coding& one : codings) all.push_back(one.display);
+  std::erase(all, "");
+  return all;
+}
+
+std::string Concept::name() const {
+  const Texts all = names();
+  return all.empty() ? std::string() : all.front();
+}
+
+bool Concept::has_specific_code() const {
+  // These two are "adverse reaction to substance" and "drug treatment unknown".
+  return std::ranges::any_of(codings, [](const Coding& one) { return clinical::is_specific({one.system, one.code}) && !is_among(one.code, {"282100009", "182904002"}); });
+}
+
+Json Concept::json() const {
+  Json made{{"text", text}};
+  for (const Coding& one : codings) made["coding"].push_back({{"system", one.system}, {"code", one.code}, {"display", one.display}});
+  return made;
+}
+
+Result<void> Document::parse(std::string_view bytes) {
+  TRY(text_, decoded_text(bytes, declared_encoding(bytes)));
+  if (std::ranges::count(text_, '<') + std::ranges::count(text_, '=') > most_markup)
+    return failure("it has more entries or text than one record can hold: export it in several parts");
+  most_quoted_ = 2 * text_.size() + (std::size_t{1} << 20U);
+  const auto parsed = xml_.load_buffer_inplace(text_.data(), text_.size(), pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_doctype, pugi::encoding_utf8);
+  if (!parsed) {
+    // The parser has changed its buffer.
+    TRY(const std::string text, decoded_text(bytes, declared_encoding(bytes)));
+    return failure("its XML is broken at line {0} ({1}): export or copy it again", {line_at(text, static_cast<std::size_t>(parsed.offset)), parsed.description()});
+  }
+  for (const Node top : xml_.children()) {
+    if (top.type() == pugi::node_doctype && std::string_view(top.value()).find("<!ENTITY") != std::string_view::npos)
+      return failure("it declares XML entities, which are never expanded: export it without a DOCTYPE");
+    if (top.type() == pugi::node_element && top != root()) return failure("it holds several XML documents: save each as a file of its own");
+  }
+  if (!index(root(), 1)) return failure("its XML is nested more than {0} levels deep", {std::to_string(deepest_element)});
+  date_ = first_of({time_of(root().child("effectiveTime")), time_of(root().child("author").child("time"))});
+  return {};
+}
+
+bool Document::index(Node node, std::size_t depth) {
+  if (depth > deepest_element) return false;
+  if (const std::string name = node.name(); name.find(':') != std::string::npos) node.set_name(name.substr(name.find(':') + 1).c_str());
+  if (const std::string id = attribute_of(node, "ID"); !id.empty()) {
+    // An ID that occurs twice could lend an entry another entry's words.
+    if (!by_id_.emplace(id, node).second) by_id_[id] = {};
+  }
+  return std::all_of(node.begin(), node.end(), [&](Node child) { return child.type() != pugi::node_element || index(child, depth + 1); });
+}
+
+Node Document::target_of(Node element) const {
+  const std::string name = attribute_of(element.child("reference"), "value");
+  const auto found = by_id_.find(name.substr(name.starts_with('#') ? 1 : 0));
+  return found == by_id_.end() ? Node() : found->second;
+}
+
+std::string Document::quote(const std::string& text) {
+  quoted_ += text.size();
+  return quotes_too_much() ? std::string() : text;
+}
+
+std::string Document::words_of(Node element) {
+  std::string own = flat_text(element);
+  if (!own.empty() || quotes_too_much()) return own;
+  const auto [known, is_new] = words_.try_emplace(target_of(element));
+  if (is_new) known->second = flat_text(known->first);
+  return quote(known->second);
+}
+
+Concept Document::concept_of(Node code) {
+  constexpr std::size_t most_codings = 16;
+  Concept made;
+  const auto add = [&](Node one) {
+    const std::string value = attribute_of(one, "code"), display = attribute_of(one, "displayName"), system = attribute_of(one, "codeSystem");
+    const bool is_absent = value.empty() || system == "2.16.840.1.113883.5.1008" || is_among(value, {"UNK", "NI", "OTH"});
+    if (is_absent && made.text.empty()) made.text = display;
+    if (!is_absent && made.codings.size() < most_codings) made.codings.push_back({clinical::canonical_system(system_of(system)), value, display});
+  };
+  add(code);
+  for (const Node one : code.children("translation")) add(one);
+  // Many references lead to a whole row, or to the wrong cell, so the name of a specific code comes first.
+  const bool has_name = made.has_specific_code() && !made.codings.front().display.empty();
+  made.text = has_name ? "" : first_of({words_of(code.child("originalText")), made.text, one_line(code.child_value())});
+  return made;
+}
+
+std::string attribute_of(Node node, const char* name) { return one_line(node.attribute(name).value()); }
+
+bool is_negated(Node act) { return is_among(lower_case(attribute_of(act, "negationInd")), {"true", "1"}); }
+
+bool has_template(Node node, std::initializer_list<std::string_view> endings) {
+  constexpr std::string_view ccda = "2.16.840.1.113883.10.20.22.";
+  const auto all = node.children("templateId");
+  return std::any_of(all.begin(), all.end(), [&](Node one) {
+    const std::string_view root = one.attribute("root").value();
+    return root.starts_with(ccda) && is_among(root.substr(ccda.size()), endings);
+  });
+}
+
+Node act_in(Node link) {
+  return link.find_child([](Node one) {
+    return is_among(one.name(), {"act", "observation", "organizer", "substanceAdministration", "supply", "procedure", "encounter", "observationMedia"});
+  });
+}
+
+std::vector<Node> acts_below(Node act) {
+  std::vector<Node> all;
+  for (const Node link : act.children()) {
+    const Node below = is_among(link.name(), {"entry", "entryRelationship", "component"}) ? act_in(link) : Node();
+    if (!below.empty()) all.push_back(below);
+  }
+  return all;
+}
+
+std::string time_of(Node time, std::string_view zone) {
+  std::string text = first_of({attribute_of(time, "value"), attribute_of(time.child("low"), "value"), attribute_of(time.child("center"), "value")});
+  // Some systems write the separators of ISO 8601.
+  if (text.size() >= 10 && text[4] == '-' && text[7] == '-') text.erase(7, 1).erase(4, 1);
+  std::erase_if(text, [](char c) { return c == 'T' || c == ':' || c == ' '; });
+  if (text.ends_with('Z')) text.replace(text.size() - 1, 1, "+0000");
+  return fhir_time(text.find_first_of("+-") == std::string::npos ? text.append(zone) : text);
+}
+
+clinical::Identifier identifier_of(Node id) {
+  const std::string system = system_of(attribute_of(id, "root")), value = attribute_of(id, "extension");
+  if (!id.attribute("nullFlavor").empty() || (system.empty() && value.empty())) return {};
+  return value.empty() ? clinical::Identifier{"urn:ietf:rfc:3986", system, {}} : clinical::Identifier{system, value, {}};
+}
+
+Json quantity_of(Node quantity) {
+  // A unit that UCUM lacks is in a translation.
+  const Node other = quantity.child("translation");
+  const bool is_translated = quantity.attribute("value").empty();
+  Json number = decimal(attribute_of(is_translated ? other : quantity, "value"));
+  if (number.is_null()) return {};
+  const std::string unit = is_translated ? first_of({flat_text(other), attribute_of(other, "displayName"), attribute_of(other, "code")}) : attribute_of(quantity, "unit");
+  return {{"value", std::move(number)}, {"unit", unit}};
+}
+
+Json coded(std::string_view system, std::string_view code) {
+  return Concept{{{"http://terminology.hl7.org/CodeSystem/" + std::string(system), std::string(code), {}}}}.json();
+}
+
+void add_note(Json& resource, const std::string& text) {
+  if (!text.empty()) resource["note"].push_back(Json{{"text", text}});
+}
+
+}  // namespace caduceus::formats::cda

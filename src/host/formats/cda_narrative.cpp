@@ -1,0 +1,139 @@
+#include "host/formats/cda_narrative.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/shown_text.h"
+
+namespace caduceus::formats::cda {
+namespace {
+
+bool is_struck_out(Node node) { return std::string_view(node.attribute("revised").value()) == "delete"; }
+bool is_block(Node node) { return is_among(node.name(), {"br", "paragraph", "list", "item", "table", "thead", "tbody", "tfoot", "caption", "tr", "td", "th", "footnote"}); }
+
+// Keeps 10⁹ from being read as 109, and two adjoining values from being read as one.
+std::string_view sign_before(Node node) {
+  if (is_named(node, "sup")) return "^";
+  return is_named(node, "content") && is_named(node.previous_sibling(), "content") ? " " : "";
+}
+
+void append_words(Node node, std::string& text) {
+  if (is_struck_out(node)) return;
+  text.append(is_block(node) ? " " : sign_before(node)).append(node.value());
+  for (const Node child : node.children()) append_words(child, text);
+  if (is_block(node)) text += ' ';
+}
+
+}  // namespace
+
+std::string flat_text(Node node) {
+  std::string text;
+  append_words(node, text);
+  return one_line(text);
+}
+
+Texts telling_words(const std::string& text) {
+  Texts all{""};
+  for (const char c : lower_case(text)) {
+    if ((c >= 'a' && c <= 'z') || static_cast<unsigned char>(c) >= 0x80) {
+      all.back() += c;
+    } else if (!all.back().empty()) {
+      all.emplace_back();
+    }
+  }
+  std::erase_if(all, [](const std::string& word) {
+    return word.size() < 3 || word.starts_with("allerg") || is_among(word, {"the", "and", "with", "has", "patient", "acute", "chronic", "history", "drug", "status", "active", "reaction", "known"});
+  });
+  return all;
+}
+
+SectionText::SectionText(Node text) {
+  read(text);
+  end_line();
+  for (std::size_t i = 0; i < rows_.size(); ++i) {
+    for (const std::string& cell : rows_[i].cells) {
+      std::size_t& known = by_cell_.emplace(lower_case(cell), i).first->second;
+      if (known != i) known = SIZE_MAX;
+    }
+  }
+}
+
+void SectionText::end_line(bool is_heading) {
+  if (std::string text = one_line(std::exchange(line_, {})); !text.empty()) rows_.push_back({std::move(text), {}, is_heading});
+}
+
+void SectionText::claim(Node node) {
+  if (!node.attribute("ID").empty()) by_node_[node] = rows_.size();
+  for (const Node child : node.children()) claim(child);
+}
+
+void SectionText::read(Node node) {
+  if (is_struck_out(node)) return;
+  if (is_block(node)) end_line();
+  if (is_named(node, "table")) columns_.clear();
+  if (is_named(node, "tr")) return read_table_row(node);
+  const std::size_t row = rows_.size(), before = line_.size();
+  line_.append(sign_before(node)).append(node.value());
+  for (const Node child : node.children()) read(child);
+  if (!node.attribute("ID").empty() && (rows_.size() > row || line_.find_first_not_of(" \t\n", before) != std::string::npos)) by_node_[node] = row;
+  if (is_block(node)) end_line(is_named(node, "caption"));
+}
+
+void SectionText::read_table_row(Node row) {
+  constexpr std::size_t longest_heading = 60;
+  Texts cells;
+  for (const Node cell : row.children()) {
+    if (cell.type() == pugi::node_element) cells.push_back(flat_text(cell));
+  }
+  const bool is_heading = row.child("td").empty() || is_named(row.parent(), "thead");
+  const bool is_labelled = !is_heading && cells.size() == columns_.size() && cells.size() > 1;
+  std::string text;
+  for (std::size_t i = 0; i < cells.size(); ++i) {
+    if (!is_labelled) text.append(i == 0 ? "" : " | ").append(cells[i]);
+    if (is_labelled && !cells[i].empty()) text.append(text.empty() ? "" : "; ").append(joined({columns_[i], cells[i]}, ": "));
+  }
+  if (is_heading && cells.size() > 1)
+    columns_ = std::ranges::all_of(cells, [](const std::string& one) { return one.size() <= longest_heading; }) ? cells : Texts();
+  if (std::ranges::all_of(cells, &std::string::empty)) return;
+  // The headings are in each row now.
+  if (is_labelled && !rows_.empty() && rows_.back().is_heading && rows_.back().cells == columns_) rows_.back().text.clear();
+  claim(row);
+  rows_.push_back({std::move(text), std::move(cells), is_heading});
+}
+
+std::string SectionText::text() const {
+  std::string all;
+  for (const Row& row : rows_) {
+    if (!row.text.empty()) all.append(all.empty() ? "" : "\n").append(row.text);
+  }
+  return all;
+}
+
+const Row* SectionText::row_of(Node target, const Texts& names) const {
+  for (const std::string& name : names) {
+    if (const auto found = by_cell_.find(lower_case(name)); found != by_cell_.end() && found->second < rows_.size()) return &rows_[found->second];
+  }
+  const auto found = by_node_.find(target);
+  return found != by_node_.end() && found->second < rows_.size() ? &rows_[found->second] : nullptr;
+}
+
+void SectionText::cover(const Row* row, const Texts& names) {
+  covered_.insert(row);
+  for (const std::string& name : names) {
+    for (std::string& word : telling_words(name)) covered_words_.insert(std::move(word));
+  }
+}
+
+std::vector<const Row*> SectionText::uncovered() const {
+  std::vector<const Row*> all;
+  for (const Row& row : rows_) {
+    if (row.is_heading || covered_.contains(&row)) continue;
+    // A table's row is about what its first cell with words names.
+    const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
+    const Texts words = telling_words(subject == row.cells.end() ? row.text : *subject);
+    if (words.empty() || !std::ranges::all_of(words, [&](const std::string& word) { return covered_words_.contains(word); })) all.push_back(&row);
+  }
+  return all;
+}
+
+}  // namespace caduceus::formats::cda

@@ -1,0 +1,53 @@
+// Turns the narrative of a CDA section into plain text, and finds the rows for which no coded entry stands. The narrative
+// is what the author attested: entries may say less.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "host/formats/cda_document.h"
+
+namespace caduceus::formats::cda {
+
+// Returns all words below a node on one line, except those that were struck out.
+[[nodiscard]] std::string flat_text(Node node);
+
+// A row of a table, an item of a list, or a paragraph.
+struct Row {
+  std::string text;  // with the columns' headings: "Substance: Latex; Reaction: Hives"
+  Texts cells{};     // only of a table's row
+  bool is_heading = false;
+};
+
+class SectionText {
+ public:
+  explicit SectionText(Node text);
+
+  [[nodiscard]] std::string text() const;
+  // Returns the only row with a cell of one of these names, or else the row that a node of the narrative is in, or null.
+  [[nodiscard]] const Row* row_of(Node target, const Texts& names) const;
+
+  // Notes that the chart has an entry of these names, which stands for this row. The row may be null.
+  void cover(const Row* row, const Texts& names);
+  // Returns the rows that no entry stands for.
+  [[nodiscard]] std::vector<const Row*> uncovered() const;
+
+ private:
+  void read(Node node);
+  void read_table_row(Node row);
+  void end_line(bool is_heading = false);
+  void claim(Node node);
+
+  std::vector<Row> rows_;
+  std::string line_;
+  Texts columns_;
+  std::map<Node, std::size_t> by_node_;
+  std::map<std::string, std::size_t> by_cell_;  // SIZE_MAX if several rows have the cell
+  std::set<const Row*> covered_;
+  std::set<std::string> covered_words_;
+};
+
+// Returns the words of a text that can name a substance or a finding, in lower case.
+[[nodiscard]] Texts telling_words(const std::string& text);
+
+}  // namespace caduceus::formats::cda
