@@ -60,7 +60,6 @@ caduceus_library(patient_client
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
   USES operation scan_client directory_client patient_roles fhir nlohmann_json::nlohmann_json)
 
-find_package(pugixml REQUIRED)
 caduceus_library(doctor_client
   HEADERS doctor/employment.h doctor/chart_cache.h doctor/doctor_patients.h doctor/referrals.h doctor/request_notifications.h
           doctor/access_tokens.h doctor/card_input.h doctor/doctor_backing.h doctor/doctor_delivery.h doctor/doctor_folder.h
@@ -79,8 +78,7 @@ caduceus_library(doctor_client
           doctor/hospital_watch.cpp doctor/record_statuses.cpp
           doctor/doctor_renewals.cpp doctor/ended_rights.cpp doctor/record_copies.cpp doctor/doctor_lookup.cpp doctor/reason_input.cpp
           doctor/grant_givers.cpp
-  USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json
-  PRIVATE_USES pugixml::pugixml)
+  USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
   HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h

@@ -40,7 +40,7 @@ class ImportSession final : public Session {
 // Imports each file. One that cannot be imported is named, and takes nothing with it.
 Result<void> import(const EmrImportOptions& options) {
   const ImportSession session(language_of(options.language));
-  TRY(const auto files, files_in(session, options.files));
+  TRY(const auto files, files_in(session, options.files).map(import_units));
   TRY_VOID(options.words.check(session, files.size()));
   EmrFolder output(options.out);
   TRY_VOID(output.make(session));
@@ -49,9 +49,9 @@ Result<void> import(const EmrImportOptions& options) {
     const auto imported = import_file(session, file, options.words, output);
     session.tell("");  // erases how far it was
     if (!imported) {
-      const std::string why = import_in_words(session.language(), file, imported.error().message);
+      const std::string why = import_in_words(session.language(), file.path(), imported.error().message);
       if (files.size() == 1) return failure(why);
-      output.fail(file, imported.error().message);
+      output.fail(file.path(), imported.error().message);
       std::cerr << "caduceus: " << why << '\n';
       continue;
     }

@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_reading.h"
 #include "client/doctor/ended_rights.h"
+#include "client/doctor/received_content.h"
 #include "client/doctor/record_statuses.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
@@ -280,7 +281,8 @@ Result<std::optional<Reading>> fetched_before(DoctorSession& session, const role
     std::error_code gone;
     if (file.parent_path() != folder || !readable.contains(std::filesystem::canonical(file, gone)) || !is_unchanged(session, *kept))
       return std::nullopt;
-    reading.records.push_back({policy.hospital, title_of(*grant, place), out / file.filename(), *kept});
+    TRY(std::filesystem::path given, unpack_original(session, out / file.filename()));
+    reading.records.push_back({policy.hospital, title_of(*grant, place), std::move(given), *kept});
   }
   TRY(const bool is_good, verify_anew(session, id, reading.records));
   if (!is_good || reading.records.empty()) return std::nullopt;

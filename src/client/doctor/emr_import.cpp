@@ -6,13 +6,14 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 #include "client/words/refusals.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
-#include "host/fhir/file.h"
 #include "host/fhir/resource.h"
+#include "host/formats/bulk_export.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
 
@@ -75,20 +76,15 @@ constexpr std::size_t most_title = 160, most_keyword = 64, most_keywords = 64;
 
 std::string in_english(Phrase phrase, std::initializer_list<std::string> with = {}) { return say(Language::english, phrase, with); }
 
-// Imports a file's FHIR. Nothing: there is none in it.
-Result<std::optional<fhir::ImportedBundle>> import_fhir(const Session& session, const std::filesystem::path& file,
-                                                        const fhir::Recognise& recognise) {
+Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
+                                   const fhir::Recognise& recognise) {
   constexpr std::size_t every = 500;
-  if (std::error_code ignored; std::filesystem::file_size(file, ignored) > fhir::most_bundle_size) return std::nullopt;
-  TRY(const SecretBytes bytes, read_whole(file, fhir::most_bundle_size));
-  auto imported = fhir::import_json(
-      bytes.expose(),
-      [&](std::size_t done, std::size_t all) {
-        if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
-      },
-      recognise);
-  if (!imported) return failure(in_english(Phrase::import_cannot, {file.string(), imported.error().message}));
-  return imported;
+  const auto progress = [&](std::size_t done, std::size_t all) {
+    if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
+  };
+  auto reading = unit.is_export ? formats::read_export(unit.files) : formats::read_any(unit.files, {folder.path(), progress, recognise});
+  if (!reading) return failure(in_english(Phrase::import_cannot, {unit.path().string(), reading.error().message}));
+  return reading;
 }
 
 std::string line_of(const Session& session, Phrase what, const fhir::RefusedResource& resource) {
@@ -98,13 +94,45 @@ std::string line_of(const Session& session, Phrase what, const fhir::RefusedReso
 
 // Gives a file's record the words, as FHIR's records have theirs: the date stands before the title.
 void describe(fhir::Emr& emr, const EmrWords& words) {
-  const std::string title = words.title.empty() ? emr.title : words.title;
-  emr.title = shown_text(words.date.empty() ? title : words.date + " " + title, most_title);
-  emr.date = words.date;
+  const std::string day = emr.date.substr(0, 10);
+  const std::string title = words.title.empty() ? emr.title.substr(emr.title.starts_with(day) ? day.size() : 0) : words.title;
+  if (!words.date.empty()) emr.date = words.date;
+  emr.title = shown_text(emr.date.substr(0, 10) + " " + title, most_title);
+  const std::vector<std::string> derived = std::exchange(emr.keywords, {});
   for (const std::string& keyword : words.keywords) {
     const std::string shown = one_line(keyword);
     if (!shown.empty() && std::ranges::find(emr.keywords, shown) == emr.keywords.end()) emr.keywords.push_back(shown);
   }
+  for (const std::string& keyword : derived) {
+    if (emr.keywords.size() < most_keywords && std::ranges::count(emr.keywords, keyword) == 0) emr.keywords.push_back(keyword);
+  }
+}
+
+// Adds the records of a file that is not FHIR.
+Result<Imported> import_documents(const Session& session, const std::filesystem::path& file, formats::Reading reading,
+                                  const EmrWords& words, EmrFolder& folder) {
+  std::vector<fhir::Emr>& records = reading.imported.records;
+  constexpr std::array<const char*, 5> names{"", "FHIR", "CDA", "HL7 v2", "DICOM"};
+  const std::string kind = clinical::first_of({names.at(static_cast<std::size_t>(reading.format)), records.front().media_type});
+  Imported imported{
+      0, {shown_text(file.string(), 200) + ": " + session.say(Phrase::imported_file, {kind, counted_records(session, records.size())})}};
+  const auto warn = [&](const std::string& text) {
+    if (text.empty()) return;
+    folder.warn(file, "", text);
+    imported.lines.push_back("  " + import_in_words(session.language(), text));
+  };
+  for (fhir::Emr& emr : records) {
+    describe(emr, words);
+    TRY_VOID(folder.add(emr, file));
+    if (reading.format != formats::Format::other) imported.lines.push_back("  " + clinical::joined({emr.title, emr.patient}, " · "));
+    warn(emr.media_type == "application/json" ? in_english(Phrase::import_no_fhir) : emr.advice);
+  }
+  for (const auto* const notes : {&reading.imported.refused, &reading.imported.warnings}) {
+    for (const fhir::RefusedResource& one : *notes) warn(one.outcome.issues.front().diagnostics);
+  }
+  if (reading.unread > 0)
+    warn(Failure("parts that could not be interpreted, which the chart shows as unread: {0}", {std::to_string(reading.unread)}).message);
+  return imported;
 }
 
 }  // namespace
@@ -114,17 +142,23 @@ std::string import_in_words(Language language, const std::string& english) {
   for (const Reject reason : import_refusals) {
     if (english.starts_with(std::string(explain(reason)) + " (" + std::string(name(reason)) + ")")) return in_words(language, reason);
   }
-  for (const Phrase phrase : import_phrases) {
-    const std::string pattern = say(Language::english, phrase);
+  const auto parts_in = [&](std::string_view pattern) {
     auto parts = parts_of(english, pattern);
-    if (!parts) continue;
     // A message may end with the one that is its reason.
     const std::size_t last = pattern.rfind('{');
-    if (last != std::string::npos && last + place_size == pattern.size()) {
+    if (parts && last != std::string::npos && last + place_size == pattern.size()) {
       std::string& reason = parts->at(static_cast<std::size_t>(pattern[last + 1] - '0'));
       reason = import_in_words(language, reason);
     }
-    return say(language, phrase, {(*parts)[0], (*parts)[1], (*parts)[2]});
+    return parts;
+  };
+  for (const Phrase phrase : import_phrases) {
+    if (const auto parts = parts_in(say(Language::english, phrase))) return say(language, phrase, {(*parts)[0], (*parts)[1], (*parts)[2]});
+  }
+  // The readers of other formats fail with patterns of the catalogue.
+  for (const FailureWords& one : all_failure_words()) {
+    const bool is_plain = !one.english.starts_with('{') && one.english.find("{3}") == std::string_view::npos;
+    if (const auto parts = is_plain ? parts_in(one.english) : std::nullopt) return fill_places(one.chinese, *parts);
   }
   return english;
 }
@@ -148,9 +182,12 @@ Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& s
              {"encounter", emr.encounter},   {"patient", emr.patient}, {"source", source.string()}};
   if (!folder_.empty()) {
     const auto* bytes = std::get_if<Bytes>(&emr.content);
-    const std::string name = numbered(records_.size() + 1) + (bytes != nullptr ? ".json" : source.extension().string());
+    const std::filesystem::path file = bytes != nullptr ? "record.json" : std::get<std::filesystem::path>(emr.content);
+    const std::string name = numbered(records_.size() + 1) + file.extension().string();
     if (bytes != nullptr) {
       TRY_VOID(write_unsynced(folder_ / name, *bytes));
+    } else if (file != source) {  // the archive of a study, which was made in this folder
+      if (::rename(file.c_str(), (folder_ / name).c_str()) != 0) return system_failure("cannot write", folder_ / name);
     } else if (files_ == Files::copied) {
       TRY_VOID(copy_unsynced(source, folder_ / name));
     } else {
@@ -246,24 +283,20 @@ Result<std::vector<std::filesystem::path>> files_in(const Session& session, cons
   return files;
 }
 
-Result<Imported> import_file(const Session& session, const std::filesystem::path& file, const EmrWords& words, EmrFolder& folder,
+std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files) {
+  std::vector<ImportUnit> units;
+  for (formats::FileGroup& group : formats::take_exports(files)) units.push_back({std::move(group), true});
+  for (formats::FileGroup& group : formats::group_studies(files)) units.push_back({std::move(group), false});
+  return units;
+}
+
+Result<Imported> import_file(const Session& session, const ImportUnit& unit, const EmrWords& words, EmrFolder& folder,
                              const fhir::Recognise& recognise) {
-  TRY(fhir::Emr emr, fhir::import_file(file));
-  std::optional<fhir::ImportedBundle> bundle;
-  if (emr.media_type == "application/json") {
-    TRY(bundle, import_fhir(session, file, recognise));
-  }
+  const std::filesystem::path file = unit.path();
+  TRY(formats::Reading reading, read_unit(session, unit, folder, recognise));
+  if (reading.format != formats::Format::fhir) return import_documents(session, file, std::move(reading), words, folder);
+  const fhir::ImportedBundle* const bundle = &reading.imported;
   const std::string name = shown_text(file.string(), 200) + ": ";
-  if (!bundle) {
-    describe(emr, words);
-    TRY_VOID(folder.add(emr, file));
-    Imported imported{0, {name + session.say(Phrase::imported_file, {emr.media_type, counted_records(session, 1)})}};
-    const std::string advice = emr.media_type == "application/json" ? in_english(Phrase::import_no_fhir) : emr.advice;
-    if (advice.empty()) return imported;
-    folder.warn(file, "", advice);
-    imported.lines.push_back("  " + import_in_words(session.language(), advice));
-    return imported;
-  }
   if (!words.is_empty()) return failure(in_english(Phrase::import_has_words, {file.string()}));
   const std::size_t refused = bundle->refused.size();
   const std::string resources = bundle->resources == 1 ? session.say(Phrase::count_one_resource)

@@ -38,6 +38,7 @@ class EmrFolder {
   // Puts all on disk, and then the index: a folder that has one is whole.
   [[nodiscard]] Result<void> finish() const;
 
+  [[nodiscard]] const std::filesystem::path& path() const { return folder_; }
   [[nodiscard]] const nlohmann::json& records() const { return records_; }
   [[nodiscard]] const nlohmann::json& refused() const { return refused_; }
   [[nodiscard]] const nlohmann::json& warnings() const { return warnings_; }
@@ -70,6 +71,18 @@ struct EmrWords {
 // Whether it is a year, a month or a day, as FHIR writes it.
 [[nodiscard]] bool is_date(std::string_view text);
 
+// What is imported at once: a file, the files of a DICOM study, or those of a Bulk Data export.
+struct ImportUnit {
+  std::vector<std::filesystem::path> files;
+  bool is_export = false;
+
+  // Returns the path by which messages name it.
+  [[nodiscard]] std::filesystem::path path() const {
+    return is_export ? std::filesystem::absolute(files.front()).parent_path() : files.front();
+  }
+};
+[[nodiscard]] std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files);
+
 // Lists the files, with those in a folder in its place, in the order of their names. What a system keeps in a folder
 // for itself is left out. Errors: a folder cannot be read, or is empty.
 [[nodiscard]] Result<std::vector<std::filesystem::path>> files_in(const Session& session, const std::vector<std::filesystem::path>& paths);
@@ -81,8 +94,8 @@ struct Imported {
 };
 // Adds a file's records to the folder. Errors, in English (import_in_words()): the file gives no record, and nothing
 // was added; or the words are for a file that has its own.
-[[nodiscard]] Result<Imported> import_file(const Session& session, const std::filesystem::path& file, const EmrWords& words,
-                                           EmrFolder& folder, const fhir::Recognise& recognise = {});
+[[nodiscard]] Result<Imported> import_file(const Session& session, const ImportUnit& unit, const EmrWords& words, EmrFolder& folder,
+                                           const fhir::Recognise& recognise = {});
 
 // "1 record", "2 records"
 [[nodiscard]] std::string counted_records(const Session& session, std::size_t count);

@@ -219,7 +219,9 @@ class Receiver {
     }
     const auto path = opened->file.become_unsynced(opened->ending);
     if (!path) return not_written(path.error());
-    FetchedRecord record{request.hospital, wanted.title, *path, {}};
+    const auto given = unpack_original(session_, *path);
+    if (!given) return not_written(given.error());
+    FetchedRecord record{request.hospital, wanted.title, *given, {}};
     record.file = {wanted.place,      opened->head.htxm, {std::filesystem::absolute(*path).lexically_normal().string()},
                    opened->head.salt, opened->record,    {}};
     if (found) record.file.on_chain = {found->header.height, found->is_final, found->proof.terms.doctor};

@@ -1,12 +1,10 @@
 #include "client/doctor/known_patient.h"
 
-#include <nlohmann/json.hpp>
-#include <pugixml.hpp>
 #include <set>
 
 #include "client/operation/report.h"
 #include "core/roles/number_request.h"
-#include "host/fhir/bundle.h"
+#include "host/formats/any_file.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 
@@ -17,36 +15,6 @@ using clinical::Match;
 using clinical::Person;
 
 constexpr std::string_view network_system = roles::member_uri_system;
-
-// CDA's elements may have any namespace prefix.
-pugi::xml_node child_named(const pugi::xml_node& node, std::string_view name) {
-  return node.find_child([&](const pugi::xml_node& child) {
-    const std::string_view full = child.name();
-    return full.substr(full.find(':') + 1) == name;
-  });
-}
-
-std::vector<Person> cda_subjects(ByteView bytes) {
-  pugi::xml_document document;
-  if (!document.load_buffer(bytes.data(), bytes.size())) return {};
-  const pugi::xml_node role = child_named(child_named(document.document_element(), "recordTarget"), "patientRole");
-  const pugi::xml_node patient = child_named(role, "patient"), name = child_named(patient, "name");
-  if (patient.empty()) return {};
-  nlohmann::json fhir{
-      {"name", {{"text", name.child_value()}, {"family", child_named(name, "family").child_value()}, {"given", nlohmann::json::array()}}},
-      {"gender", child_named(patient, "administrativeGenderCode").attribute("code").value()}};
-  for (const pugi::xml_node& part : name.children()) {
-    if (std::string_view(part.name()).ends_with("given")) fhir["name"]["given"].push_back(part.child_value());
-  }
-  const std::string born = child_named(patient, "birthTime").attribute("value").value();
-  if (born.size() >= 8) fhir["birthDate"] = born.substr(0, 4) + "-" + born.substr(4, 2) + "-" + born.substr(6, 2);
-  for (const pugi::xml_node& id : role.children()) {
-    if (id.attribute("extension").empty()) continue;
-    fhir["identifier"].push_back(
-        {{"system", std::string("urn:oid:") + id.attribute("root").value()}, {"value", id.attribute("extension").value()}});
-  }
-  return {clinical::person_of(clinical::Value::parse(json_line(fhir)))};
-}
 
 std::vector<std::string> named_systems_in(const roles::WriteSet& view) {
   return roles::system_declarations(view.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{}));
@@ -122,11 +90,11 @@ void ask_register(DoctorSession& session, const std::optional<Identity>& patient
 }
 
 std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type) {
-  const bool is_fhir = media_type == "application/fhir+json";
-  if (!is_fhir && media_type != "application/hl7-v3+xml") return {};
-  const auto bytes = read_whole(file, is_fhir ? fhir::most_records_size : fhir::most_bundle_size);
+  if (const auto heading = formats::heading_of_record(file, media_type)) return {heading->patient};
+  if (media_type != "application/fhir+json") return {};
+  const auto bytes = read_whole(file, fhir::most_records_size);
   if (!bytes) return {};
-  return is_fhir ? subjects_of(clinical::Resources(as_text(bytes->expose()))) : cda_subjects(bytes->expose());
+  return subjects_of(clinical::Resources(as_text(bytes->expose())));
 }
 
 std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Person& person) {

@@ -6,7 +6,10 @@
 
 #include "client/doctor/readable_records.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/original.h"
 #include "host/fhir/file.h"
+#include "host/formats/any_file.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -128,6 +131,18 @@ bool is_for_copies(const DoctorSession& session, const std::filesystem::path& ou
   std::error_code error;
   const std::filesystem::path received = std::filesystem::canonical(session.folder() / received_folder, error);
   return !error && std::filesystem::canonical(out, error).parent_path() == received;
+}
+
+Result<std::filesystem::path> unpack_original(const DoctorSession& session, const std::filesystem::path& record) {
+  const bool is_derived = formats::file_part(record, 0, clinical::derived_beginning.size()).value_or("") == clinical::derived_beginning;
+  if (!is_derived || is_for_copies(session, record.parent_path())) return record;
+  TRY(const std::string text, formats::file_part(record, 0, fhir::most_records_size));
+  const auto original = clinical::original_in(text);
+  if (!original) return record;
+  std::filesystem::path file = record;
+  file.replace_extension(clinical::original_ending(original->media_type));
+  TRY_VOID(write_durably(file, original->bytes, IfExists::replace));
+  return file;
 }
 
 std::optional<std::filesystem::path> find_received(const std::filesystem::path& folder, const std::string& path) {

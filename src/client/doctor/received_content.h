@@ -26,6 +26,10 @@ constexpr const char* received_folder = "received";
 // Says whether what goes to this folder is a copy of the agent's own, which is encrypted and ends with its right.
 [[nodiscard]] bool is_for_copies(const DoctorSession& session, const std::filesystem::path& out);
 
+// Returns the file that a doctor is given of a fetched record. If a plain file outside the agent's copies holds a CDA
+// document or an HL7 v2 message, that original is written beside it, and is the one.
+[[nodiscard]] Result<std::filesystem::path> unpack_original(const DoctorSession& session, const std::filesystem::path& record);
+
 // Finds a file below FOLDER/received by the path that a report named, or by its path from there on. Returns the path
 // without links in it. Nothing: no such file lies there, whatever `..` and symbolic links lead to.
 [[nodiscard]] std::optional<std::filesystem::path> find_received(const std::filesystem::path& folder, const std::string& path);

@@ -89,15 +89,15 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
 // Imports the files into a folder that the next operation erases.
 Result<std::filesystem::path> import_files(DoctorSession& session, const SourceInput& input, Purpose purpose,
                                            const fhir::Recognise& recognise) {
-  TRY(const auto files, files_in(session, input.files));
+  TRY(const auto files, files_in(session, input.files).map(import_units));
   TRY_VOID(input.words.check(session, files.size()));
   TRY(auto folder, make_scratch(session));
   EmrFolder import(folder, purpose == Purpose::check ? EmrFolder::Files::linked : EmrFolder::Files::copied);
   for (const auto& file : files) {
     const auto imported = import_file(session, file, input.words, import, recognise);
     if (imported) continue;
-    if (purpose == Purpose::write) return failure(import_in_words(session.language(), file, imported.error().message));
-    import.fail(file, imported.error().message);
+    if (purpose == Purpose::write) return failure(import_in_words(session.language(), file.path(), imported.error().message));
+    import.fail(file.path(), imported.error().message);
   }
   TRY_VOID(import.finish());
   return folder;
@@ -170,7 +170,8 @@ void add_planned(const Session& session, const std::vector<PlannedRecord>& plann
     const RecordSource& source = *one.source;
     const std::size_t resources = resources_in(source);
     PlannedRow record{source.title, source.date, source.media_type, one.draft.size, source.patient, resources, one.before.has_value()};
-    std::string kind = kind_of(session, source.media_type, resources);
+    const bool is_study = source.media_type == "application/x-tar" && !source.subjects.empty();
+    std::string kind = kind_of(session, is_study ? "application/dicom" : source.media_type, resources);
     if (one.before) {
       const auto& place = one.before->record.place;
       record.place.emplace(place ? std::optional(to_text(*place)) : std::nullopt);

@@ -3,6 +3,8 @@
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/original.h"
+#include "host/fhir/bundle.h"
 #include "host/store/large_file.h"
 #include "host/store/public_file.h"
 
@@ -52,10 +54,33 @@ Result<void> download_own(Wallet& wallet, const pat::HeldRecord& record, const s
   return {};
 }
 
-// Writes a record's bytes to a new file: out of the wallet, or from the hospital if they were too long for a letter.
-Result<void> save(Wallet& wallet, const pat::HeldRecord& record, const std::filesystem::path& out) {
-  if (const auto bytes = wallet.step().get(pat::record_bytes, record.htxm())) return write_durably(out, bytes->value, IfExists::fail);
-  return download_own(wallet, record, out);
+// Writes a record's bytes to a new file: out of the wallet, or from the hospital if they were too long for a letter. A CDA
+// document or an HL7 v2 message is saved as its original, with its own ending if `chooses_ending`.
+Result<SavedRecord> save(Wallet& wallet, const pat::HeldRecord& record, std::filesystem::path out, bool chooses_ending) {
+  clinical::Original content{record.notice.media_type.value, {}};
+  if (auto bytes = wallet.step().get(pat::record_bytes, record.htxm())) {
+    content.bytes = std::move(bytes->value);
+  } else if (content.media_type == "application/fhir+json" && record.notice.size <= fhir::most_records_size) {
+    TRY_VOID(receive_own(wallet, record, [&](ByteView part) -> Result<void> {
+      if (content.bytes.size() > fhir::most_records_size) return wallet.refused(Phrase::no_bytes, Reject::record_hash);
+      content.bytes.insert(content.bytes.end(), part.begin(), part.end());
+      return {};
+    }));
+  } else {
+    TRY_VOID(download_own(wallet, record, out));
+    return SavedRecord{out.string(), record.notice.size, content.media_type, state_name(record)};
+  }
+  if (auto original = clinical::original_in(as_text(content.bytes))) {
+    content = *std::move(original);
+    if (chooses_ending) out.replace_extension(clinical::original_ending(content.media_type));
+  }
+  TRY_VOID(write_durably(out, content.bytes, IfExists::fail));
+  return SavedRecord{out.string(), content.bytes.size(), content.media_type, state_name(record)};
+}
+
+bool is_saved(std::filesystem::path file) {
+  const auto has_original = [&](std::string_view ending) { return std::filesystem::exists(file.replace_extension(ending)); };
+  return std::filesystem::exists(file) || (file.extension() == ".json" && std::ranges::any_of(clinical::original_endings, has_original));
 }
 
 // Saves what can be had, and names the rest. Files that are there stay as they are, so that the same command goes on
@@ -69,7 +94,7 @@ Result<Reported<PatientReadOutput>> read_all(Wallet& wallet, const ReadInput& in
   const std::vector<pat::HeldRecord> records = pat::records_of(wallet.step());
   for (const pat::HeldRecord& record : records) {
     const std::filesystem::path file = input.out / file_name_of(record);
-    if (std::filesystem::exists(file)) {
+    if (is_saved(file)) {
       ++there;
       continue;
     }
@@ -77,12 +102,13 @@ Result<Reported<PatientReadOutput>> read_all(Wallet& wallet, const ReadInput& in
       ++erased;
       continue;
     }
-    if (const auto done = save(wallet, record, file); !done) {
+    const auto done = save(wallet, record, file, true);
+    if (!done) {
       ++missing;
       troubles += "\n  " + to_string(record.name()) + ": " + wallet.say(done.error());
       continue;
     }
-    files.push_back(file.string());
+    files.push_back(done->file);
     if (++saved % files_between_news == 0) {
       wallet.tell(wallet.say(Phrase::so_far_read, {std::to_string(saved + there), std::to_string(records.size())}));
     }
@@ -102,12 +128,12 @@ Result<Reported<PatientReadOutput>> read_records(Wallet& wallet, const ReadInput
   const std::filesystem::path folder = std::filesystem::absolute(input.out).parent_path();
   if (!std::filesystem::is_directory(folder)) return wallet.fail(Phrase::no_such_folder, {folder.string()});
   if (std::filesystem::exists(input.out)) return wallet.fail(Phrase::file_is_there, {input.out.string()});
-  TRY_VOID(save(wallet, record, input.out));
+  TRY(const SavedRecord saved, save(wallet, record, input.out, false));
   Reported<PatientReadOutput> report;
-  report.output.one.emplace(SavedRecord{input.out.string(), record.notice.size, record.notice.media_type.value, state_name(record)});
+  report.output.one.emplace(saved);
   report.say(wallet.say(Phrase::file), input.out.string())
-      .say(wallet.say(Phrase::bytes), record.notice.size)
-      .say(wallet.say(Phrase::media_type), one_line(record.notice.media_type.value))
+      .say(wallet.say(Phrase::bytes), saved.bytes)
+      .say(wallet.say(Phrase::media_type), one_line(saved.media_type))
       .say(wallet.say(Phrase::state), state_in_words(wallet.language(), record, wall_clock()));
   return report;
 }

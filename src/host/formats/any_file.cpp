@@ -36,14 +36,17 @@ Format sniffed_format(std::string_view beginning, const std::string& media_type,
   if (is_cda(beginning)) return Format::cda;
   if (is_hl7v2(beginning)) return Format::hl7v2;
   if (media_type == dicom_media_type) return Format::dicom;
-  const bool is_meant = clinical::lower_case(name.extension().string()).ends_with("json") || clinical::is_among(beginning.substr(0, 2), {"``", "//", "/*"});
+  const bool is_meant =
+      clinical::lower_case(name.extension().string()).ends_with("json") || clinical::is_among(beginning.substr(0, 2), {"``", "//", "/*"});
   return media_type == "application/json" || (is_meant && has_ascii_word(beginning, "resourceType")) ? Format::fhir : Format::other;
 }
 
 // Nothing: there is no FHIR in it.
 Result<std::optional<Reading>> fhir_reading(std::string_view bytes, const ReadOptions& options) {
   auto imported = fhir::import_json(as_bytes(bytes), options.progress, options.recognise);
-  const auto is_unparsed = [](const fhir::RefusedResource& one) { return one.outcome.issues.front().diagnostics.find("parse error") != std::string::npos; };
+  const auto is_unparsed = [](const fhir::RefusedResource& one) {
+    return one.outcome.issues.front().diagnostics.find("parse error") != std::string::npos;
+  };
   const bool is_sound = imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
   if (!is_sound && has_ascii_word(bytes, "resourceType")) TRY_VOID(check_fhir_syntax(bytes));
   TRY(auto bundle, std::move(imported));
@@ -67,7 +70,10 @@ Result<std::optional<Reading>> text_reading(Format format, std::string_view byte
 Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, const std::optional<Heading>& heading) {
   if (!heading) {
     if (format != Format::fhir && (format != Format::other || has_ascii_word(beginning, "<ClinicalDocument")))
-      kept.advice = Failure("it looks like CDA, HL7 v2 or DICOM, but is damaged, wrapped or too large: it is kept unread, and its patient is not checked").message;
+      kept.advice =
+          Failure(
+              "it looks like CDA, HL7 v2 or DICOM, but is damaged, wrapped or too large: it is kept unread, and its patient is not checked")
+              .message;
     return single_record(Format::other, std::move(kept));
   }
   fhir::Emr record = headed_record(*heading);
@@ -78,7 +84,9 @@ Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, 
   return reading;
 }
 
-bool is_read_whole(Format format, std::uint64_t size) { return format != Format::other && format != Format::dicom && size <= fhir::most_bundle_size; }
+bool is_read_whole(Format format, std::uint64_t size) {
+  return format != Format::other && format != Format::dicom && size <= fhir::most_bundle_size;
+}
 
 Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& options) {
   const std::string_view bytes = as_text(input.bytes), beginning = bytes.substr(0, sniffed_size);
@@ -90,7 +98,8 @@ Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& option
     TRY(auto reading, text_reading(format, bytes, options));
     if (reading) return *std::move(reading);
   }
-  if (kept.media_type == "application/fhir+xml") return failure("it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)");
+  if (kept.media_type == "application/fhir+xml")
+    return failure("it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)");
   kept.title = shown_text(input.name, fhir::most_title);
   kept.content = Bytes(input.bytes.begin(), input.bytes.end());
   return kept_reading(std::move(kept), format, beginning, format == Format::dicom ? read_dicom(bytes) : std::nullopt);

@@ -26,7 +26,8 @@ void for_each_export_line(std::string_view text, const std::function<void(std::s
 std::string only_type_in(const std::filesystem::path& file) {
   const std::string bytes = file_part(file, 0, fhir::most_bundle_size).value_or("");
   std::set<std::string> types;
-  for_each_export_line(decoded_text(bytes).value_or(bytes), [&](std::string_view line, std::size_t /*number*/) { types.insert(fhir::type_of(line)); });
+  for_each_export_line(decoded_text(bytes).value_or(bytes),
+                       [&](std::string_view line, std::size_t /*number*/) { types.insert(fhir::type_of(line)); });
   types.erase("");
   return types.size() == 1 ? *types.begin() : std::string();
 }
@@ -42,7 +43,8 @@ class ExportReader {
     bool has_twins = false;
     for_each_export_line(text, [&](std::string_view line, std::size_t number) {
       const auto parsed = parse_json(line);
-      all_.push_back({parsed.is_object() && !fhir::type_of(line).empty() ? fhir::read_resource(parsed, line) : fhir::Resource(), {}, number});
+      all_.push_back(
+          {parsed.is_object() && !fhir::type_of(line).empty() ? fhir::read_resource(parsed, line) : fhir::Resource(), {}, number});
       const bool is_new = references_.add(all_.back(), all_.size() - 1);
       has_twins = has_twins || (!is_new && all_.back().resource.type == "Patient");
     });
@@ -59,7 +61,8 @@ class ExportReader {
     for (auto& [patient, own] : by_patient) TRY_VOID(add_patient(std::move(own)));
     const std::string why = Failure("it belongs to no patient of this export").message;
     for (std::size_t i = 0; i < all_.size(); ++i) {
-      if (!is_used_[i]) imported_.refused.push_back({all_[i].entry, fhir::name_of(all_[i].resource.type, all_[i].resource.id), {{{"not-found", why, {}}}}});
+      if (!is_used_[i])
+        imported_.refused.push_back({all_[i].entry, fhir::name_of(all_[i].resource.type, all_[i].resource.id), {{{"not-found", why, {}}}}});
     }
     imported_.resources = std::max(all_.size(), imported_.refused.size());
     if (imported_.records.empty()) return failure("there is no resource in it");

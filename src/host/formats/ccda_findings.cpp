@@ -35,7 +35,8 @@ std::string severity_below(Node act) {
 void set_statuses(Json& resource, const std::string& status, bool is_refuted) {
   const bool is_allergy = resource["resourceType"] == "AllergyIntolerance";
   const char* const verification = is_allergy ? "allergyintolerance-verification" : "condition-ver-status";
-  if (status == "entered-in-error" || is_refuted) resource["verificationStatus"] = coded(verification, status == "entered-in-error" ? status : "refuted");
+  if (status == "entered-in-error" || is_refuted)
+    resource["verificationStatus"] = coded(verification, status == "entered-in-error" ? status : "refuted");
   if (status == "entered-in-error" || is_refuted) return;
   const char* const clinical = is_allergy ? "allergyintolerance-clinical" : "condition-clinical";
   resource["clinicalStatus"] = coded(status == "unknown" ? "data-absent-reason" : clinical, status);
@@ -77,7 +78,8 @@ void SectionReader::read_allergy(Node observation, const std::string& concern) {
   constexpr std::size_t most_allergens = 16;
   std::vector<Node> entities;
   for (const Node participant : observation.children("participant")) {
-    if (is_among(attribute_of(participant, "typeCode"), {"", "CSM", "CAGNT"})) entities.push_back(participant.child("participantRole").child("playingEntity"));
+    if (is_among(attribute_of(participant, "typeCode"), {"", "CSM", "CAGNT"}))
+      entities.push_back(participant.child("participantRole").child("playingEntity"));
   }
   if (entities.size() > most_allergens) return leave_unread(observation);
   if (entities.empty()) entities.emplace_back();
@@ -96,7 +98,8 @@ void SectionReader::read_allergen(Node observation, Node entity, const std::stri
   const bool is_denied = is_negated(observation), is_general = what.empty() || is_worded_as_denial(what);
   if (is_denied && (allergy.contains("reaction") || (!is_general && what.codings.empty()))) return leave_unread(observation);
   // A negation of "another" substance is about one that the entry does not name.
-  if (is_denied && what.empty() && attribute_of(entity.child("code"), "nullFlavor") != "OTH" && observation.attribute("nullFlavor").empty()) what = denial_of(type);
+  if (is_denied && what.empty() && attribute_of(entity.child("code"), "nullFlavor") != "OTH" && observation.attribute("nullFlavor").empty())
+    what = denial_of(type);
   if (what.empty() && !allergy.contains("reaction")) return leave_unread(observation);
   std::string status = finding_status(observation, concern, row);
   if (is_denied && status == "unknown") status = "active";
@@ -118,8 +121,12 @@ void SectionReader::read_problem(Node observation, const std::string& concern) {
   const Row* const row = row_of(observation, value, what);
   if (is_denied && is_general) what = snomed_concept("160245001");
   const bool is_refuted = is_denied && !is_worded_as_denial(what);
-  if (what.empty() || (is_refuted && what.codings.empty()) || !observation.attribute("nullFlavor").empty()) return leave_unread(observation);
-  Json problem{{"resourceType", "Condition"}, {"code", what.json()}, {"recordedDate", document_.date()}, {"onsetDateTime", time_of(observation.child("effectiveTime"))}};
+  if (what.empty() || (is_refuted && what.codings.empty()) || !observation.attribute("nullFlavor").empty())
+    return leave_unread(observation);
+  Json problem{{"resourceType", "Condition"},
+               {"code", what.json()},
+               {"recordedDate", document_.date()},
+               {"onsetDateTime", time_of(observation.child("effectiveTime"))}};
   const std::string status = finding_status(observation, concern, row);
   set_statuses(problem, status, is_refuted);
   if (is_among(status, {"inactive", "resolved"})) problem["abatementDateTime"] = time_of(observation.child("effectiveTime").child("high"));

@@ -9,7 +9,8 @@ namespace {
 
 // Returns the time during which a medicine is taken. The other effectiveTime elements say how often.
 Node course_of(Node activity) {
-  return activity.find_child([](Node one) { return is_named(one, "effectiveTime") && !(time_of(one) + time_of(one.child("high"))).empty(); });
+  return activity.find_child(
+      [](Node one) { return is_named(one, "effectiveTime") && !(time_of(one) + time_of(one.child("high"))).empty(); });
 }
 
 Json repeat_of(Node time) {
@@ -34,7 +35,8 @@ Json timing_of(Node activity) {
     events.push_back(code_in(time, "event"));
   }
   for (const std::string& event : events) {
-    if (is_among(event, {"HS", "WAKE", "C", "CM", "CD", "CV", "AC", "ACM", "ACD", "ACV", "PC", "PCM", "PCD", "PCV"})) timing["repeat"]["when"].push_back(event);
+    if (is_among(event, {"HS", "WAKE", "C", "CM", "CD", "CV", "AC", "ACM", "ACD", "ACV", "PC", "PCM", "PCD", "PCV"}))
+      timing["repeat"]["when"].push_back(event);
   }
   return timing;
 }
@@ -44,10 +46,14 @@ Json timing_of(Node activity) {
 Json SectionReader::dosage_of(Node activity) {
   const Node dose = activity.child("doseQuantity"), limit = activity.child("maxDoseQuantity");
   Json amount = quantity_of(dose.child("center").empty() ? dose : dose.child("center"));
-  if (!amount.is_null() && is_among(amount.value("unit", ""), {"", "1"})) amount["unit"] = attribute_of(activity.child("administrationUnitCode"), "displayName");
+  if (!amount.is_null() && is_among(amount.value("unit", ""), {"", "1"}))
+    amount["unit"] = attribute_of(activity.child("administrationUnitCode"), "displayName");
   Json dosage{{"timing", timing_of(activity)}, {"route", document_.concept_of(activity.child("routeCode")).json()}};
-  dosage["doseAndRate"].push_back({{"doseQuantity", std::move(amount)}, {"doseRange", {{"low", quantity_of(dose.child("low"))}, {"high", quantity_of(dose.child("high"))}}}, {"rateQuantity", quantity_of(activity.child("rateQuantity"))}});
-  dosage["maxDosePerPeriod"] = {{"numerator", quantity_of(limit.child("numerator"))}, {"denominator", quantity_of(limit.child("denominator"))}};
+  dosage["doseAndRate"].push_back({{"doseQuantity", std::move(amount)},
+                                   {"doseRange", {{"low", quantity_of(dose.child("low"))}, {"high", quantity_of(dose.child("high"))}}},
+                                   {"rateQuantity", quantity_of(activity.child("rateQuantity"))}});
+  dosage["maxDosePerPeriod"] = {{"numerator", quantity_of(limit.child("numerator"))},
+                                {"denominator", quantity_of(limit.child("denominator"))}};
   const Node criterion = activity.child("precondition").child("criterion");
   Concept need = document_.concept_of(criterion.child("value"));
   if (need.empty()) need.text = document_.words_of(criterion.child("text"));
@@ -78,12 +84,16 @@ void SectionReader::read_medicine(Node activity, const std::string& concern) {
   if (!what.has_specific_code()) what.codings.clear();
   if (what.name().empty()) what.text = document_.words_of(material.child("name"));
   // A negation without a product may mean "none", "none given here" or "not known". Its words say which.
-  if (what.empty() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty())) return leave_unread(activity);
+  if (what.empty() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty()))
+    return leave_unread(activity);
   const Row* const row = row_of(activity, material.child("code"), what);
   const Node course = course_of(activity);
   const std::string end = time_of(course.child("high"));
   const std::string status = concern == "nullified" ? "entered-in-error" : medicine_status(activity, stated_status(activity, row), end);
-  Json medicine{{"resourceType", "MedicationStatement"}, {"status", status}, {"medicationCodeableConcept", what.json()}, {"dateAsserted", document_.date()}};
+  Json medicine{{"resourceType", "MedicationStatement"},
+                {"status", status},
+                {"medicationCodeableConcept", what.json()},
+                {"dateAsserted", document_.date()}};
   // An end that the same document contradicts must not take the medicine off the list.
   medicine["effectivePeriod"] = {{"start", time_of(course)}, {"end", status == "unknown" && is_over(end) ? "" : end}};
   if (const clinical::Identifier id = identifier_of(activity.child("id")); listing_ == Listing::medicines && !id.system.empty())

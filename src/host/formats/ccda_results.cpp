@@ -51,7 +51,10 @@ void SectionReader::read_result(Node observation, const std::string& concern, co
   if (what.empty() || is_negated(observation) || !value.next_sibling("value").empty() || attribute_of(value, "representation") == "B64")
     return leave_unread(observation);
   const std::string when = first_of({time_of(effective), time});
-  Json result{{"resourceType", "Observation"}, {"status", concern == "nullified" ? "entered-in-error" : result_status(lower_case(code_in(observation, "statusCode")))}, {"code", what.json()}, {"effectiveDateTime", when}};
+  Json result{{"resourceType", "Observation"},
+              {"status", concern == "nullified" ? "entered-in-error" : result_status(lower_case(code_in(observation, "statusCode")))},
+              {"code", what.json()},
+              {"effectiveDateTime", when}};
   if (listing_ == Listing::vital_signs) result["category"].push_back(coded("observation-category", "vital-signs"));
   add_value(value, result);
   result["bodySite"] = document_.concept_of(observation.child("targetSiteCode")).json();
@@ -59,7 +62,9 @@ void SectionReader::read_result(Node observation, const std::string& concern, co
   for (const Node reference : observation.children("referenceRange")) {
     const Node range = reference.child("observationRange"), limits = range.child("value");
     if (!is_among(code_in(range, "interpretationCode"), {"", "N"})) continue;
-    result["referenceRange"].push_back({{"low", quantity_of(limits.child("low"))}, {"high", quantity_of(limits.child("high"))}, {"text", first_of({document_.words_of(range.child("text")), flat_text(limits)})}});
+    result["referenceRange"].push_back({{"low", quantity_of(limits.child("low"))},
+                                        {"high", quantity_of(limits.child("high"))},
+                                        {"text", first_of({document_.words_of(range.child("text")), flat_text(limits)})}});
   }
   // FHIR cannot hold a time of day without its zone, but it tells two results of one day apart.
   if (const std::string local = time_of(effective, "+0000"); local.size() > when.size() && local.substr(11, 5) != "00:00")

@@ -23,7 +23,8 @@ Listing listing_of(Node section, Listing parent) {
   if (is_among(code, {"11450-4", "11535-2", "78375-3", "29548-5"}) || has_template(section, {"2.5", "2.5.1"})) return Listing::problems;
   if (code == "30954-2" || has_template(section, {"2.3", "2.3.1"})) return Listing::results;
   if (code == "8716-3") return Listing::vital_signs;
-  if (title.find("allergies") != std::string::npos || is_among(title, {"allergy", "allergien", "alergias", "过敏史"})) return Listing::allergies;
+  if (title.find("allergies") != std::string::npos || is_among(title, {"allergy", "allergien", "alergias", "过敏史"}))
+    return Listing::allergies;
   if (is_among(title, {"medications", "current medications"})) return code.empty() ? Listing::medicines : Listing::none;
   return code.empty() ? parent : Listing::none;
 }
@@ -100,7 +101,8 @@ SectionReader::Stated SectionReader::stated_status(Node act, const Row* row) {
     const std::string said = lower_case(words);
     if (is_among(said, {"55561003", "active", "90734009", "chronic"})) all.insert(Stated::active);
     if (is_among(said, {"421139008", "on hold", "suspended"})) all.insert(Stated::paused);
-    if (is_among(said, {"73425007", "413322009", "inactive", "resolved", "no longer active", "discontinued", "stopped"})) all.insert(Stated::ended);
+    if (is_among(said, {"73425007", "413322009", "inactive", "resolved", "no longer active", "discontinued", "stopped"}))
+      all.insert(Stated::ended);
     if (is_among(said, {"415684004", "rule out", "410516002", "ruled out", "392521001", "prior history"})) all.insert(Stated::unclear);
   };
   for (const Node one : acts_below(act)) {

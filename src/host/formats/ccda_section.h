@@ -6,7 +6,17 @@
 
 namespace caduceus::formats::cda {
 
-enum class Listing : std::uint8_t { none, allergies, medicines, earlier_medicines, given_medicines, problems, earlier_problems, results, vital_signs };
+enum class Listing : std::uint8_t {
+  none,
+  allergies,
+  medicines,
+  earlier_medicines,
+  given_medicines,
+  problems,
+  earlier_problems,
+  results,
+  vital_signs
+};
 
 // Says what a section lists. A subsection without a code lists what its parent does.
 [[nodiscard]] Listing listing_of(Node section, Listing parent);
@@ -15,7 +25,8 @@ enum class Listing : std::uint8_t { none, allergies, medicines, earlier_medicine
 class SectionReader {
  public:
   // REQUIRES: the arguments outlive the reader, and the listing is not `none`.
-  SectionReader(Document& document, SectionText& text, Listing listing, Derived& derived) : document_(document), text_(text), listing_(listing), derived_(derived) {}
+  SectionReader(Document& document, SectionText& text, Listing listing, Derived& derived)
+      : document_(document), text_(text), listing_(listing), derived_(derived) {}
 
   void read(Node section);
 

@@ -34,7 +34,8 @@ clinical::Person patient_of(Node role) {
   clinical::Person person;
   for (const Node name : patient.children("name")) {
     for (std::string& one : spellings_of(name)) {
-      if (!one.empty() && person.names.size() < most_names && std::ranges::count(person.names, one) == 0) person.names.push_back(std::move(one));
+      if (!one.empty() && person.names.size() < most_names && std::ranges::count(person.names, one) == 0)
+        person.names.push_back(std::move(one));
     }
   }
   person.birth_date = time_of(patient.child("birthTime")).substr(0, 10);
@@ -45,7 +46,8 @@ clinical::Person patient_of(Node role) {
     for (const Node id : holder.children("id")) {
       clinical::Identifier number = identifier_of(id);
       if (is_visit_number(attribute_of(id, "root"))) number.type = "VN";
-      if (!number.value.empty() && !attribute_of(id, "extension").empty() && person.identifiers.size() < most_numbers) person.identifiers.push_back(std::move(number));
+      if (!number.value.empty() && !attribute_of(id, "extension").empty() && person.identifiers.size() < most_numbers)
+        person.identifiers.push_back(std::move(number));
     }
   }
   return person;
@@ -53,14 +55,17 @@ clinical::Person patient_of(Node role) {
 
 Result<Heading> header_of(const Document& document) {
   const Node root = document.root();
-  Heading heading{shown_text(first_of({flat_text(root.child("title")), attribute_of(root.child("code"), "displayName")}), fhir::most_title), document.date(), patient_of(root.child("recordTarget").child("patientRole"))};
+  Heading heading{shown_text(first_of({flat_text(root.child("title")), attribute_of(root.child("code"), "displayName")}), fhir::most_title),
+                  document.date(), patient_of(root.child("recordTarget").child("patientRole"))};
   for (const Node target : root.children("recordTarget")) {
-    if (refuses(compare(heading.patient, patient_of(target.child("patientRole")), {}))) return failure("it is about several patients: export one document for each");
+    if (refuses(compare(heading.patient, patient_of(target.child("patientRole")), {})))
+      return failure("it is about several patients: export one document for each");
   }
   for (const Node author : root.children("author")) {
     if (heading.author.empty()) heading.author = spellings_of(author.child("assignedAuthor").child("assignedPerson").child("name")).front();
   }
-  if (heading.author.empty()) heading.author = shown_text(flat_text(root.first_element_by_path("author/assignedAuthor/representedOrganization/name")), 256);
+  if (heading.author.empty())
+    heading.author = shown_text(flat_text(root.first_element_by_path("author/assignedAuthor/representedOrganization/name")), 256);
   heading.identity = identifier_of(root.child("id"));
   heading.replaces = identifier_of(root.find_child_by_attribute("relatedDocument", "typeCode", "RPLC").child("parentDocument").child("id"));
   return heading;
@@ -90,7 +95,8 @@ class BodyReader {
     if (!bytes || flat_text(text).empty() || !text.attribute("compression").empty()) return derived_.unread.push_back({});
     const std::string type = first_of({attribute_of(text, "mediaType"), "text/plain"});
     Json file{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", derived_.heading.title}};
-    file["content"][0]["attachment"] = {{"contentType", type}, {"title", type == "application/pdf" ? "document.pdf" : ""}, {"data", to_base64(*bytes)}};
+    file["content"][0]["attachment"] = {
+        {"contentType", type}, {"title", type == "application/pdf" ? "document.pdf" : ""}, {"data", to_base64(*bytes)}};
     derived_.add(std::move(file));
   }
 
@@ -103,7 +109,8 @@ class BodyReader {
     if (is_foreign) {
       if (listing == Listing::allergies) derived_.unread.push_back({Unread::Topic::allergies, {}});
     } else if (is_wst500_) {
-      read_data_elements(document_, section, listing == Listing::medicines && !is_prescription_ ? Listing::given_medicines : listing, derived_);
+      read_data_elements(document_, section, listing == Listing::medicines && !is_prescription_ ? Listing::given_medicines : listing,
+                         derived_);
       const bool is_in_force = listing == Listing::allergies || listing == Listing::medicines || listing == Listing::problems;
       if (is_in_force && !words.empty()) derived_.unread.push_back({topic_of(listing), words});
     } else if (listing != Listing::none) {
@@ -118,7 +125,9 @@ class BodyReader {
   bool is_prescription_ = !is_among(code_in(document_.root()), {"C0009", "C0011"});
 };
 
-bool is_restricting_label(Node node) { return is_named(node, "confidentialityCode") && !is_among(attribute_of(node, "code"), {"", "U", "L", "M", "N"}); }
+bool is_restricting_label(Node node) {
+  return is_named(node, "confidentialityCode") && !is_among(attribute_of(node, "code"), {"", "U", "L", "M", "N"});
+}
 
 }  // namespace
 }  // namespace cda

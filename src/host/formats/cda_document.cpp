@@ -42,7 +42,9 @@ std::string Concept::name() const {
 
 bool Concept::has_specific_code() const {
   // These two are "adverse reaction to substance" and "drug treatment unknown".
-  return std::ranges::any_of(codings, [](const Coding& one) { return clinical::is_specific({one.system, one.code}) && !is_among(one.code, {"282100009", "182904002"}); });
+  return std::ranges::any_of(codings, [](const Coding& one) {
+    return clinical::is_specific({one.system, one.code}) && !is_among(one.code, {"282100009", "182904002"});
+  });
 }
 
 Json Concept::json() const {
@@ -56,11 +58,13 @@ Result<void> Document::parse(std::string_view bytes) {
   if (std::ranges::count(text_, '<') + std::ranges::count(text_, '=') > most_markup)
     return failure("it has more entries or text than one record can hold: export it in several parts");
   most_quoted_ = 2 * text_.size() + (std::size_t{1} << 20U);
-  const auto parsed = xml_.load_buffer_inplace(text_.data(), text_.size(), pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_doctype, pugi::encoding_utf8);
+  const auto parsed = xml_.load_buffer_inplace(text_.data(), text_.size(),
+                                               pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_doctype, pugi::encoding_utf8);
   if (!parsed) {
     // The parser has changed its buffer.
     TRY(const std::string text, decoded_text(bytes, declared_encoding(bytes)));
-    return failure("its XML is broken at line {0} ({1}): export or copy it again", {line_at(text, static_cast<std::size_t>(parsed.offset)), parsed.description()});
+    return failure("its XML is broken at line {0} ({1}): export or copy it again",
+                   {line_at(text, static_cast<std::size_t>(parsed.offset)), parsed.description()});
   }
   for (const Node top : xml_.children()) {
     if (top.type() == pugi::node_doctype && std::string_view(top.value()).find("<!ENTITY") != std::string_view::npos)
@@ -105,10 +109,12 @@ Concept Document::concept_of(Node code) {
   constexpr std::size_t most_codings = 16;
   Concept made;
   const auto add = [&](Node one) {
-    const std::string value = attribute_of(one, "code"), display = attribute_of(one, "displayName"), system = attribute_of(one, "codeSystem");
+    const std::string value = attribute_of(one, "code"), display = attribute_of(one, "displayName"),
+                      system = attribute_of(one, "codeSystem");
     const bool is_absent = value.empty() || system == "2.16.840.1.113883.5.1008" || is_among(value, {"UNK", "NI", "OTH"});
     if (is_absent && made.text.empty()) made.text = display;
-    if (!is_absent && made.codings.size() < most_codings) made.codings.push_back({clinical::canonical_system(system_of(system)), value, display});
+    if (!is_absent && made.codings.size() < most_codings)
+      made.codings.push_back({clinical::canonical_system(system_of(system)), value, display});
   };
   add(code);
   for (const Node one : code.children("translation")) add(one);
@@ -133,7 +139,8 @@ bool has_template(Node node, std::initializer_list<std::string_view> endings) {
 
 Node act_in(Node link) {
   return link.find_child([](Node one) {
-    return is_among(one.name(), {"act", "observation", "organizer", "substanceAdministration", "supply", "procedure", "encounter", "observationMedia"});
+    return is_among(one.name(),
+                    {"act", "observation", "organizer", "substanceAdministration", "supply", "procedure", "encounter", "observationMedia"});
   });
 }
 
@@ -147,7 +154,8 @@ std::vector<Node> acts_below(Node act) {
 }
 
 std::string time_of(Node time, std::string_view zone) {
-  std::string text = first_of({attribute_of(time, "value"), attribute_of(time.child("low"), "value"), attribute_of(time.child("center"), "value")});
+  std::string text =
+      first_of({attribute_of(time, "value"), attribute_of(time.child("low"), "value"), attribute_of(time.child("center"), "value")});
   // Some systems write the separators of ISO 8601.
   if (text.size() >= 10 && text[4] == '-' && text[7] == '-') text.erase(7, 1).erase(4, 1);
   std::erase_if(text, [](char c) { return c == 'T' || c == ':' || c == ' '; });
@@ -167,7 +175,8 @@ Json quantity_of(Node quantity) {
   const bool is_translated = quantity.attribute("value").empty();
   Json number = decimal(attribute_of(is_translated ? other : quantity, "value"));
   if (number.is_null()) return {};
-  const std::string unit = is_translated ? first_of({flat_text(other), attribute_of(other, "displayName"), attribute_of(other, "code")}) : attribute_of(quantity, "unit");
+  const std::string unit = is_translated ? first_of({flat_text(other), attribute_of(other, "displayName"), attribute_of(other, "code")})
+                                         : attribute_of(quantity, "unit");
   return {{"value", std::move(number)}, {"unit", unit}};
 }
 

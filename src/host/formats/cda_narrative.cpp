@@ -9,7 +9,10 @@ namespace caduceus::formats::cda {
 namespace {
 
 bool is_struck_out(Node node) { return std::string_view(node.attribute("revised").value()) == "delete"; }
-bool is_block(Node node) { return is_among(node.name(), {"br", "paragraph", "list", "item", "table", "thead", "tbody", "tfoot", "caption", "tr", "td", "th", "footnote"}); }
+bool is_block(Node node) {
+  return is_among(node.name(),
+                  {"br", "paragraph", "list", "item", "table", "thead", "tbody", "tfoot", "caption", "tr", "td", "th", "footnote"});
+}
 
 // Keeps 10⁹ from being read as 109, and two adjoining values from being read as one.
 std::string_view sign_before(Node node) {
@@ -42,7 +45,9 @@ Texts telling_words(const std::string& text) {
     }
   }
   std::erase_if(all, [](const std::string& word) {
-    return word.size() < 3 || word.starts_with("allerg") || is_among(word, {"the", "and", "with", "has", "patient", "acute", "chronic", "history", "drug", "status", "active", "reaction", "known"});
+    return word.size() < 3 || word.starts_with("allerg") ||
+           is_among(word, {"the", "and", "with", "has", "patient", "acute", "chronic", "history", "drug", "status", "active", "reaction",
+                           "known"});
   });
   return all;
 }
@@ -75,7 +80,8 @@ void SectionText::read(Node node) {
   const std::size_t row = rows_.size(), before = line_.size();
   line_.append(sign_before(node)).append(node.value());
   for (const Node child : node.children()) read(child);
-  if (!node.attribute("ID").empty() && (rows_.size() > row || line_.find_first_not_of(" \t\n", before) != std::string::npos)) by_node_[node] = row;
+  if (!node.attribute("ID").empty() && (rows_.size() > row || line_.find_first_not_of(" \t\n", before) != std::string::npos))
+    by_node_[node] = row;
   if (is_block(node)) end_line(is_named(node, "caption"));
 }
 
@@ -111,7 +117,8 @@ std::string SectionText::text() const {
 
 const Row* SectionText::row_of(Node target, const Texts& names) const {
   for (const std::string& name : names) {
-    if (const auto found = by_cell_.find(lower_case(name)); found != by_cell_.end() && found->second < rows_.size()) return &rows_[found->second];
+    if (const auto found = by_cell_.find(lower_case(name)); found != by_cell_.end() && found->second < rows_.size())
+      return &rows_[found->second];
   }
   const auto found = by_node_.find(target);
   return found != by_node_.end() && found->second < rows_.size() ? &rows_[found->second] : nullptr;
@@ -131,7 +138,8 @@ std::vector<const Row*> SectionText::uncovered() const {
     // A table's row is about what its first cell with words names.
     const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
     const Texts words = telling_words(subject == row.cells.end() ? row.text : *subject);
-    if (words.empty() || !std::ranges::all_of(words, [&](const std::string& word) { return covered_words_.contains(word); })) all.push_back(&row);
+    if (words.empty() || !std::ranges::all_of(words, [&](const std::string& word) { return covered_words_.contains(word); }))
+      all.push_back(&row);
   }
   return all;
 }

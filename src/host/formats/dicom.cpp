@@ -29,7 +29,8 @@ using Values = std::map<std::uint32_t, std::string_view>;
 class DataSet {
  public:
   // Some files are not encoded as their transfer syntax says, so the first element decides.
-  explicit DataSet(std::string_view bytes) : rest_(bytes), is_big_endian_(bytes.size() > 1 && bytes[0] == 0 && bytes[1] != 0), is_explicit_(has_type()) {}
+  explicit DataSet(std::string_view bytes)
+      : rest_(bytes), is_big_endian_(bytes.size() > 1 && bytes[0] == 0 && bytes[1] != 0), is_explicit_(has_type()) {}
 
   // Adds the values with tags in this range, and returns the bytes after them.
   std::string_view read(std::uint32_t first, std::uint32_t last, Values& values) {
@@ -44,11 +45,16 @@ class DataSet {
   }
 
  private:
-  static bool is_wanted(std::uint32_t tag) { return tag == transfer_syntax || tag >> 16U == 8 || tag >> 16U == 0x10 || tag == body_part || tag == study_uid; }
-  [[nodiscard]] bool has_type() const { return rest_.size() >= 6 && std::ranges::all_of(rest_.substr(4, 2), [](char c) { return c >= 'A' && c <= 'Z'; }); }
+  static bool is_wanted(std::uint32_t tag) {
+    return tag == transfer_syntax || tag >> 16U == 8 || tag >> 16U == 0x10 || tag == body_part || tag == study_uid;
+  }
+  [[nodiscard]] bool has_type() const {
+    return rest_.size() >= 6 && std::ranges::all_of(rest_.substr(4, 2), [](char c) { return c >= 'A' && c <= 'Z'; });
+  }
   [[nodiscard]] std::uint32_t number(std::size_t at, std::size_t size) const {
     std::uint32_t value = 0;
-    for (std::size_t i = 0; i < size; ++i) value = value << 8U | static_cast<unsigned char>(rest_[at + (is_big_endian_ ? i : size - 1 - i)]);
+    for (std::size_t i = 0; i < size; ++i)
+      value = value << 8U | static_cast<unsigned char>(rest_[at + (is_big_endian_ ? i : size - 1 - i)]);
     return value;
   }
   [[nodiscard]] std::uint32_t tag() const { return number(0, 2) << 16U | number(2, 2); }
@@ -102,10 +108,22 @@ struct CharacterSet {
   const char* encoding;
 };
 constexpr auto character_sets = std::to_array<CharacterSet>({
-    {"IR 100", "-A", "ISO-8859-1"}, {"IR 101", "-B", "ISO-8859-2"}, {"IR 109", "-C", "ISO-8859-3"}, {"IR 110", "-D", "ISO-8859-4"},
-    {"IR 144", "-L", "ISO-8859-5"}, {"IR 127", "-G", "ISO-8859-6"}, {"IR 126", "-F", "ISO-8859-7"}, {"IR 138", "-H", "ISO-8859-8"},
-    {"IR 148", "-M", "ISO-8859-9"}, {"IR 203", "-b", "ISO-8859-15"}, {"IR 166", "-T", "TIS-620"}, {"IR 13", ")I", "CP932"},
-    {"IR 149", "$)C", "EUC-KR"}, {"IR 58", "$)A", "GB18030"}, {"GB18030", "$)A", "GB18030"}, {"GBK", "$)A", "GB18030"},
+    {"IR 100", "-A", "ISO-8859-1"},
+    {"IR 101", "-B", "ISO-8859-2"},
+    {"IR 109", "-C", "ISO-8859-3"},
+    {"IR 110", "-D", "ISO-8859-4"},
+    {"IR 144", "-L", "ISO-8859-5"},
+    {"IR 127", "-G", "ISO-8859-6"},
+    {"IR 126", "-F", "ISO-8859-7"},
+    {"IR 138", "-H", "ISO-8859-8"},
+    {"IR 148", "-M", "ISO-8859-9"},
+    {"IR 203", "-b", "ISO-8859-15"},
+    {"IR 166", "-T", "TIS-620"},
+    {"IR 13", ")I", "CP932"},
+    {"IR 149", "$)C", "EUC-KR"},
+    {"IR 58", "$)A", "GB18030"},
+    {"GB18030", "$)A", "GB18030"},
+    {"GBK", "$)A", "GB18030"},
 });
 
 // Decodes a value, whose escape sequences switch between character sets.
@@ -122,7 +140,8 @@ std::string decoded_value(std::string_view bytes, std::string_view terms) {
     const bool is_kanji = run.starts_with("\x1b$B") || run.starts_with("\x1b$(D");
     if (run.starts_with('\x1b') && !is_kanji) {
       const std::string_view escape = run.substr(1, run.starts_with("\x1b$") ? 3 : 2);
-      if (const auto named = std::ranges::find(character_sets, escape, &CharacterSet::escape); named != character_sets.end()) encoding = named->encoding;
+      if (const auto named = std::ranges::find(character_sets, escape, &CharacterSet::escape); named != character_sets.end())
+        encoding = named->encoding;
       run.remove_prefix(1 + escape.size());
     }
     const auto converted = converted_text(run, is_kanji ? "ISO-2022-JP-2" : encoding);
@@ -186,7 +205,8 @@ std::optional<Heading> read_dicom(std::string_view bytes) {
   const std::string plain = is_deflated ? dicom::inflated(bytes) : std::string();
   dicom::DataSet(is_deflated ? plain : bytes).read(0, dicom::study_uid, values);
   Heading heading = dicom::heading_in(values);
-  if (heading.title.empty() && heading.date.empty() && heading.patient == clinical::Person() && heading.identity.value.empty()) return std::nullopt;
+  if (heading.title.empty() && heading.date.empty() && heading.patient == clinical::Person() && heading.identity.value.empty())
+    return std::nullopt;
   if (heading.title.empty()) heading.title = "DICOM";
   return heading;
 }

@@ -72,7 +72,8 @@ clinical::Texts study_key(const std::filesystem::path& file) {
   const auto heading = typed && typed->media_type == dicom_media_type ? dicom_heading(file) : std::nullopt;
   if (!heading || heading->identity.value.empty()) return {};
   const clinical::Person& patient = heading->patient;
-  return {heading->identity.value, patient.name(), patient.birth_date, patient.identifiers.empty() ? "" : patient.identifiers.front().value};
+  return {heading->identity.value, patient.name(), patient.birth_date,
+          patient.identifiers.empty() ? "" : patient.identifiers.front().value};
 }
 
 }  // namespace
@@ -85,7 +86,8 @@ std::optional<Heading> dicom_heading(const std::filesystem::path& file, std::siz
 }
 
 Result<std::filesystem::path> pack_study(const FileGroup& files, const std::filesystem::path& directory) {
-  if (std::error_code ignored; std::filesystem::is_regular_file(directory, ignored)) return write_archive(files, directory.string()).map([&] { return directory; });
+  if (std::error_code ignored; std::filesystem::is_regular_file(directory, ignored))
+    return write_archive(files, directory.string()).map([&] { return directory; });
   std::string path = (directory / "study-XXXXXX.tar").string();
   const int made = ::mkstemps(path.data(), 4);
   if (made < 0) return failure("cannot write {0}: {1}", {path, Failure(std::generic_category().message(errno))});

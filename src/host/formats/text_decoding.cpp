@@ -87,8 +87,7 @@ Result<std::string> decoded_text(std::string_view bytes, std::string_view declar
   } else if (!is_marked && (seen != fhir::Encoding::utf8 || invalid + 4 > bytes.size())) {
     return strictly_converted(bytes, "Windows-1252");
   }
-  return failure("line {0} has bytes that are not UTF-8: export the file again, as UTF-8",
-                 {line_at(bytes, invalid)});
+  return failure("line {0} has bytes that are not UTF-8: export the file again, as UTF-8", {line_at(bytes, invalid)});
 }
 
 std::string line_at(std::string_view text, std::size_t offset) {

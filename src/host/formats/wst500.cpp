@@ -34,7 +34,9 @@ struct DataElement {
 };
 
 std::string drug_name(Node activity) {
-  const Node drug = activity.child("consumable").child("manufacturedProduct").find_child([](Node one) { return std::string_view(one.name()).starts_with("manufactured"); });
+  const Node drug = activity.child("consumable").child("manufacturedProduct").find_child([](Node one) {
+    return std::string_view(one.name()).starts_with("manufactured");
+  });
   return first_of({flat_text(drug.child("name")), shown_value(drug.child("code"))});
 }
 
@@ -53,11 +55,13 @@ void collect_elements(Node node, bool is_denied, bool is_of_another, std::vector
   } else if (!code.empty()) {
     Texts values{flat_text(node.child("text")), flat_text(node.child("desc")), flat_text(node.child("name"))};
     for (const Node value : node.children("value")) values.push_back(shown_value(value));
-    const std::string label = first_of({attribute_of(code, "displayName"), attribute_of(code.child("qualifier").child("name"), "displayName")});
+    const std::string label =
+        first_of({attribute_of(code, "displayName"), attribute_of(code.child("qualifier").child("name"), "displayName")});
     all.push_back({node, code_in(node), label, joined(values, "，"), is_denied, is_of_another});
   }
   for (const Node child : node.children()) {
-    if (child.type() == pugi::node_element && !is_among(child.name(), {"consumable", "text", "desc", "name", "value"})) collect_elements(child, is_denied, is_of_another, all);
+    if (child.type() == pugi::node_element && !is_among(child.name(), {"consumable", "text", "desc", "name", "value"}))
+      collect_elements(child, is_denied, is_of_another, all);
   }
 }
 
@@ -75,7 +79,8 @@ class ElementReader {
     std::vector<DataElement> all = data_elements(section);
     const std::size_t before = derived_.resources.size() + derived_.unread.size();
     read_allergies(all);
-    if (listing_ == Listing::allergies && before == derived_.resources.size() + derived_.unread.size() && flat_text(section.child("text")).empty())
+    if (listing_ == Listing::allergies && before == derived_.resources.size() + derived_.unread.size() &&
+        flat_text(section.child("text")).empty())
       derived_.unread.push_back({Unread::Topic::allergies, data_elements_text(section)});
     for (const DataElement& one : all) {
       if (one.is_of_another || derived_.resources.size() > fhir::most_entries) continue;
@@ -92,18 +97,27 @@ class ElementReader {
 
  private:
   void add_allergy(const std::string& words) {
-    derived_.add({{"resourceType", "AllergyIntolerance"}, {"clinicalStatus", coded("allergyintolerance-clinical", "active")}, {"code", Concept{{}, words}.json()}, {"recordedDate", document_.date()}});
+    derived_.add({{"resourceType", "AllergyIntolerance"},
+                  {"clinicalStatus", coded("allergyintolerance-clinical", "active")},
+                  {"code", Concept{{}, words}.json()},
+                  {"recordedDate", document_.date()}});
   }
 
   // A flag says whether there is an allergy, and a text says which. Only texts that agree with the flag become entries.
   void read_allergies(const std::vector<DataElement>& all) {
-    const auto is_flag = [](const DataElement& one) { return one.code == "DE02.10.023.00" && !one.is_of_another && !one.is_negated && is_among(one.value, {"是", "否"}); };
-    const auto has_flag = [&](std::string_view value) { return std::ranges::any_of(all, [&](const DataElement& one) { return is_flag(one) && one.value == value; }); };
+    const auto is_flag = [](const DataElement& one) {
+      return one.code == "DE02.10.023.00" && !one.is_of_another && !one.is_negated && is_among(one.value, {"是", "否"});
+    };
+    const auto has_flag = [&](std::string_view value) {
+      return std::ranges::any_of(all, [&](const DataElement& one) { return is_flag(one) && one.value == value; });
+    };
     const bool is_affirmed = has_flag("是"), is_denied = !is_affirmed && has_flag("否");
     bool has_words = false;
     for (const DataElement& one : all) {
-      const bool is_history = is_among(one.code, {"DE02.10.022.00", "DE05.01.022.00"}) || is_among(one.label, {"过敏史", "过敏药物", "过敏源", "过敏原"});
-      if (is_flag(one) || is_among(one.value, {"", "-", "/"}) || (listing_ != Listing::allergies && (!is_history || one.is_of_another))) continue;
+      const bool is_history =
+          is_among(one.code, {"DE02.10.022.00", "DE05.01.022.00"}) || is_among(one.label, {"过敏史", "过敏药物", "过敏源", "过敏原"});
+      if (is_flag(one) || is_among(one.value, {"", "-", "/"}) || (listing_ != Listing::allergies && (!is_history || one.is_of_another)))
+        continue;
       has_words = true;
       const bool is_plain = clinical::is_denial_phrase(one.value) ? !is_affirmed : !is_denied && !has_any(one.value, {"不详", "未知"});
       if (is_history && is_plain && !one.is_negated && !one.is_of_another) {
@@ -128,7 +142,9 @@ class ElementReader {
       return;
     }
     if (what.codings.empty()) what.text = one.value;
-    Json problem{{"resourceType", "Condition"}, {"code", what.json()}, {"recordedDate", first_of({time_of(one.node.child("effectiveTime"), china_zone), document_.date()})}};
+    Json problem{{"resourceType", "Condition"},
+                 {"code", what.json()},
+                 {"recordedDate", first_of({time_of(one.node.child("effectiveTime"), china_zone), document_.date()})}};
     if (has_any(one.label, {"初步", "入院", "术前"})) problem["verificationStatus"] = coded("condition-ver-status", "provisional");
     if (has_any(one.label, {"鉴别"})) problem["verificationStatus"] = coded("condition-ver-status", "differential");
     if (one.is_negated) problem["verificationStatus"] = coded("condition-ver-status", "refuted");
@@ -146,11 +162,15 @@ class ElementReader {
     }
     const Node time = one.node.child("effectiveTime");
     const char* const status = listing_ == Listing::given_medicines ? "completed" : "unknown";
-    Json medicine{{"resourceType", "MedicationStatement"}, {"status", one.is_negated ? "not-taken" : status}, {"medicationCodeableConcept", Concept{{}, one.label}.json()}, {"dateAsserted", document_.date()}};
+    Json medicine{{"resourceType", "MedicationStatement"},
+                  {"status", one.is_negated ? "not-taken" : status},
+                  {"medicationCodeableConcept", Concept{{}, one.label}.json()},
+                  {"dateAsserted", document_.date()}};
     medicine["effectivePeriod"] = {{"start", time_of(time, china_zone)}, {"end", time_of(time.child("high"), china_zone)}};
     Texts directions{one.value};
     for (const Node part : acts_below(one.node)) {
-      if (const std::string value = shown_value(part.child("value")); !value.empty()) directions.push_back(joined({shown_value(part.child("code")), value}, "："));
+      if (const std::string value = shown_value(part.child("value")); !value.empty())
+        directions.push_back(joined({shown_value(part.child("code")), value}, "："));
     }
     medicine["dosage"].push_back(Json{{"text", joined(directions, "，")}});
     derived_.add(std::move(medicine));
@@ -172,7 +192,8 @@ class ElementReader {
     } else if (is_among(one.code, {"DE04.50.001.00", "DE04.50.010.00"}) && !one.value.empty()) {
       add_result(one.code == "DE04.50.001.00" ? "ABO血型" : "Rh血型", {{"valueString", one.value}});
     } else if (Json amount = quantity_of(one.node.child("value")); !amount.is_null() && !one.label.empty()) {
-      add_result(one.label, {{"valueQuantity", std::move(amount)}, {"effectiveDateTime", time_of(one.node.child("effectiveTime"), china_zone)}});
+      add_result(one.label,
+                 {{"valueQuantity", std::move(amount)}, {"effectiveDateTime", time_of(one.node.child("effectiveTime"), china_zone)}});
     }
   }
 
@@ -247,6 +268,8 @@ std::string data_elements_text(Node section) {
   return text;
 }
 
-void read_data_elements(Document& document, Node section, Listing listing, Derived& derived) { ElementReader(document, listing, derived).read(section); }
+void read_data_elements(Document& document, Node section, Listing listing, Derived& derived) {
+  ElementReader(document, listing, derived).read(section);
+}
 
 }  // namespace caduceus::formats::cda
