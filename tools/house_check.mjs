@@ -31,8 +31,9 @@ const arrows = {
   'client/patient': person, 'client/doctor': person, 'client/hospital': [...person, 'records', 'roles/hospital'],
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],
   fhir_service: [...person, 'client/doctor', 'http'],
+  'client/import': [...person, 'client/hospital', 'client/intake'],
   reader: ['base'],
-  app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/node', 'app/doctor'],
+  app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/node', 'app/doctor', 'client/import'],
   'app/try': [...product, 'app'], 'app/doctor': [...product, 'app'], 'app/patient': [...product, 'app'],
   lab: [...product, ...commands, 'bench', 'test'], bench: [...product, ...commands, 'test'], test: [...product, ...commands, 'lab', 'bench'],
 };

@@ -24,12 +24,13 @@ caduceus_library(commands
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
+          hospital/hospital_import.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
           try/try_command.cpp
   USES app doctor_client explorer fhir_service hospital hospital_client patient_client Boost::headers nlohmann_json::nlohmann_json
-  PRIVATE_USES CURL::libcurl)
+  PRIVATE_USES import CURL::libcurl)
 
 caduceus_unit(program caduceus commands.cpp main.cpp)
 add_executable(caduceus ${program})

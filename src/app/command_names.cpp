@@ -37,7 +37,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Medical record numbers", "numbers bind-number unbind-number refused-merges dismiss-merge"},
     {"hospital", "Doctors and staff", "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and audit",
-     "records erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
+     "records import erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
     {"hospital", "Connecting other systems", "feeds"},
     {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
     {"hospital", "Consortium membership", "members apply admit expel rotate shares take-over close"},

@@ -136,6 +136,7 @@ void add_hospital(const Command& app) {
   add_hospital_init(hospital);
   add_hospital_serve(hospital);
   add_hospital_invite(hospital);
+  add_hospital_import(hospital);
   add_hospital_backup(hospital);
   add_hospital_restore(hospital);
   add_hospital_resume(hospital);

@@ -1,0 +1,239 @@
+#include "client/import/folder_import.h"
+
+#include <gtest/gtest.h>
+#include <sys/stat.h>
+#include <zlib.h>
+
+#include <fstream>
+#include <set>
+
+#include "client/import/resource_outline.h"
+#include "test/temporary_folder.h"
+
+namespace caduceus::importing {
+namespace {
+
+namespace fs = std::filesystem;
+using Ids = std::multiset<std::string>;
+using Counts = std::map<std::string, std::uint64_t>;
+
+std::string patient(const std::string& id, const std::string& number) {
+  return R"({"resourceType":"Patient","id":")" + id + R"(","identifier":[{"system":"urn:mrn","value":")" + number + "\"}]}\n";
+}
+std::string resource(const std::string& type, const std::string& id, const std::string& more = {}) {
+  return R"({"resourceType":")" + type + R"(","id":")" + id + "\"" + more + "}\n";
+}
+std::string refers(const std::string& member, const std::string& to) { return ",\"" + member + R"(":{"reference":")" + to + "\"}"; }
+std::string result(const std::string& id, const std::string& patient_id, const std::string& more = {}) {
+  return resource("Observation", id, refers("subject", "Patient/" + patient_id) + more);
+}
+std::string bundle(const std::string& first, const std::string& second) {
+  return R"({"resourceType":"Bundle","type":"collection","entry":[{"resource":)" + first + R"(},{"resource":)" + second + "}]}";
+}
+
+// Knows the people whose numbers begin with "m" as members, and notes the ids of what it is sent.
+struct NotingTarget final : Target {
+  std::vector<Ids> calls;
+  std::vector<std::string> dates;
+  std::size_t matches = 0;
+  std::size_t most_calls = SIZE_MAX;
+
+  Result<std::vector<roles::NumberMatch>> match(std::span<const clinical::Person> people) override {
+    ++matches;
+    std::vector<roles::NumberMatch> all(people.size());
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const std::string& number = people[i].identifiers.at(0).value;
+      if (number.starts_with('m')) all[i] = {roles::NumberVerdict::member, roles::NumberedPatient{{Role::patient, {number}, 1}}};
+      if (number == "twin") all[i].verdict = roles::NumberVerdict::other_birth_date;
+    }
+    return all;
+  }
+  Result<std::vector<IntakeOutcome>> take(std::span<const IntakeEntry> entries) override {
+    if (calls.size() == most_calls) return failure("down");
+    Ids& ids = calls.emplace_back();
+    std::vector<IntakeOutcome> all(entries.size());
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const bool is_bad = *ids.insert(Outline(entries[i].resource).text("id")) == "bad";
+      all[i].status = is_bad ? IntakeOutcome::Status::refused : IntakeOutcome::Status::written;
+    }
+    return all;
+  }
+  Result<std::vector<IntakeOutcome>> take(std::span<const IntakeDocument> documents) override {
+    for (const IntakeDocument& one : documents) dates.push_back(one.record.date);
+    return std::vector<IntakeOutcome>(documents.size(), {IntakeOutcome::Status::written});
+  }
+};
+
+struct folder_import : testing::Test {
+  TemporaryFolder input, state;
+  NotingTarget target;
+  Tally tally{Language::english};
+
+  void put(const std::string& name, const std::string& text) const { std::ofstream(input.path() / name) << text; }
+  void put_gzipped(const std::string& name, const std::string& text) const {
+    gzFile file = gzopen((input.path() / name).c_str(), "wb");
+    gzfwrite(text.data(), 1, text.size(), file);
+    gzclose(file);
+  }
+  // Every tenth person is a member, and each has ten results.
+  void put_population(int people) const {
+    std::string patients, results;
+    for (int i = 0; i < people; ++i) patients += patient(std::to_string(i), std::string(i % 10 == 0 ? "m" : "x").append(std::to_string(i)));
+    for (int i = 0; i < 10 * people; ++i) results += result(std::to_string(i), std::to_string(i % people));
+    put("Patient.ndjson", patients);
+    put_gzipped("Observation.ndjson.gz", results);
+  }
+  bool run(std::size_t most_calls = SIZE_MAX) {
+    target = {};
+    target.most_calls = most_calls;
+    tally = Tally(Language::english);
+    return import_folder({input.path(), state.path(), state.path() / "journal"}, target, tally).has_value();
+  }
+  [[nodiscard]] Counts skipped() const {
+    Counts counts;
+    for (const auto& [reason, remarks] : tally.totals.skipped) counts[reason] = remarks.count;
+    return counts;
+  }
+};
+
+TEST_F(folder_import, sends_members_resources_with_what_they_refer_to_and_nothing_else) {
+  put("Patient.ndjson", patient("a", "m1") + patient("b", "x2"));
+  put("MedicationRequest.ndjson", resource("MedicationRequest", "order",
+                                           refers("subject", "https://ehr.example/fhir/Patient/a/_history/2") +
+                                               refers("medicationReference", R"(Medication\/warfarin)") +
+                                               refers("requester", "Practitioner?identifier=http://npi.example/a|7")));
+  put("Medication", resource("Medication", "warfarin", refers("manufacturer", "Organization/maker")) + resource("Medication", "other"));
+  put("Organization.json", resource("Organization", "maker", refers("partOf", "Organization/maker")));
+  put("Practitioner.ndjson", resource("Practitioner", "lee", R"(,"identifier":[{"system":"http://npi.example/a","value":"7"}])"));
+  put("DocumentReference.ndjson",
+      resource("DocumentReference", "da", refers("subject", "Patient/a") + R"(,"content":[{"attachment":{"url":"Binary/ba"}}])") +
+          resource("DocumentReference", "db", refers("subject", "Patient/b") + R"(,"content":[{"attachment":{"url":"Binary/bb"}}])"));
+  put("Binary.ndjson", resource("Binary", "ba") + resource("Binary", "bb"));
+  put("Observation.ndjson", result("measured-by-a-member", "b", refers("performer", "Patient/a")));
+  put("Group.ndjson", resource("Group", "all", R"(,"member":[{"entity":{"reference":"Patient/a"}}])"));
+  put("Condition.ndjson", "");
+  put("manifest.json", R"({"transactionTime":"2026-01-01T00:00:00Z","output":[]})");
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"a", "order", "warfarin", "maker", "lee", "da", "ba"}}));
+  EXPECT_EQ(skipped(), (Counts{{"not_member", 3}, {"unused", 3}}));
+  EXPECT_TRUE(tally.totals.skipped.at("not_member").examples.empty());
+  EXPECT_EQ(tally.report().missing, "");
+  EXPECT_TRUE(fs::is_empty(state.path()));
+}
+
+TEST_F(folder_import, reads_an_export_however_it_was_saved) {
+  const std::string text = result("1", "a") + result("2", "b") + patient("a", "m1") + patient("b", "x2");
+  std::string windows = "\xef\xbb\xbf\r\n", wide = "\xff\xfe", mac, pretty;
+  for (const char c : text) {
+    windows.append(c == '\n' ? "\r\n\r" : "").push_back(c);
+    wide.append({c, '\0'});
+    mac.push_back(c == '\n' ? '\r' : c);
+    pretty.append(1, c).append(c == '{' ? "\n  " : "");
+  }
+  for (const std::string& saved : {text.substr(0, text.size() - 1), windows, wide, mac, pretty}) {
+    put("all.ndjson", saved);
+    ASSERT_TRUE(run());
+    EXPECT_EQ(target.calls, (std::vector{Ids{"a", "1"}})) << saved;
+    EXPECT_EQ(skipped(), (Counts{{"not_member", 2}})) << saved;
+  }
+}
+
+TEST_F(folder_import, names_what_is_wrong_and_goes_on) {
+  put("Patient.ndjson", patient("a", "m1") + patient("t", "twin"));
+  put("Observation.ndjson",
+      result("1", "t") + "{\"resourceType\":\"Obs\n" + resource("Observation", "3") + result("bad", "a") + result("5", "a"));
+  put_gzipped("cut.ndjson.gz", result("6", "a"));
+  fs::resize_file(input.path() / "cut.ndjson.gz", 30);
+  put("letter.pdf", "%PDF-1.4");
+  ::mkfifo((input.path() / "pipe").c_str(), S_IRUSR);
+  fs::create_directory_symlink(input.path(), input.path() / "loop");
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"a", "bad", "5"}}));
+  EXPECT_EQ(skipped(), (Counts{{"conflict", 2}, {"no_patient", 2}, {"refused", 1}, {"unreadable", 3}}));
+  Ids places;
+  for (const auto& [reason, remarks] : tally.totals.skipped) {
+    for (const ImportRemark& one : remarks.examples) places.insert(one.where);
+  }
+  EXPECT_EQ(places, (Ids{"Patient.ndjson:2", "Observation.ndjson:2", "Observation.ndjson:3", "Observation.ndjson:4", "cut.ndjson.gz:1",
+                         "letter.pdf", "pipe"}));
+  EXPECT_NE(tally.report().missing, "");
+}
+
+TEST_F(folder_import, sends_nothing_under_an_id_of_two_people) {
+  for (const char* const other : {"m2", "x2"}) {
+    put("Patient.ndjson", patient("a", "m1") + patient("a", other));
+    put("Observation.ndjson", result("1", "a"));
+    ASSERT_TRUE(run());
+    EXPECT_TRUE(target.calls.empty());
+    EXPECT_EQ(skipped().at("conflict"), 1U);
+  }
+}
+
+TEST_F(folder_import, resolves_references_within_each_bundle_first) {
+  put("1.json", bundle(result("first", "p", refers("device", "Location/lab")), patient("p", "m1")));
+  put("2.json", bundle(result("second", "p"), patient("p", "x2")));
+  put("3.json", bundle(result("third", "p"), patient("p", "m3")));
+  put("4.json", bundle(resource("Location", "lab"), resource("Location", "ward")));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"p", "first", "lab"}, Ids{"p", "third"}}));
+  EXPECT_EQ(tally.totals.patients, 2U);
+}
+
+TEST_F(folder_import, splits_a_long_history_between_encounters) {
+  const std::string value = R"(,"valueString":")" + std::string(400'000, 'x') + "\"";
+  std::string text = patient("a", "m1");
+  for (int i = 0; i < 24; ++i) {
+    const std::string visit = std::to_string(i % 6);
+    text += i < 6 ? resource("Encounter", visit, refers("subject", "Patient/a"))
+                  : result(visit, "a", refers("encounter", "Encounter/" + visit).append(value));
+  }
+  put("all.ndjson", text);
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls.size(), 2U);
+  for (const Ids& call : target.calls) {
+    EXPECT_TRUE(call.contains("a"));
+    for (const std::string& id : call) EXPECT_EQ(call.count(id), id == "a" ? 1U : 4U);
+  }
+  EXPECT_EQ(tally.totals.written, 25U);
+}
+
+TEST_F(folder_import, resumes_with_what_is_unfinished_changed_or_refused) {
+  put_population(1000);
+  put("more.ndjson", result("bad", "0"));
+  ASSERT_FALSE(run(1));
+  const std::size_t sent = target.calls.at(0).size();
+  std::ofstream(state.path() / "journal", std::ios::app) << "torn";
+  put("new.ndjson", result("new", "10"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(tally.totals.repeated, sent - 12 - 11);
+  EXPECT_EQ(tally.totals.repeated + tally.totals.written, 1101U);
+  EXPECT_TRUE(target.calls.at(0).contains("new"));
+  EXPECT_EQ(skipped(), (Counts{{"not_member", 9900}, {"refused", 1}}));
+  EXPECT_TRUE(fs::is_empty(state.path()));
+}
+
+TEST_F(folder_import, asks_the_node_in_proportion_to_the_members) {
+  for (const int members : {20, 200}) {
+    put_population(10 * members);
+    ASSERT_TRUE(run());
+    EXPECT_EQ(tally.totals.written, 11 * static_cast<std::uint64_t>(members));
+    EXPECT_LE(target.matches + target.calls.size(), static_cast<std::size_t>(members * 11 / 10));
+  }
+}
+
+TEST_F(folder_import, sends_a_members_documents_from_the_oldest_on) {
+  const auto document = [](const std::string& number, const std::string& date) {
+    return R"(<ClinicalDocument xmlns="urn:hl7-org:v3"><title>Letter</title><effectiveTime value=")" + date +
+           R"("/><recordTarget><patientRole><id root="1.2.3" extension=")" + number +
+           R"("/></patientRole></recordTarget></ClinicalDocument>)";
+  };
+  put("a.xml", document("m1", "20240101"));
+  put("b.xml", document("x2", "20230101"));
+  put_gzipped("c.xml.gz", document("m1", "20220101"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.dates, (std::vector<std::string>{"2022-01-01", "2024-01-01"}));
+  EXPECT_EQ(skipped(), (Counts{{"not_member", 1}}));
+}
+
+}  // namespace
+}  // namespace caduceus::importing

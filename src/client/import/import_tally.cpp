@@ -1,0 +1,94 @@
+#include "client/import/import_tally.h"
+
+#include "client/hospital/patient_numbers.h"
+#include "core/base/shown_text.h"
+
+namespace caduceus::importing {
+namespace {
+
+struct SkipWords {
+  const char* name;
+  Phrase phrase;
+};
+constexpr std::array<SkipWords, 7> skip_words{{{"not_member", Phrase::bulk_not_member},
+                                               {"unused", Phrase::bulk_unused},
+                                               {"outdated", Phrase::bulk_outdated},
+                                               {"no_patient", Phrase::bulk_no_patient},
+                                               {"conflict", Phrase::bulk_conflict},
+                                               {"unreadable", Phrase::bulk_unreadable},
+                                               {"refused", Phrase::bulk_refused}}};
+
+void list_remarks(Report& report, std::string heading, const ImportRemarks& remarks) {
+  report.say(std::move(heading));
+  for (const ImportRemark& one : remarks.examples) {
+    report.say(std::string("  ").append(one.where).append(one.why.empty() ? "" : ": ").append(one.why));
+  }
+}
+
+}  // namespace
+
+void Tally::note(std::string_view kind, ImportRemarks& remarks, const ImportRemark& remark, std::uint64_t count) {
+  constexpr std::size_t most_examples = 10, longest = 1000;
+  remarks.count += count;
+  if (remark.where.empty()) return;
+  const ImportRemark shown{shown_text(remark.where, longest), shown_text(remark.why, longest)};
+  if (remarks.examples.size() < most_examples) remarks.examples.push_back(shown);
+  if (details_) details_(json_line({{"reason", kind}, {"where", shown.where}, {"why", shown.why}, {"count", count}}));
+}
+
+void Tally::skip(Skip reason, const ImportRemark& remark, std::uint64_t count) {
+  const char* const name = skip_words.at(static_cast<std::size_t>(reason)).name;
+  if (count > 0) note(name, totals.skipped[name], reason == Skip::not_member ? ImportRemark() : remark, count);
+}
+
+void Tally::skip(roles::NumberVerdict verdict, const clinical::Person& person, const std::string& where, std::uint64_t count) {
+  if (verdict == roles::NumberVerdict::not_member) return skip(Skip::not_member, ImportRemark(), count);
+  const ImportRemark remark{where, where.empty() ? "" : explain_verdict(verdict, person, language_)};
+  skip(is_conflict(verdict) ? Skip::conflict : Skip::no_patient, remark, count);
+}
+
+void Tally::warn(const std::string& where, const Failure& why) { note("warning", totals.warnings, {where, in_words(language_, why)}, 1); }
+
+void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
+  using enum IntakeOutcome::Status;
+  switch (outcome.status) {
+    case written:
+      ++totals.written;
+      if (!outcome.code.empty()) note("warning", totals.warnings, {where, outcome.why}, 1);
+      return;
+    case repeat: ++totals.repeated; return;
+    case outdated: return skip(Skip::outdated, {where, ""});
+    case not_member: return skip(Skip::not_member, ImportRemark());
+    case refused: return skip(Skip::refused, {where, outcome.why});
+    case try_again: CHECK(false);
+  }
+}
+
+void Tally::tell(Phrase phrase, std::initializer_list<std::string> with) {
+  const auto now = std::chrono::steady_clock::now();
+  if (!progress_ || (phrase == last_phrase_ && now < last_told_ + std::chrono::seconds(1))) return;
+  last_phrase_ = phrase;
+  last_told_ = now;
+  progress_(say(language_, phrase, with));
+}
+
+Reported<FolderImportOutput> Tally::report() const {
+  using std::to_string;
+  Reported report(totals);
+  report.say(say(language_, Phrase::bulk_done, {to_string(totals.files), to_string(totals.patients), to_string(totals.records)}));
+  report.say(say(language_, Phrase::bulk_items, {to_string(totals.written), to_string(totals.repeated)}));
+  std::uint64_t open = 0;
+  for (std::size_t i = 0; i < skip_words.size(); ++i) {
+    const auto found = totals.skipped.find(skip_words[i].name);
+    if (found == totals.skipped.end()) continue;
+    list_remarks(report, say(language_, skip_words[i].phrase, {to_string(found->second.count)}), found->second);
+    if (static_cast<Skip>(i) >= Skip::no_patient) open += found->second.count;
+  }
+  if (totals.warnings.count > 0) {
+    list_remarks(report, say(language_, Phrase::bulk_warnings, {to_string(totals.warnings.count)}), totals.warnings);
+  }
+  if (open > 0) report.missing = say(language_, Phrase::bulk_incomplete, {to_string(open)});
+  return report;
+}
+
+}  // namespace caduceus::importing
