@@ -30,6 +30,8 @@ caduceus_test(fhir
 
 find_package(pugixml REQUIRED)
 
+caduceus_test(hl7v2 SOURCES formats/hl7v2_test.cpp USES formats)
+
 caduceus_library(formats
   HEADERS formats/any_file.h formats/bulk_export.h formats/cda.h formats/derived.h formats/dicom.h formats/dicom_study.h formats/hl7v2.h
           formats/hl7v2_message.h formats/hl7v2_patients.h formats/hl7v2_translation.h formats/hl7v2_types.h formats/json_syntax.h

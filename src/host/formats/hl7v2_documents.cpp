@@ -24,6 +24,20 @@ std::string document_title(const Segment& txa) {
 // Some EHRs leave the first component empty, and put the number in the third.
 std::string document_number(const Field& number) { return clinical::first_of({number.code(), number.code(3)}); }
 
+// Senders cut a PDF into pieces of 64 KB, the limit of a field in old versions.
+std::string joined_file(Segments& from) {
+  constexpr std::string_view pdf_in_base64 = "JVBERi";
+  std::string text = from.front()[5][5].text();
+  const std::string code = from.front()[3].code(), subtype = from.front()[5].code(3);
+  for (; text.starts_with(pdf_in_base64) && from.size() > 1; from = from.subspan(1)) {
+    const Segment& next = from[1];
+    const bool is_alike = next.name() == "OBX" && next[2].code() == "ED" && next[3].code() == code && next[5].code(3) == subtype;
+    if (!is_alike || next[5][5].empty() || next[5][5].raw().starts_with(pdf_in_base64)) break;
+    text += next[5][5].text();
+  }
+  return text;
+}
+
 Json body_of(Translation& to, Segments document, const std::string& title) {
   Json content = Json::array();
   std::string text, section;
@@ -31,7 +45,7 @@ Json body_of(Translation& to, Segments document, const std::string& title) {
     const Segment& obx = document.front();
     if (!is_document_body(obx) || clinical::is_among(obx[11].code(), {"D", "W"})) continue;
     if (obx[2].code() == "ED") {
-      for (Json& file : attachments_in(to, obx, title)) content.push_back(std::move(file));
+      for (Json& file : attachments_in(to, document, title)) content.push_back(std::move(file));
     } else {
       const std::string heading = obx[3].code(2);
       if (!obx[5].empty() && !heading.empty() && std::exchange(section, heading) != heading) text.append(heading).append(":\n");
@@ -51,11 +65,13 @@ bool is_document_body(const Segment& segment) {
   return segment.name() == "OBX" && clinical::is_among(segment[2].code(), {"", "TX", "FT", "ST", "ED", "RP"}) && segment[6].empty();
 }
 
-Json attachments_in(Translation& to, const Segment& obx, const std::string& title) {
+Json attachments_in(Translation& to, Segments& from, const std::string& title) {
   Json content = Json::array();
+  const Segment& obx = from.front();
   const std::vector<Field> files = obx[5].repetitions();
   for (const Field& data : files) {
-    if (Json file = attachment_of(data, title); !file.is_null()) content.push_back(Json{{"attachment", std::move(file)}});
+    const std::string text = files.size() == 1 ? joined_file(from) : data[5].text();
+    if (Json file = attachment_of(data, text, title); !file.is_null()) content.push_back(Json{{"attachment", std::move(file)}});
   }
   if (content.size() < files.size()) to.leave_unread(Unread::Topic::other, obx);
   return content;
@@ -90,8 +106,10 @@ void translate_document(Translation& to, Segments document) {
   if (!number.empty()) to.give_address(reference, number);
   if (replaces) reference["relatesTo"] = list_of({{"code", "replaces"}, {"target", {{"identifier", to.identifiers(parent).front()}}}});
   to.derived.add(std::move(reference));
-  if (!number.empty()) (status == "current" ? heading.identity : heading.replaces).value = to.sender + "/" + number;
-  if (replaces) heading.replaces.value = to.sender + "/" + parent;
+  // Some senders count each patient's documents from 1, and one patient's must not replace another's.
+  const std::string scope = to.sender + "/" + (heading.patient.identifiers.empty() ? "" : heading.patient.identifiers.front().value) + "/";
+  if (!number.empty()) (status == "current" ? heading.identity : heading.replaces).value = scope + number;
+  if (replaces) heading.replaces.value = scope + parent;
 }
 
 }  // namespace caduceus::formats::v2

@@ -50,6 +50,7 @@ struct Measured {
   std::string time{}, status{}, text{}, notes{};
   std::vector<Field> flags{};
   bool is_text = false;
+  Json files{};
 };
 
 void add_value(Json& observation, const Measured& result) {
@@ -132,6 +133,7 @@ class OrderTranslator {
                     obx[8].repetitions(),
                     clinical::is_among(obx[2].code(), {"TX", "FT", "ST"}) && obx[6].empty()};
       next.key.append("/").append(obx[4].text()).append(obx[2].code() == "ED" ? "/file" : "");
+      if (obx[2].code() == "ED") next.files = attachments_in(to_, rest, file_title(obx));
       if (all.empty() || !continue_text(all.back(), next)) all.push_back(std::move(next));
     }
     return all;
@@ -148,7 +150,7 @@ class OrderTranslator {
   }
 
   // The address survives a change of the result's own time, and the identifier a corrected time of collection.
-  void identify(Json& resource, const Measured& result, bool is_unique) {
+  void identify(Json& resource, const Measured& result, bool is_unique) const {
     // A result that becomes final without being sent again (OBX-11 U) must not replace its value by nothing.
     if (result.text.empty() && clinical::is_among(result.status, {"final", "unknown"})) return;
     if (number_.empty() && result.time.size() <= 10) return;
@@ -178,11 +180,14 @@ class OrderTranslator {
     return observation;
   }
 
-  Json file_of(const Measured& result) {
-    const Segment& obx = *result.obx;
-    const std::string title = clinical::first_of({obx[3].code(2), name_, obx[3].code(), "OBX"});
+  [[nodiscard]] std::string file_title(const Segment& obx) const {
+    return clinical::first_of({obx[3].code(2), name_, obx[3].code(), "OBX"});
+  }
+
+  [[nodiscard]] Json file_of(const Measured& result) const {
+    const std::string title = file_title(*result.obx);
     const bool is_void = clinical::is_among(result.status, {"entered-in-error", "cancelled"});
-    Json content = is_void ? list_of("attachment", {{"title", title}}) : attachments_in(to_, obx, title);
+    Json content = is_void ? list_of("attachment", {{"title", title}}) : result.files;
     if (!result.notes.empty()) to_.derived.narrative.push_back({title, result.notes});
     if (content.empty()) return {};
     return {{"resourceType", "DocumentReference"},

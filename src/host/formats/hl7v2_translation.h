@@ -49,8 +49,9 @@ void translate_results(Translation& to, Segments order, const std::string& speci
 // Translates a TXA and the segments after it.
 void translate_document(Translation& to, Segments document);
 
-// Returns the files of an OBX of the type ED as the content of a DocumentReference. Those that cannot be read are counted.
-[[nodiscard]] Json attachments_in(Translation& to, const Segment& obx, const std::string& title);
+// Returns the files of the first segment, an OBX of the type ED, as the content of a DocumentReference. Those that cannot
+// be read are counted. If a PDF continues in further OBX segments, `from` advances to the last of them.
+[[nodiscard]] Json attachments_in(Translation& to, Segments& from, const std::string& title);
 // Says whether an OBX is part of a document's body, when it follows a TXA.
 [[nodiscard]] bool is_document_body(const Segment& segment);
 

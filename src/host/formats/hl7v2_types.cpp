@@ -136,8 +136,8 @@ Json range_of(const std::string& text, const std::string& unit) {
   return {};
 }
 
-Json attachment_of(const Field& data, const std::string& title) {
-  const std::string encoding = clinical::lower_case(data.code(4)), text = data[5].text(), subtype = data.code(3);
+Json attachment_of(const Field& data, const std::string& text, const std::string& title) {
+  const std::string encoding = clinical::lower_case(data.code(4)), subtype = data.code(3);
   const auto bytes = encoding == "a"     ? std::optional(Bytes(text.begin(), text.end()))
                      : encoding == "hex" ? from_hex(text)
                                          : from_base64(text);

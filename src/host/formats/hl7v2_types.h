@@ -30,8 +30,8 @@ using CodeTable = std::initializer_list<std::pair<std::string_view, std::string_
 [[nodiscard]] Json quantity_of(std::string_view number, const std::string& unit);
 // Converts "3.5-5.1" or "3.5 to 5.1" to a Range. Null if the text is anything else.
 [[nodiscard]] Json range_of(const std::string& text, const std::string& unit);
-// Converts an ED. Null if it has no data, or the data is not in its stated encoding.
-[[nodiscard]] Json attachment_of(const Field& data, const std::string& title);
+// Converts an ED whose data is `text`. Null if it has no data, or the data is not in its stated encoding.
+[[nodiscard]] Json attachment_of(const Field& data, const std::string& text, const std::string& title);
 
 // Returns the name in an XCN.
 [[nodiscard]] std::string clinician_in(const Field& person);

@@ -1,0 +1,276 @@
+#include "host/formats/hl7v2.h"
+
+#include <gmock/gmock.h>
+
+#include "core/clinical/base64.h"
+#include "core/clinical/original.h"
+#include "core/clinical/presentation.h"
+#include "host/fhir/validate.h"
+#include "host/formats/hl7v2_patients.h"
+
+namespace caduceus::formats::v2 {
+namespace {
+
+using clinical::Section;
+using clinical::Texts;
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr std::string_view nora = "PID|1||7007^^^H1^MR||Vik^Nora||19610514|F\r";
+
+std::string msh(const std::string& type, int hour = 10, const std::string& charset = {}) {
+  return "MSH|^~\\&|LAB|H1|||20250611" + std::to_string(hour) + "00+0200||" + type + "|1|P|2.5.1||||||" + charset + "\r";
+}
+std::string sent(const std::string& type, int hour, const std::string& body) { return msh(type, hour).append(nora) + body + "\r"; }
+std::string panel(int hour, const std::string& body, const std::string& collected = "202506110800") {
+  return sent("ORU^R01", hour, "OBR|1||F1|E^Electrolytes|||" + collected + "\r" + body);
+}
+std::string potassium(const std::string& value, const std::string& status) {
+  return "OBX|1|NM|K^Potassium||" + value + "|mmol/L|||||" + status + "\r";
+}
+
+Reading reading_of(const std::string& file) { return read_hl7v2_file(as_bytes(file)).value(); }
+std::string json_in(const fhir::Emr& record) { return std::string(as_text(std::get<Bytes>(record.content))); }
+std::string original_of(const fhir::Emr& record) { return std::string(as_text(clinical::original_in(json_in(record)).value().bytes)); }
+PatientPart part_of(const std::string& text) { return read_patients(parse_message(text).value()).value().at(0); }
+
+// Also checks every resource against R4's schema.
+clinical::Chart charted(const std::string& file) {
+  const Reading reading = reading_of(file);
+  clinical::ChartInput input;
+  for (const fhir::Emr& record : reading.imported.records) {
+    const auto valid = fhir::parse_resource(json_in(record));
+    EXPECT_TRUE(valid) << valid.error().to_json();
+    input.sources.push_back({std::to_string(input.sources.size()), "h1", record.title, record.date, 1, input.sources.size()});
+  }
+  input.json_of = [&](std::size_t i) { return json_in(reading.imported.records[i]); };
+  input.now = *clinical::seconds_of("2025-06-12");
+  return clinical::chart_of(std::move(input));
+}
+
+std::string section_text(const std::string& file, Section section) {
+  const clinical::Chart chart = charted(file);
+  std::string all;
+  for (const clinical::Line& line : chart.lines(section)) all.append(clinical::ChartPresenter(chart).shown(line).text).append("\n");
+  return all;
+}
+
+// Returns the values, or else the names, of all entries of a type that the chart has not set aside.
+Texts standing(const std::string& file, const std::string& type = "Observation") {
+  const clinical::Chart chart = charted(file);
+  Texts all;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const clinical::Entry& entry = chart.entries[i];
+    if (entry.type == type && chart.fates[i] <= clinical::Fate::merged) all.push_back(clinical::first_of({entry.value, entry.name}));
+  }
+  return all;
+}
+
+void expect_all(const std::string& text, const Texts& parts) {
+  for (const std::string& part : parts) EXPECT_THAT(text, HasSubstr(part));
+}
+
+std::string with_each(std::string_view text, char from, const std::string& to) {
+  std::string all;
+  for (const char c : text) all += c == from ? to : std::string{c};
+  return all;
+}
+
+TEST(hl7v2, reads_a_message_however_it_was_saved_and_keeps_its_bytes) {
+  const std::string plain = panel(10, potassium("4.10", "F"));
+  std::string wide = "\xff\xfe";
+  for (const char c : plain) wide += {c, '\0'};
+  for (const std::string& file :
+       {plain, wide, with_each(plain, '\r', "\n"), with_each(plain, '\r', " \r\n\r\n"), "\xef\xbb\xbf\n" + plain + "\x1a",
+        "\v" + plain + "\x1c\r", with_each(with_each(plain, '|', "#"), '^', "$"), "FHS|^~\\&\rBHS|^~\\&\r" + plain + "BTS|1\rFTS|1"}) {
+    ASSERT_TRUE(is_hl7v2(file)) << file;
+    const fhir::Emr record = reading_of(file).imported.records.at(0);
+    EXPECT_EQ((Texts{record.title, record.date, record.patient}),
+              (Texts{"2025-06-11 Electrolytes", "2025-06-11T08:00:00+02:00", "Nora Vik"}));
+    EXPECT_EQ(standing(file), Texts{"4.10 mmol/L"});
+    EXPECT_EQ(original_of(record), file);
+  }
+  EXPECT_FALSE(is_hl7v2("MSH: a hormone of the pituitary"));
+}
+
+TEST(hl7v2, decodes_the_character_set_before_it_looks_for_delimiters) {
+  const auto name = [](const std::string& charset, const std::string& bytes) {
+    return part_of(msh("ADT^A01", 10, charset) + "PID|1||1||" + bytes + "||1961").derived.heading.patient.name();
+  };
+  EXPECT_EQ(name("GB 18030-2000", "\xcd\xf5^\x96\x7c"), "王東");
+  EXPECT_EQ(name("", "\xcd\xf5^\xd0\xa1\xc3\xf7"), "王小明");
+  EXPECT_EQ(name("8859/2", "Wa\xb3^Jan"), "Jan Wał");
+  EXPECT_EQ(name("8859/1", "Müller"), "Müller");
+  EXPECT_EQ(name("8859/1", "M\\XFC\\ller"), "Müller");
+  EXPECT_EQ(name("UNICODE UTF-8", "M\\XC3\\\\XBC\\ller"), "Müller");
+}
+
+TEST(hl7v2, names_the_cause_of_a_refusal) {
+  const std::string good = panel(10, "");
+  for (const auto& [file, cause] :
+       std::map<std::string, std::string>{{good + good + "pid|2||8", "HL7 message 2: line 5 is not"},
+                                          {"BHS|^~\\&\r" + good + "BTS|2", "BTS-1 says 2"},
+                                          {good + "DSC|1", "DSC"},
+                                          {msh("ACK"), "no PID"},
+                                          {msh(""), "MSH-9"},
+                                          {msh("ADT") + "AL1|1||Latex\rPID|1\rPID|2", "no PID segment precedes"},
+                                          {msh("ADT", 10, "runes") + "PID|\xfc|||||", "runes"},
+                                          {good + "NTE|" + std::string(100'001, '~'), "repetitions"}}) {
+    const auto read = read_hl7v2_file(as_bytes(file));
+    EXPECT_THAT(read ? "" : read.error().message, HasSubstr(cause));
+  }
+}
+
+TEST(hl7v2, keeps_each_patient_out_of_the_records_of_others) {
+  const std::string first = msh("ORU^R01").append(nora) + "AL1|1||Latex", second = "PID|2||8^^^H1||Berg^Ola\rAL1|1||Codeine\r";
+  for (const std::string& file : {first + "\r" + second, first + msh("ORU^R01") + second}) {
+    const auto records = reading_of(file).imported.records;
+    ASSERT_EQ(records.size(), 2);
+    EXPECT_THAT(json_in(records[0]) + original_of(records[0]),
+                AllOf(HasSubstr("Latex"), Not(HasSubstr("Berg")), Not(HasSubstr("Codeine"))));
+    EXPECT_THAT(json_in(records[1]), AllOf(HasSubstr("Codeine"), Not(HasSubstr("Latex"))));
+    EXPECT_EQ(original_of(records[1]), msh("ORU^R01") + second);
+  }
+}
+
+TEST(hl7v2, reads_patient_numbers_with_their_authorities) {
+  const PatientPart part =
+      part_of(msh("ADT^A40") + "PID|1|9|1^^^H&1.2.3&ISO^MR~2^^^&http://h.example&URI~3^^^H~4~5^^^H^AN~6^^^^SS\rMRG|7^^^H");
+  using Numbers = std::vector<clinical::Identifier>;
+  EXPECT_EQ(part.derived.heading.patient.identifiers,
+            (Numbers{{"urn:oid:1.2.3", "1", "MR"}, {"http://h.example", "2", ""}, {"H", "3", ""}, {"", "4", ""}}));
+  EXPECT_EQ(part.prior.at(0).identifiers, (Numbers{{"H", "7", ""}}));
+}
+
+TEST(hl7v2, shows_values_as_they_were_meant) {
+  for (const auto& [obx, value] : std::map<std::string, std::string>{{"NM|T||+.040|mg", "0.040 mg"},
+                                                                     {"NM|T||5,4|mg", "5,4 mg"},
+                                                                     {"NM|T||< 5|mg", "<5 mg"},
+                                                                     {"SN|T||>^90|mg", ">90 mg"},
+                                                                     {"SN|T||^1^:^128", "1:128"},
+                                                                     {"ST|T||007", "007"},
+                                                                     {"ST|T||0~2|/HP", "0~2 /HP"},
+                                                                     {"NM|T||24|kg/m^2", "24 kg/m^2"},
+                                                                     {"CWE|T||A^Anti-K~B^Anti-D", "Anti-K; Anti-D"},
+                                                                     {"DT|T||20250102", "2025-01-02"},
+                                                                     {"TX|T||no\nmass||||||F", "no mass"},
+                                                                     {R"(FT|T||\H\a\N\\F\b\.br\c\E\ H&E C:\x\y)", R"(a|b c\ H&E C:\x\y)"},
+                                                                     {"TX|T||no\rOBX|2|TX|T||ma\rADD|ss", "no mass"}})
+    EXPECT_EQ(standing(panel(10, "OBX|1|" + obx)), Texts{value});
+  expect_all(section_text(panel(10, "OBX|1|NM|BE||-5|mmol/L|-3--1||||F"), Section::results), {"low"});
+  expect_all(section_text(panel(10, "OBX|1|NM|K||7.1|mmol/L|3.5~5.1|HH|||P\rNTE|1||Haemolysed"), Section::results),
+             {"critically high", "preliminary"});
+  expect_all(section_text(panel(10, potassium("4", "Q")), Section::not_understood), {"Potassium"});
+}
+
+TEST(hl7v2, a_correction_changes_one_result_in_any_order_of_arrival) {
+  Texts messages{panel(10, potassium("7.0", "P|||202506110900")),
+                 panel(11, "NTE|1||Haemolysed\r" + potassium("6.9", "F|||202506111030") + "OBX|2|NM|NA^Sodium||140||||||F"),
+                 panel(12, potassium("4.1", "C"))};
+  do {
+    const std::string file = clinical::joined(messages, "");
+    EXPECT_THAT(standing(file), testing::UnorderedElementsAre("140", "4.1 mmol/L"));
+    EXPECT_EQ(standing(file, "DiagnosticReport"), Texts{"Haemolysed"});
+    for (const char* const status : {"D", "W"}) {
+      const std::string withdrawn = file + panel(13, potassium("4.1", status));
+      EXPECT_EQ(standing(withdrawn), Texts{"140"});
+      EXPECT_EQ(standing(withdrawn + panel(14, potassium("3.9", "F"))), (Texts{"140", "3.9 mmol/L"}));
+    }
+  } while (std::ranges::next_permutation(messages).found);
+}
+
+TEST(hl7v2, replaces_only_versions_of_the_same_result) {
+  const std::string first = panel(10, potassium("5", "F"));
+  EXPECT_EQ(standing(first + panel(11, potassium("4", "C"), "202506110700")), Texts{"4 mmol/L"});
+  EXPECT_EQ(standing(first + panel(11, potassium("4", "F"), "202506110900")).size(), 2);
+  EXPECT_EQ(standing(first + panel(11, potassium("", "U"))).front(), "5 mmol/L");
+  const std::string series = panel(10, potassium("5", "F|||202506110800") + potassium("6", "F|||202506110900"));
+  EXPECT_EQ(standing(series + panel(11, potassium("4", "C|||202506110900"))), (Texts{"5 mmol/L", "4 mmol/L"}));
+  const auto drawn = [](const std::string& day, const std::string& obx) {
+    return sent("ORU^R01", 10, "OBR|1|P1||E|||" + day + "\r" + obx);
+  };
+  EXPECT_EQ(standing(drawn("20250601", potassium("5", "F")) + drawn("20250608", potassium("", "X"))).front(), "5 mmol/L");
+}
+
+TEST(hl7v2, gives_each_result_its_own_specimen) {
+  const std::string blood = "SPM|1|||^Blood\r", urine = "SPM|2|||^Urine\r", one = "OBR|1||1|G\rOBX|1|NM|G||5\r",
+                    two = "OBR|2||2|G\rOBX|1|NM|G||0\r";
+  for (const std::string& file : {sent("ORU^R01", 10, one + blood + two + urine), sent("OUL^R22", 10, blood + one + urine + two)}) {
+    const std::vector<Json> resources = part_of(file).derived.resources;
+    EXPECT_EQ(resources.at(0)["specimen"]["display"], "Blood");
+    EXPECT_EQ(resources.at(2)["specimen"]["display"], "Urine");
+  }
+}
+
+TEST(hl7v2, an_allergy_ends_only_when_a_message_ends_it) {
+  const std::string first = sent("ADT^A01", 10, "AL1|1|DA|99^Vancomycin|SV|Anaphylaxis\rAL1|2||99^Latex~Egg\rAL1|3|DA||SV|Wheeze");
+  const std::string later = first + sent("ADT^A08", 11, "AL1|1||^Vancomycin") + sent("ADT^A08", 12, "AL1|1||NKDA");
+  expect_all(section_text(later, Section::allergies), {"Vancomycin", "Anaphylaxis", "Latex", "Egg", "Wheeze"});
+  EXPECT_EQ(charted(later).lines(Section::allergies).size(), 4);
+  EXPECT_EQ(reading_of(later).unread, 1);
+  const std::string ended = later + sent("ADT^A60", 13, "IAM|1||99^Latex|||D|5");
+  EXPECT_THAT(section_text(ended, Section::allergies), AllOf(HasSubstr("Vancomycin"), Not(HasSubstr("Latex"))));
+  expect_all(section_text(ended + sent("ADT^A60", 14, "IAM|1||99^Latex|||A|5\rIAR|^Hives|MO"), Section::allergies), {"Latex", "Hives"});
+}
+
+TEST(hl7v2, follows_diagnoses_and_problems) {
+  const std::string first = sent("ADT^A01", 10, "DG1|1||J18.9|Pneumonia||W") + sent("PPR^PC1", 10, "PRB|AD||^Gout|1\rPRB|AD||^Asthma|2");
+  expect_all(section_text(first, Section::problems), {"Pneumonia", "provisional", "Gout", "Asthma"});
+  const std::string later = first + sent("PPR^PC2", 11, "PRB|UP||^Gout|1|||||20250611\rPRB|DE||^Asthma|2") +
+                            sent("ADT^A08", 11, "DG1|1||J18.9|Pneumonia" + std::string(17, '|') + "D");
+  EXPECT_EQ(section_text(later, Section::problems), "");
+  expect_all(section_text(later, Section::past_problems), {"Gout"});
+}
+
+TEST(hl7v2, follows_medicines) {
+  const std::string first = sent(
+      "RDE^O11", 10,
+      "ORC|NW|1\rRXO|^Coumadin|5||mg\rRXE||^Warfarin|2.50||mg\rTQ1|1||QHS\rRXR|PO^Oral\r" "ORC|NW|2\rRXE|^Q8H^D7|^Saline|100||mL\rRXC|A|^Cefazolin|2|g");
+  expect_all(section_text(first, Section::medicines), {"Warfarin", "2.50 mg", "QHS", "Oral", "Saline + Cefazolin 2 g", "Q8H", "7 d"});
+  for (const char* const stop : {"ORC|DC|1", "ORC|DC|1\rRXE||^Warfarin"}) {
+    const std::string later = first + sent("RDE^O11", 11, stop);
+    EXPECT_THAT(section_text(later, Section::medicines), AllOf(HasSubstr("Cefazolin"), Not(HasSubstr("Warfarin"))));
+    expect_all(section_text(later, Section::stopped_medicines), {"Warfarin"});
+  }
+  const std::string vaccine = "ORC|RE\rRXA|0|1|20250101||03^MMR^CVX|999";
+  expect_all(section_text(sent("VXU^V04", 10, vaccine), Section::immunizations), {"MMR"});
+  EXPECT_EQ(section_text(sent("VXU^V04", 10, vaccine + std::string(14, '|') + "RE"), Section::immunizations), "");
+  expect_all(section_text(sent("RAS^O17", 10, "ORC|RE\rRXA|0|1|20250611||^Morphine|2|mg"), Section::stopped_medicines),
+             {"Morphine", "2 mg"});
+}
+
+TEST(hl7v2, follows_documents) {
+  const auto document = [](const std::string& event, const std::string& title, const std::string& numbers, const std::string& text) {
+    return sent("MDM^" + event, 10, "TXA|1|^" + title + "||||||||||" + numbers + "\rOBX|1|TX|||" + text);
+  };
+  const std::string first = document("T02", "Letter", "A", "Left knee"), type = "DocumentReference";
+  EXPECT_THAT(json_in(reading_of(first).imported.records.at(0)), HasSubstr(to_base64(as_bytes("Left knee\n"))));
+  EXPECT_EQ(standing(first + document("T03", "Signed", "A", ""), type), Texts{"Letter"});
+  EXPECT_EQ(standing(first + document("T08", "Edited", "A", "Right knee"), type), Texts{"Edited"});
+  EXPECT_EQ(standing(first + document("T10", "New", "B|A", "Right knee"), type), Texts{"New"});
+  EXPECT_EQ(standing(first + document("T06", "Addendum", "A", "Swollen"), type), (Texts{"Letter", "Addendum"}));
+  const std::string addendum = document("T06", "Addendum", "B|A", "Swollen");
+  EXPECT_EQ(standing(first + addendum + document("T11", "Addendum", "B|A", ""), type), Texts{"Letter"});
+  EXPECT_EQ(standing(first + document("T11", "Letter", "A", ""), type), Texts{});
+  EXPECT_TRUE(part_of(document("T02", "Letter", "A||||||R", "Private")).derived.is_restricted);
+}
+
+TEST(hl7v2, attaches_an_embedded_file_or_counts_it_as_unread) {
+  const std::string pdf = to_base64(as_bytes("%PDF-1.4 a report")), obx = "OBX|1|ED|R^Report||^AP^Octet-stream^Base64^";
+  for (const std::string& data : {pdf, pdf.substr(0, 8) + "\\X0D0A\\" + pdf.substr(8), pdf.substr(0, 10) + "\r" + obx + pdf.substr(10)}) {
+    for (const std::string& file : {panel(10, obx + data), sent("MDM^T02", 10, "TXA|1|DS\r" + (obx + data))})
+      expect_all(json_in(reading_of(file).imported.records.at(0)), {R"("application/pdf","data":")" + pdf});
+  }
+  EXPECT_EQ(standing(panel(10, obx + pdf) + panel(11, "OBX|1|ED|R^Report||||||||W"), "DocumentReference"), Texts{});
+  EXPECT_EQ(reading_of(panel(10, obx + "?!")).unread, 1);
+}
+
+TEST(hl7v2, the_digest_changes_only_with_clinical_news) {
+  const auto digest = [](int hour, const std::string& body) { return clinical_digest(part_of(sent("ADT^A08", hour, body)).derived); };
+  EXPECT_FALSE(digest(10, "PV1|1|I\rAL1|1\rIN1|1|Plan"));
+  EXPECT_EQ(digest(10, "PV1|1|E\rAL1|1||Latex\rAL1|2||Egg"), digest(11, "PV1|1|I\rAL1|1||Egg\rAL1|2||Latex"));
+  EXPECT_NE(digest(10, "AL1|1||Latex"), digest(10, "AL1|1||Latex|SV"));
+}
+
+}  // namespace
+}  // namespace caduceus::formats::v2
