@@ -18,6 +18,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
+          hospital/mllp_options.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
@@ -25,11 +26,12 @@ caduceus_library(commands
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/hospital_import.cpp
+          hospital/mllp_options.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
           try/try_command.cpp
-  USES app doctor_client explorer fhir_service hospital hospital_client patient_client Boost::headers nlohmann_json::nlohmann_json
+  USES app doctor_client explorer fhir_service hospital hospital_client mllp patient_client Boost::headers nlohmann_json::nlohmann_json
   PRIVATE_USES import CURL::libcurl)
 
 caduceus_unit(program caduceus commands.cpp main.cpp)

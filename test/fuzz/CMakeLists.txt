@@ -11,7 +11,7 @@ caduceus_unit(core_target_units core_targets base_targets.cpp med_targets.cpp ro
   signature_targets.cpp sup_targets.cpp threshold_targets.cpp trie_targets.cpp)
 add_library(fuzz_core_targets OBJECT target.cpp ${core_target_units})
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
-caduceus_unit(other_target_units other_targets app_targets.cpp host_targets.cpp picture_targets.cpp)
+caduceus_unit(other_target_units other_targets app_targets.cpp hl7v2_targets.cpp host_targets.cpp picture_targets.cpp)
 add_executable(fuzz ${other_target_units})
 target_link_libraries(fuzz PRIVATE fuzz_core_targets commands picture)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
@@ -56,7 +56,7 @@ caduceus_fuzz_targets(2200
   signer_set slot slot_ledger slot_mark snapshot_part stream_edits sup_block sup_question trie_edits trie_node
   trie_proof used_slots clock_jump resumption
   address backup_manifest certificate certificate_name chart fhir_bundle frame kept_record network_file receipt s3_answer
-  picture s3_headers start_invitation sup_client_answer sup_client_request wallet_entry)
+  hl7v2 mllp picture s3_headers start_invitation sup_client_answer sup_client_request wallet_entry)
 # These multiply points, pair, seal 64 KiB, or verify blocks.
 caduceus_fuzz_targets(300
   access_request aggregate answer backup_request bls_key card confirm emergency_memory emergency_request

@@ -53,6 +53,21 @@ void add_addresses(const Corpus& corpus) {
   network("deep", std::string(1000, '['));
 }
 
+void add_hl7v2(const Corpus& corpus) {
+  const auto add = [&](const std::string& type, const std::string& body) {
+    const std::string message = "MSH|^~\\&|LAB|H1|||202506110900+0200||" + type + "|1|P|2.5|||AL|NE||8859/1\r" +
+                                "PID|1||7^^^H&1.2.3&ISO^MR||M\xfcller^Nora||19610514|F\r" + body;
+    corpus.add("hl7v2", "valid_" + type.substr(0, 3), as_bytes("BHS|^~\\&\r" + message + "\rBTS|1"));
+    corpus.add("mllp", "valid_" + type.substr(0, 3), as_bytes("\v" + message + "\x1c\r"));
+  };
+  add("ADT^A40", "MRG|6\rPV1|1|I\rAL1|1|DA|^Latex|SV|Hives\rIAM|1||Egg|||D\rIAR|Rash|MI\rPID|2\rDG1|1||J18^^I10\rPRB|AD||Gout\rPR1|1||X");
+  add("ORU^R01", "OBR|1||F|E|||202506110800\rOBX|1|SN|K||>^7.0|10^9/L|3-5|HH|||C\rNTE|1||a\\.br\\\\XFC\\\nb\rADD|c\rSPM|1|||^Blood");
+  add("MDM^T10", "TXA|1|DS||||||||||B|A\rOBX|1|TX|||Text\rOBX|2|ED|||^AP^PDF^Base64^JVBERi0x\rOBX|3|ED|||^AP^PDF^Base64^LjQ=");
+  add("RDE^O11", "ORC|NW|1\rRXE|^Q8H^D7|^Saline|1|2|mL\rTQ1|1||BID\rRXR|IV\rRXC|A|X|2|g\rRXD|1|X\rRXA|0|1|2025||03^MMR^CVX|1");
+  corpus.add("hl7v2", "no_patient", as_bytes("MSH|^~\\&|||||||ACK"));
+  corpus.add("mllp", "http", as_bytes("POST / HTTP/1.1\r\n\r\n\vMSH\x1c\r"));
+}
+
 // As the target wallet_entry has them: the table, the key's length, the key, the value.
 template <class K, class V>
 void add_entry(const Corpus& corpus, std::string_view name, const roles::Table<K, V>& table, const K& key, const V& value) {
@@ -111,6 +126,7 @@ void add_invitations(const Corpus& corpus) {
 // fresh keys: corpus.tar.xz keeps them.
 void add_app(const Corpus& corpus) {
   add_addresses(corpus);
+  add_hl7v2(corpus);
   add_pictures(corpus);
   add_wallet(corpus);
   add_invitations(corpus);

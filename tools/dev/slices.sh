@@ -20,14 +20,14 @@ define_slice compat processes 'src/|web/src/wallet/|tools/devnet/|test/compat/'
 define_slice web processes "src/(app|browser|client|explorer|http)/|po/|web/|README.md|docs/tour.md|tools/screenshots.mjs|$devnet_paths"
 define_slice commands processes "src/(app|client|core/roles|host/fhir|host/records|http|reader)/|$devnet_paths"
 define_slice custody processes "src/(app/consortium|client/consortium|core/roles|core/sup|core/threshold|host/records|host/sup)/|$devnet_paths"
-define_slice faults processes "src/(app/hospital|core/roles|core/sup|host)/|$devnet_paths"
+define_slice faults processes "src/(app/hospital|core/roles|core/sup|host|mllp)/|$devnet_paths"
 define_slice chains processes 'src/(app/node|core/(chain|med|sup|trie)|host/(hospital|med|net|runtime|sup))/|test/(e2e/).*\.(cpp|h)$'
 define_slice package processes 'src/app/|packaging/|cmake/|(src.*)?CMakeLists.txt|(tools|web)/package-lock.json|tools/dev/setup.sh|docs/operations.md|test/e2e/(machines/|operations|package)'
 define_slice benchmarks processes 'bench/|src/app/lab/'
 define_slice ceph processes 'src/host/store/|test/(ceph|store)/|tools/ceph/'
 define_slice vectors computing '(test|tools)/vectors/|tools/package-lock.json'
 define_slice webassembly computing 'src/(browser|core)/|test/browser/'
-define_slice mutants computing 'src/(app|client|core|host)/|test/fuzz/'
+define_slice mutants computing 'src/(app|client|core|host|mllp)/|test/fuzz/'
 define_slice injected-bugs computing "$simulated_paths"
 define_slice simulators computing "$simulated_paths"
 define_slice secrets computing 'src/core/(base|crypto|roles|threshold)/|test/secrets/|cmake/compiler.cmake'

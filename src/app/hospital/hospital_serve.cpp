@@ -4,6 +4,7 @@
 
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_pages.h"
+#include "app/hospital/mllp_options.h"
 #include "app/hospital/notification_options.h"
 #include "app/hospital/public_gateway.h"
 #include "app/node/serve.h"
@@ -34,6 +35,7 @@ struct HospitalServeOptions : LanguageOption {
   unsigned share = 100;
   PagesOptions pages;
   DoorOptions door;
+  MllpOptions mllp;
   NotificationOptions notifications;
   std::vector<std::string> proxies;
   PassphraseOptions passphrase;
@@ -51,6 +53,7 @@ struct HospitalServeOptions : LanguageOption {
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     pages.declare(command);
     door.declare(command);
+    mllp.declare(command);
     notifications.declare(command);
     command
         .add_option("--trusted-proxy", proxies,
@@ -135,6 +138,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
+  TRY(const auto mllp, options.mllp.open(network, secrets));
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it
   if (!options.pages.place.empty()) {
     TRY(pages, HospitalPages::open(options.pages, proxies, options.directory, passphrase, language_of(options.language)));
@@ -184,6 +188,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   shown.push_back({"mining", options.say(Phrase::mining), config.mines});
   shown.push_back({"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())});
   shown.push_back({"network", options.say(Phrase::network), to_hex(genesis.network())});
+  if (mllp) shown.push_back(options.mllp.shown(*mllp));
   if (pages) shown.push_back(pages->shown());
   if (door) shown.push_back({"door", options.say(Phrase::door_is_open), door->link()});
   if (!wallet_link.empty()) shown.push_back({"wallet", options.say(Phrase::door_has_wallet), wallet_link});
@@ -193,6 +198,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->start(*transports[2]);
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
+        if (mllp) mllp->start();
         if (pages) pages->start(sup_store, med_store, committees);
         if (door) door->start();
       },

@@ -1,0 +1,42 @@
+#include "app/hospital/mllp_options.h"
+
+#include "http/listen_address.h"
+#include "mllp/receiver.h"
+
+namespace caduceus {
+namespace {
+
+std::string mllp_address(const std::string& place) { return place.find(':') == std::string::npos ? "127.0.0.1:" + place : place; }
+
+}  // namespace
+
+void MllpOptions::declare(const Command& command) {
+  const Option on =
+      command.add_option("--mllp", place, "Receive HL7 v2 messages over MLLP at this ADDRESS:PORT, or PORT on loopback; off by default");
+  Option chain =
+      command.add_option("--mllp-certificate", certificate, "The MLLP listener's certificate chain (PEM); required off loopback").needs(on);
+  command.add_option("--mllp-key", key, "The MLLP listener's private key (PEM), if it is in a separate file").needs(chain);
+  chain.needs(command.add_option("--mllp-client-ca", client_ca, "The certificates (PEM) of the systems that may send, or of their CA")
+                  .needs(chain));
+}
+
+Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network, const MemberSecrets& hospital) const {
+  constexpr std::size_t workers = 4;
+  if (place.empty()) return nullptr;
+  auto at = parse_listen_address(mllp_address(place));
+  if (!at) return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
+  if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
+  std::vector<mllp::Responder> responders(workers);
+  for (mllp::Responder& one : responders) {
+    one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()),
+           self = hospital.known.identity](const mllp::Block& block) { return mllp::receive(*node, self, block); };
+  }
+  return mllp::Listener::open(*at, client_ca, std::move(responders));
+}
+
+Shown MllpOptions::shown(const mllp::Listener& listener) const {
+  const std::string address = mllp_address(place);
+  return {"mllp", "HL7 v2 (MLLP)", address.substr(0, address.rfind(':') + 1) + std::to_string(listener.port())};
+}
+
+}  // namespace caduceus

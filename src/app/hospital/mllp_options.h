@@ -1,0 +1,20 @@
+// The options of `caduceus hospital serve` that turn on its listener for HL7 v2.
+#pragma once
+
+#include "app/terminal.h"
+#include "client/hospital/hospital_folder.h"
+#include "mllp/listener.h"
+
+namespace caduceus {
+
+struct MllpOptions {
+  std::string place;
+  std::filesystem::path certificate, key, client_ca;
+
+  void declare(const Command& command);
+  // Returns null without --mllp.
+  [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital) const;
+  [[nodiscard]] Shown shown(const mllp::Listener& listener) const;
+};
+
+}  // namespace caduceus

@@ -1,0 +1,9 @@
+# A hospital's listener for HL7 v2 (docs/hl7v2.md).
+add_compile_options($<$<CONFIG:Release>:-O1>)  # a sender waits for the disk, not for this
+caduceus_library(mllp
+  HEADERS acknowledgement.h framer.h listener.h receiver.h
+  SOURCES acknowledgement.cpp framer.cpp listener.cpp receiver.cpp
+  USES formats hospital_client http intake
+  PRIVATE_USES Boost::headers OpenSSL::SSL)
+
+caduceus_test(mllp SOURCES acknowledgement_test.cpp framer_test.cpp USES mllp)

@@ -1,0 +1,230 @@
+// A laboratory and an EHR send HL7 v2 to a real hospital: by Debian's mllp_send, over TLS, and while the node is killed.
+//   node mllp_test.mjs BUILD [KILLS]
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { randomBytes, randomInt } from 'node:crypto';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect as connectTls } from 'node:tls';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { untilPublished } from './notes.mjs';
+
+const net = new Devnet(forTest('mllp'));
+const at = { host: '127.0.0.1', port: net.port + 44 };
+const hospital = (...args) => net.of('h2', 'hospital', ...args);
+const pid = (number, name = 'Vik^Nora', born = '19610514') => `PID|1||${number}^^^H2^MR||${name}||${born}`;
+const [nora, ola, stranger] = [pid(7007), pid(8008, 'Berg^Ola', '19700101'), pid(9009, 'Dahl^Siv')];
+const framed = (text) => `\v${text}\x1c\r`;
+const verdicts = (text) => [...text.matchAll(/\rMSA\|(..)\|[^|]*\|([^:\r]*)/g)].map((found) => `${found[1]} ${found[2]}`);
+const result = (name, value, status = 'F') => `OBX|1|NM|${name}||${value}|mmol/L|||||${status}`;
+const order = (name) => `OBR|1||${name}|${name}|||202506110800`;
+let count = 0;
+
+function message(type, segments, { id = count, mode = 'P|2.5.1' } = {}) {
+  const time = new Date(Date.UTC(2025, 5, 11, 9, 0, count++)).toISOString().replace(/\D/g, '').slice(0, 14);
+  return [`MSH|^~\\&|LAB|H2|CADUCEUS|H2|${time}||${type}|${id}|${mode}`, ...segments, ''].join('\r');
+}
+const oru = (segments, options) => message('ORU^R01', segments, options);
+const transfer = (...segments) => message('ADT^A02', [nora, `PV1|1|I|Ward ${count}`, ...segments]);
+
+// Sends the messages over one connection of the foreign client, and checks each one's acknowledgement.
+async function expectAnswers(...pairs) {
+  writeFileSync(net.path('messages.hl7'), pairs.map(([text]) => text).join(''));
+  const { status, out, err } = await run('mllp_send', ['--loose', '-p', String(at.port), '-f', net.path('messages.hl7'), at.host]);
+  assert.equal(status, 0, err);
+  assert.deepEqual(
+    verdicts(out),
+    pairs.map(([, verdict]) => verdict),
+    out.replaceAll('\r', '\n'),
+  );
+}
+
+// Writes all at once, and returns the acknowledgements that arrive until the connection closes.
+function exchange(bytes, socket = connect(at)) {
+  let text = '';
+  socket.on('data', (data) => {
+    text += data;
+  });
+  socket
+    .on('error', () => {})
+    .setTimeout(120_000, () => socket.destroy())
+    .end(bytes);
+  return new Promise((done) => socket.on('close', () => done(verdicts(text))));
+}
+
+async function restart(options = [], signal = 'SIGTERM') {
+  await net.daemon('h2').stop({ signal });
+  net.serveOptions.h2 = ['--mllp', String(at.port), ...options];
+  assert.equal((await net.start('h2')).mllp, `${at.host}:${at.port}`);
+}
+
+async function wallet(who, command) {
+  await untilPublished(net, 'h2');
+  await net.of(who, 'patient', 'sync');
+  return net.of(who, 'patient', command);
+}
+
+async function resultsAndCorrections() {
+  const first = [nora, order('Electrolytes'), result('Potassium', '7.0', 'P'), result('Sodium', 140), result('Chloride', 80)];
+  await expectAnswers(
+    [oru(first, { id: 'A' }), 'AA stored'],
+    [oru([nora, order('Electrolytes'), result('Potassium', '4.10', 'C')], { id: 'A' }), 'AA stored'],
+    [oru(first, { id: 'A' }), 'AA already_stored'],
+    [oru([nora, order('Electrolytes'), result('Chloride', 80, 'W')], { mode: 'P|2.5.1|||AL|NE' }), 'CA stored'],
+    [oru([stranger, order('Urea'), result('Urea', 9)]), 'AA not_member'],
+    [oru([stranger, order('Urea'), result('Urea', 9), ola, order('Calcium'), result('Calcium', 2)]), 'AA not_member, stored'],
+    [oru([pid(7007, 'Vik^Nora', '19990101'), result('Urea', 9)]), 'AE patient_other'],
+    [oru([nora.replace('H2', 'ELSEWHERE'), result('Urea', 9)]), 'AE patient_unclear'],
+    [oru([nora, result('Urea', 9)], { mode: 'T|2.5.1' }), 'AR not_production'],
+    [oru([nora, 'broken']), 'AE invalid'],
+    [message('DFT^P03', [nora]), 'AR unsupported_type'],
+  );
+  const { results } = await wallet('pat-a', 'summary');
+  assert.deepEqual(results.map((one) => one.headline).sort(), ['Potassium: 4.10 mmol/L', 'Sodium: 140 mmol/L']);
+  assert.equal(results[0].date, '2025-06-11T08:00:00+02:00');
+  assert.deepEqual(
+    (await wallet('pat-a', 'records')).records.map((one) => one.origin),
+    ['system', 'system', 'system'],
+  );
+  assert.deepEqual(
+    (await wallet('pat-b', 'summary')).results.map((one) => one.name),
+    ['Calcium'],
+  );
+  assert.doesNotMatch(net.daemon('h2').errors, /Vik|Dahl|Urea/);
+}
+
+async function admissionsAndMerges() {
+  const allergy = 'AL1|1|DA|^Vancomycin|SV|Anaphylaxis';
+  const [listed, removed] = [transfer(allergy), message('ADT^A60', [nora, 'IAM|1|DA|^Vancomycin|||D'])];
+  await expectAnswers(
+    [transfer(), 'AA nothing_clinical'],
+    [listed, 'AA stored'],
+    [transfer(allergy), 'AA already_stored'],
+    [removed, 'AA stored'],
+    [listed, 'AA already_stored'],
+    [transfer(allergy), 'AA stored'],
+    [message('ADT^A01', [stranger]), 'AA not_member'],
+    [message('ADT^A40', [pid(7100), 'MRG|7007^^^H2^MR']), 'AA merged'],
+    [message('ADT^A08', [pid(7100), 'AL1|1||Latex']), 'AA stored'],
+    [message('ADT^A40', [pid(7100), 'MRG|8008^^^H2^MR']), 'AE patient_other'],
+    [message('ADT^A44', [stranger, 'MRG|8008^^^H2^MR']), 'AE move_not_followed'],
+  );
+  assert.deepEqual(
+    (await wallet('pat-a', 'summary')).allergies.map((one) => one.name),
+    ['Vancomycin', 'Latex'],
+  );
+}
+
+async function documents() {
+  const mdm = (event, title, numbers, ...body) => message(`MDM^${event}`, [nora, `TXA|1|^${title}||||||||||${numbers}`, ...body]);
+  await expectAnswers(
+    [mdm('T02', 'Letter one', 'A', 'OBX|1|TX|||Left knee'), 'AA stored'],
+    [mdm('T03', 'Letter one', 'A'), 'AA nothing_clinical'],
+    [mdm('T10', 'Letter two', 'B|A', 'OBX|1|TX|||Right knee'), 'AA stored'],
+    [mdm('T02', 'Letter', 'B', 'OBX|1|TX|||Eye').replace(nora, stranger), 'AA not_member'],
+    [mdm('T02', 'Letter three', 'C', 'OBX|1|TX|||Hip'), 'AA stored'],
+    [mdm('T11', 'Letter three', 'C'), 'AA stored'],
+  );
+  const scan = (size) => framed(mdm('T02', 'Scan', 'D', `OBX|1|ED|||^AP^PDF^Base64^${randomBytes(size).toString('base64')}`));
+  assert.deepEqual(await exchange(scan(19 << 20) + scan(3 << 20)), ['AE too_large', 'AA stored']);
+  const letters = (await wallet('pat-a', 'records')).records.filter((one) => one.title.includes('Letter'));
+  assert.deepEqual(
+    letters.filter((one) => one.status === 'current').map((one) => one.title.slice(11)),
+    ['Letter two', '[WITHDRAWN] Letter three'],
+  );
+}
+
+async function connections() {
+  assert.deepEqual(await exchange(`POST / HTTP/1.1\r\n\r\n${framed(transfer())}`), []);
+  assert.deepEqual(await exchange(framed('') + framed('hello') + framed(transfer())), ['AR invalid', 'AA nothing_clinical']);
+  const idle = Array.from({ length: 64 }, () => connect(at).resume());
+  const displaced = new Promise((done) => idle[0].on('close', done));
+  assert.deepEqual(await exchange(framed(transfer())), ['AA nothing_clinical']);
+  await displaced;
+  assert.deepEqual(await exchange(framed(transfer()), idle[1]), ['AA nothing_clinical']);
+  for (const socket of idle) socket.destroy();
+}
+
+async function certificates() {
+  const [pem, key] = [(name) => net.path(`${name}.pem`), (name) => net.path(`${name}.key`)];
+  for (const name of ['ca', 'server', 'lab', 'printer', 'outsider']) {
+    const issuer = ['ca', 'outsider'].includes(name) ? [] : ['-CA', pem('ca'), '-CAkey', key('ca')];
+    const request = `req -x509 -newkey ed25519 -nodes -subj /CN=${name} -addext subjectAltName=IP:127.0.0.1`.split(' ');
+    execFileSync('openssl', [...request, ...issuer, '-out', pem(name), '-keyout', key(name)], { stdio: 'ignore' });
+  }
+  const tls = ['--mllp-certificate', pem('server'), '--mllp-key', key('server')];
+  await assert.rejects(hospital('serve', '--mllp', `0.0.0.0:${at.port}`), /--mllp-certificate/);
+  await assert.rejects(hospital('serve', '--mllp', String(at.port), ...tls), /--mllp-client-ca/);
+  await assert.rejects(hospital('serve', '--mllp', String(at.port), ...tls, '--mllp-client-ca', key('ca')), /PEM/);
+  copyFileSync(pem('ca'), pem('trusted'));
+  await restart([...tls, '--mllp-client-ca', pem('trusted')]);
+  const answered = async (name, maxVersion) => {
+    const own = name ? { cert: readFileSync(pem(name)), key: readFileSync(key(name)) } : {};
+    return (await exchange(framed(transfer()), connectTls({ ...at, ...own, maxVersion, ca: readFileSync(pem('ca')) }))).length;
+  };
+  const all = (version) => Promise.all(['lab', 'printer', 'outsider', ''].map((name) => answered(name, version)));
+  for (const version of ['TLSv1.2', 'TLSv1.3']) assert.deepEqual(await all(version), [1, 1, 0, 0]);
+  assert.deepEqual(await exchange(framed(transfer())), []);
+  copyFileSync(pem('lab'), pem('trusted'));
+  assert.deepEqual(await all('TLSv1.3'), [1, 0, 0, 0]);
+}
+
+// Each sender repeats a message until it is acknowledged, and never afterwards, so a lost one stays lost.
+async function kills() {
+  await restart();
+  const acknowledged = [];
+  let isOver = false;
+  let repeats = 0;
+  async function send() {
+    while (!isOver) {
+      const name = `Test-${count}`;
+      const block = framed(oru([ola, order(name), result(name, 1)]));
+      let verdict;
+      for (const end = Date.now() + 180_000; !verdict && Date.now() < end; await sleep(verdict ? 0 : 100))
+        [verdict] = await exchange(block);
+      assert.match(String(verdict), /^AA (already_)?stored$/);
+      repeats += Number(verdict.includes('already'));
+      acknowledged.push(name);
+    }
+  }
+  async function kill() {
+    for (let left = Number(process.argv[3] ?? 10); left > 0 && !isOver; left--) {
+      for (const before = acknowledged.length; acknowledged.length < before + 4 && !isOver; ) await sleep(5);
+      await sleep(randomInt(100));
+      await restart([], 'SIGKILL');
+    }
+  }
+  const ends = await Promise.allSettled(
+    [kill, send, send, send].map((work) =>
+      work().finally(() => {
+        isOver = true;
+      }),
+    ),
+  );
+  for (const { reason } of ends) assert.ifError(reason);
+  const titles = (await wallet('pat-b', 'records')).records.map((one) => one.title.slice(11));
+  assert.deepEqual(titles.filter((one) => one.startsWith('Test-')).sort(), acknowledged.sort());
+  console.log(`        ${acknowledged.length} acknowledged; ${repeats} were stored before a kill and sent again`);
+}
+
+await runAndReset(net, async () => {
+  process.env.TZ = 'CET-1CEST,M3.5.0,M10.5.0/3';
+  net.serveOptions.h2 = ['--mllp', String(at.port)];
+  await net.up();
+  await hospital('identifiers', '--system', 'http://h2.example/mrn|H2');
+  for (const [who, name, born, number] of [
+    ['pat-a', 'Nora Vik', '1961-05-14', '7007'],
+    ['pat-b', 'Ola Berg', '1970-01-01', '8008'],
+  ]) {
+    await net.of(who, 'patient', 'visit', '--hospital', 'h2');
+    const { identity } = await net.of(who, 'patient', 'status', '--offline');
+    await hospital('name-patient', '--patient', identity, '--known-as', name, '--born', born);
+    await hospital('bind-number', '--patient', identity, '--number', number);
+  }
+  for (const step of [resultsAndCorrections, admissionsAndMerges, documents, connections, certificates, kills]) {
+    await step();
+    console.log(`ok      ${step.name}`);
+  }
+});
