@@ -14,7 +14,7 @@ const host = ['store', 'net', 'fhir', 'formats', 'picture', 'runtime', 'host/sup
 const words = ['client/words', 'client/operation'];
 const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory', 'client/patient', 'client/doctor', 'client/hospital'];
 const person = [...runtime, 'fhir', 'formats', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
-const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'mllp', 'fhir_service'];
+const product = [...core, ...parties, ...host, ...client, 'http', 'explorer', 'mllp', 'fhir_service', 'hospital_fhir'];
 const commands = ['app', 'app/consortium', 'app/node', 'app/hospital', 'app/doctor', 'app/patient', 'app/try'];
 const arrows = {
   base: [], clinical: ['base'], crypto: ['base'], trie: ['base', 'crypto'], chain: ['base', 'crypto', 'trie'], threshold: ['base', 'crypto', 'chain', 'finger'],
@@ -32,6 +32,8 @@ const arrows = {
   http: [...runtime, ...words], explorer: [...runtime, 'host/sup', 'host/med', ...words, 'http'],
   fhir_service: [...person, 'client/doctor', 'http'],
   'client/import': [...person, 'client/hospital', 'client/intake'],
+  hospital_fhir: [...person, 'client/doctor', 'client/hospital', 'client/intake', 'http', 'fhir_service'],
+  'client/intake': [...person, 'client/hospital'],
   reader: ['base'],
   mllp: [...person, 'client/hospital', 'client/intake', 'http'],
   app: product, 'app/consortium': [...product, 'app', 'app/node'], 'app/node': [...product, 'app'], 'app/hospital': [...product, 'app', 'app/node', 'app/doctor', 'client/import'],

@@ -4,7 +4,8 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
   HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
-  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp serve_pages.cpp terminal.cpp
+          fhir_options.h
+  SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp fhir_options.cpp serve_pages.cpp terminal.cpp
   USES store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.
@@ -32,7 +33,7 @@ caduceus_library(commands
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
           try/try_command.cpp
   USES app doctor_client explorer fhir_service hospital hospital_client mllp patient_client Boost::headers nlohmann_json::nlohmann_json
-  PRIVATE_USES import CURL::libcurl)
+  PRIVATE_USES hospital_fhir import CURL::libcurl)
 
 caduceus_unit(program caduceus commands.cpp main.cpp)
 add_executable(caduceus ${program})

@@ -65,6 +65,7 @@ std::string_view reason_of(unsigned status) {
     case 406: return "Not Acceptable";
     case 409: return "Conflict";
     case 410: return "Gone";
+    case 412: return "Precondition Failed";
     case 413: return "Content Too Large";
     case 415: return "Unsupported Media Type";
     case 416: return "Range Not Satisfiable";

@@ -2,10 +2,10 @@
 // records, and keeps what it needs, sealed, in its folder.
 #include "app/doctor/doctor_commands.h"
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "app/commands.h"
+#include "app/fhir_options.h"
 #include "app/party_commands.h"
 #include "app/serve_pages.h"
 #include "app/terminal.h"
@@ -75,34 +75,11 @@ Result<void> change_doctors_passphrase(const DoctorChangeOptions& options) {
 }
 
 struct DoctorServeOptions : ServeOptions<DoctorSession> {
-  std::string fhir = "off";  // an empty address is a mistake, and refused
-  std::filesystem::path certificate;
-  std::filesystem::path key;
+  FhirOptions fhir;
 
   void declare(const Command& command) {
     ServeOptions::declare(command);
-    const Option place = command.add_option("--fhir", fhir, "Serve a FHIR R4 API for other programs, on a local port or at ADDRESS:PORT");
-    Option chain =
-        command.add_option("--fhir-certificate", certificate, "The FHIR API's certificate chain (PEM), for access from other computers");
-    Option secret =
-        command.add_option("--fhir-key", key, "The FHIR API's private key (PEM); the key and certificate are reloaded when they change");
-    chain.needs(place).needs(secret);
-    secret.needs(chain);
-  }
-
-  // Returns where FHIR is served.
-  [[nodiscard]] Result<HttpPlace> place() const {
-    HttpPlace read;
-    auto address = parse_address(fhir);
-    if (!address) address = Address{read.address, fhir};
-    const std::string& digits = address->port;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), read.port);
-    if (error != std::errc() || end != digits.data() + digits.size()) return fail(Phrase::fhir_bad_address, {fhir});
-    if (address->host != "localhost") read.address = address->host;
-    if (!certificate.empty()) read.certificate = HttpCertificate{certificate, key};
-    const bool is_here = read.address.starts_with("127.") || read.address == "::1";
-    if (!is_here && !read.certificate) return fail(Phrase::fhir_needs_certificate, {read.address});
-    return read;
+    fhir.declare(command);
   }
 };
 
@@ -148,8 +125,8 @@ Result<std::shared_ptr<void>> serve_fhir(const DoctorServeOptions& options, cons
 Result<void> serve_doctor(const DoctorServeOptions& options) {
   const Welcome welcome{Role::doctor, "licence", start_doctor};
   const Pages<DoctorSession> pages = doctor_pages();
-  if (options.fhir == "off") return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json));
-  TRY(const HttpPlace place, options.place());
+  if (!options.fhir.is_on()) return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json));
+  TRY(const HttpPlace place, options.fhir.place(options));
   return serve_pages<DoctorSession>(options, welcome, pages, Rounds(options.json), [&](DoctorSession& session, PageServer& server) {
     return serve_fhir(options, place, session, server);
   });

@@ -12,6 +12,7 @@
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/hospital_invite.h"
 #include "client/network/node_peers.h"
+#include "hospital_fhir/system_tokens.h"
 #include "host/runtime/epoch_files.h"
 
 namespace caduceus {
@@ -150,6 +151,8 @@ void add_hospital(const Command& app) {
     return std::ranges::any_of(hospital.description().commands, [&](const Command& there) { return there.description().name == one.name; });
   });
   add_operations(hospital, table);
+  static_cast<void>(hospital.add_group("token", "Manage FHIR API tokens for other programs, such as an EHR"));
+  add_operations(hospital, system_token_operations());
 }
 
 }  // namespace caduceus

@@ -2,6 +2,7 @@
 // process.
 #include <boost/asio/io_context.hpp>
 
+#include "app/fhir_options.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_pages.h"
 #include "app/hospital/mllp_options.h"
@@ -15,6 +16,7 @@
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/hospital_backing.h"
+#include "hospital_fhir/feed_server.h"
 #include "host/hospital/hospital_node.h"
 #include "host/records/record_server.h"
 #include "host/runtime/epoch_files.h"
@@ -33,6 +35,7 @@ struct HospitalServeOptions : LanguageOption {
   std::size_t threads = 1;
   std::uint64_t keep_blocks = 0;
   unsigned share = 100;
+  FhirOptions fhir;
   PagesOptions pages;
   DoorOptions door;
   MllpOptions mllp;
@@ -51,6 +54,7 @@ struct HospitalServeOptions : LanguageOption {
                     "How many recent SUP blocks to keep; all by default. SUP's state and MED are never pruned")
         .range(std::uint64_t{1}, ~std::uint64_t{0});
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
+    fhir.declare(command);
     pages.declare(command);
     door.declare(command);
     mllp.declare(command);
@@ -117,6 +121,13 @@ SuccessorTokens::Options successor_options(const std::string& authority, const M
   return {fingerprint(hospital.known.certificate.value), ask};
 }
 
+// Returns null without --fhir.
+Result<std::unique_ptr<FeedServer>> open_feed(const HospitalServeOptions& options, const Network& network, const SecretBytes& passphrase) {
+  if (!options.fhir.is_on()) return nullptr;
+  TRY(const HttpPlace place, options.fhir.place(options));
+  return FeedServer::open(place, HospitalFolder(options.directory), network, passphrase, language_of(options.language));
+}
+
 Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
   TRY(const TrustedProxies proxies, TrustedProxies::parse(options.proxies));
@@ -139,6 +150,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
   TRY(const auto mllp, options.mllp.open(network, secrets));
+  TRY(const auto feed, open_feed(options, network, passphrase));
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it
   if (!options.pages.place.empty()) {
     TRY(pages, HospitalPages::open(options.pages, proxies, options.directory, passphrase, language_of(options.language)));
@@ -189,6 +201,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   shown.push_back({"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())});
   shown.push_back({"network", options.say(Phrase::network), to_hex(genesis.network())});
   if (mllp) shown.push_back(options.mllp.shown(*mllp));
+  if (feed) shown.push_back({"fhir", options.say(Phrase::fhir_served), feed->address()});
   if (pages) shown.push_back(pages->shown());
   if (door) shown.push_back({"door", options.say(Phrase::door_is_open), door->link()});
   if (!wallet_link.empty()) shown.push_back({"wallet", options.say(Phrase::door_has_wallet), wallet_link});
@@ -199,6 +212,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
         if (mllp) mllp->start();
+        if (feed) feed->start();
         if (pages) pages->start(sup_store, med_store, committees);
         if (door) door->start();
       },

@@ -6,10 +6,6 @@
 namespace caduceus {
 namespace {
 
-struct FeedsInput {
-  static void declare(const Command& /*command*/) {}
-};
-
 struct FeedRow {
   std::string source;
   std::uint64_t written = 0, repeated = 0, not_member = 0, refused = 0;
@@ -21,7 +17,7 @@ struct FeedRows {
   CADUCEUS_KEYS(FeedRows, feeds);
 };
 
-Result<Reported<FeedRows>> list_feeds(Desk& desk, const FeedsInput& /*input*/) {
+Result<Reported<FeedRows>> list_feeds(Desk& desk, const NoInput& /*input*/) {
   TRY(const Bytes answer, ask_intake(desk.records(), desk.self(), roles::ListIntakeSources{}));
   const auto sources = decode<roles::IntakeSources>(answer);
   if (!sources) return tl::unexpected(Failure::of(sources.error()));

@@ -1,0 +1,31 @@
+// One authorised request to the hospital's FHIR interface, and the functions that answer it on a worker.
+#pragma once
+
+#include "client/hospital/hospital_folder.h"
+#include "client/network/node_client.h"
+#include "client/words/refusals.h"
+#include "fhir_service/fhir_request.h"
+
+namespace caduceus {
+
+struct FeedCall {
+  const HttpRequest& http;
+  const FhirRequest& request;
+  std::string_view json;  // the body in UTF-8, unless it is a file
+  RecordsClient& node;
+  const HospitalFolder& folder;
+  const MemberSecrets& hospital;
+
+  [[nodiscard]] tl::unexpected<FhirRefusal> refuse(unsigned status, std::string code, const Failure& why) const {
+    return tl::unexpected(FhirRefusal{status, std::move(code), in_words(request.language, why), why.reason, {}});
+  }
+};
+
+// POST, PUT and DELETE of resources, bundles and files.
+[[nodiscard]] FhirResult<HttpResponse> answer_write(const FeedCall& call);
+// Patient/$joined
+[[nodiscard]] FhirResult<HttpResponse> answer_joined(const FeedCall& call);
+// Patient/$invite
+[[nodiscard]] FhirResult<HttpResponse> answer_invite(const FeedCall& call);
+
+}  // namespace caduceus
