@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/letter.h"
+#include "core/roles/number_request.h"
 #include "core/roles/sealed_backup.h"
 #include "test/fuzz/corpus.h"
 #include "test/fuzz/sharing_world.h"
@@ -63,6 +64,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
     corpus.add_value("record_request", roles::NumberedRequest{7, std::move(request)}, name);
   };
   const EmergencyTerms emergency{EmergencyKind::open, seeds.w.doctor.signing.identity, seeds.hospital, {1}, {}, 3, now};
+  const roles::StatedPerson numbered = roles::StatedPerson::of({{"Ann Lee"}, "1950-03-02", {}, {{"HOSP", "7", {}}}, {}});
+  corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
   add("valid_deposit", roles::Deposit{seeds.envelope});
   add("valid_collect", roles::Collect{3});
   add("valid_discard", roles::Discard{4});

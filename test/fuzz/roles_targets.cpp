@@ -5,6 +5,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/letter.h"
+#include "core/roles/number_request.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/record_request.h"
 #include "core/roles/sealed_backup.h"
@@ -115,6 +116,11 @@ FUZZ_DECODER(grant_content, roles::GrantContent) {
 
 // What anybody enrolled sends a hospital. What is signed in it was never signed by these: it must not verify.
 FUZZ_DECODER(record_request, roles::NumberedRequest) { CHECK(encode(value).size() <= roles::most_record_request * 2); }
+
+FUZZ_DECODER(number_question, roles::NumberQuestion) {
+  if (const auto* const merge = std::get_if<roles::MergeNumbers>(&value))
+    CHECK(decode<roles::StatedPerson>(encode(roles::StatedPerson::of(merge->prior.person()))).has_value());
+}
 
 // What a hospital answers: a list that says that it is all has an end that fits.
 FUZZ_DECODER(record_response, roles::NumberedResponse) {}

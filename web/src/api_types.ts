@@ -928,6 +928,8 @@ export type HospitalInputs = {
     "patient"?: string;
     /** How you identified the patient, and what happened: it appears in their notice */
     "reason"?: string;
+    /** The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system */
+    "number"?: string[];
     /** The name of the person who holds the app and acts for the patient */
     "representative"?: string;
     /** The representative's relationship to the patient */
@@ -1058,10 +1060,42 @@ export type HospitalInputs = {
   };
   /** Show or set the identifier (MRN) systems used to match this hospital's patients */
   "identifiers": {
-    /** The URI of an identifier system; the given systems replace the current list */
+    /** A system's URI, then its other spellings: URI|OID|AUTHORITY|(none). The given systems replace the current list */
     "system"?: string[];
     /** Clear the list */
     "none"?: boolean;
+  };
+  /** List or find patients' medical record numbers */
+  "numbers": {
+    /** The full patient id, as on the patient's card */
+    "patient"?: string;
+    /** Find who has this number: SYSTEM|VALUE, or VALUE in any system */
+    "number"?: string;
+    /** Show only the declared systems */
+    "systems"?: boolean;
+  };
+  /** Bind a medical record number to a registered patient */
+  "bind-number": {
+    /** The full patient id, as on the patient's card */
+    "patient": string;
+    /** The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system */
+    "number": string;
+  };
+  /** Remove a medical record number from a patient; their records stay */
+  "unbind-number": {
+    /** The full patient id, as on the patient's card */
+    "patient": string;
+    /** The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system */
+    "number"?: string;
+    /** Remove all of the patient's numbers */
+    "all"?: boolean;
+  };
+  /** List the EHR's patient merges that staff must check */
+  "refused-merges": {};
+  /** Take a refused merge off the list once it is dealt with */
+  "dismiss-merge": {
+    /** The merge's id, as refused-merges shows it */
+    "merge": string;
   };
   /** List the hospitals and their doctors by name */
   "directory": {
@@ -1105,6 +1139,8 @@ export type HospitalInputs = {
     /** The answer; the patient receives the text, and SUP records its hash */
     "words": string;
   };
+  /** Count what each of the hospital's systems has sent, by outcome */
+  "feeds": {};
   /** List the unanswered errors that patients have reported in their records */
   "error-reports": {
     /** List the answered reports instead, the newest first */
@@ -1200,11 +1236,17 @@ export type HospitalOperations = {
   "patients": { input: HospitalInputs["patients"]; report: HospitalPatients; writes: false };
   "erase": { input: HospitalInputs["erase"]; report: HospitalErasure; writes: true };
   "identifiers": { input: HospitalInputs["identifiers"]; report: HospitalIdentifierSystems; writes: true };
+  "numbers": { input: HospitalInputs["numbers"]; report: HospitalNumbers; writes: false };
+  "bind-number": { input: HospitalInputs["bind-number"]; report: HospitalNumbers; writes: true };
+  "unbind-number": { input: HospitalInputs["unbind-number"]; report: HospitalNumbers; writes: true };
+  "refused-merges": { input: HospitalInputs["refused-merges"]; report: RefusedMerges; writes: false };
+  "dismiss-merge": { input: HospitalInputs["dismiss-merge"]; report: RefusedMerges; writes: true };
   "directory": { input: HospitalInputs["directory"]; report: DirectoryOutput; writes: false };
   "profile": { input: HospitalInputs["profile"]; report: PublishedNameOutput; writes: true };
   "name-doctor": { input: HospitalInputs["name-doctor"]; report: PublishedNameOutput; writes: true };
   "disputes": { input: HospitalInputs["disputes"]; report: HospitalDisputes; writes: false };
   "answer": { input: HospitalInputs["answer"]; report: AnsweredDispute; writes: true };
+  "feeds": { input: HospitalInputs["feeds"]; report: FeedRows; writes: false };
   "error-reports": { input: HospitalInputs["error-reports"]; report: ErrorWorkList; writes: false };
   "answer-report": { input: HospitalInputs["answer-report"]; report: AnsweredErrorReport; writes: true };
   "readmit": { input: HospitalInputs["readmit"]; report: ReadmittedPatient; writes: true };
@@ -1798,6 +1840,19 @@ export type ExclusionsOutput = {
   warning: string;
 };
 
+export type FeedRow = {
+  source: string;
+  written: number;
+  repeated: number;
+  not_member: number;
+  refused: number;
+  last: number;
+};
+
+export type FeedRows = {
+  feeds: FeedRow[];
+};
+
 export type FetchOutput = {
   records: FetchedRow[];
   missing: MissingRow[];
@@ -1947,6 +2002,11 @@ export type HospitalNodeFigures = {
   publishes_again: number;
   votes_again: number;
   another_votes: boolean;
+};
+
+export type HospitalNumbers = {
+  systems: string[];
+  patients: NumberedPatientRow[];
 };
 
 export type HospitalPatientRow = {
@@ -2160,6 +2220,14 @@ export type NotificationsOutput = {
   email: string | null;
   unconfirmed_email: string | null;
   has_email_failed: boolean;
+};
+
+export type NumberedPatientRow = {
+  patient: string;
+  known_as: string;
+  born: string;
+  joined: boolean;
+  numbers: RecordNumberRow[];
 };
 
 export type OfferedRecord = {
@@ -2527,6 +2595,12 @@ export type ReceivedRows = {
   missing: MissingRow[];
 };
 
+export type RecordNumberRow = {
+  system: string;
+  value: string;
+  merged: boolean;
+};
+
 export type RecordProposal = {
   records: ProposedRecord[];
 };
@@ -2559,6 +2633,19 @@ export type ReferralRow = {
   asked: number;
   received: boolean;
   sentence: string;
+};
+
+export type RefusedMergeRow = {
+  merge: string;
+  time: number;
+  prior: string;
+  surviving: string;
+  sentence: string;
+  patients: string[];
+};
+
+export type RefusedMerges = {
+  merges: RefusedMergeRow[];
 };
 
 export type RegisteredPatientName = {

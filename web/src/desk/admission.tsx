@@ -12,6 +12,7 @@ import { say, tell } from "../words/desk.ts";
 import { call } from "./operations.ts";
 import { nameAndBirth, nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
 import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
+import { useNumberFields } from "./record_numbers.tsx";
 import { type Appointment, OptionalAppointment } from "./representative.tsx";
 
 export function InvitePatient() {
@@ -26,10 +27,11 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
   const [name, setName] = useState("");
   const [born, setBorn] = useState("");
   const [appointment, setAppointment] = useState<Appointment>();
+  const { fields: numberFields, number } = useNumberFields();
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
   const registered = whoIsMeant(people, name).filter((one) => !one.replaced_by);
   const invite = async () => {
-    const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined, ...appointment });
+    const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined, number, ...appointment });
     onMade(report, name);
   };
   const check = async () => {
@@ -40,7 +42,8 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
     <Page title={say("invite_patient")} up={["patients"]} lead={say("invite_patient_why")}>
       <Form send={say("make_invitation")} onSend={check}>
         <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
-        <TextField label={say("born")} type="date" required={!!appointment} value={born} onValue={setBorn} />
+        <TextField label={say("born")} type="date" required={!!appointment || !!number} value={born} onValue={setBorn} />
+        {numberFields}
         {registered.length > 0 && (
           <Card title={say("pick_registered")}>
             <RegisteredPatients of={registered} people={people} />
@@ -77,12 +80,13 @@ export function InviteRegistered({ patient }: { patient: string }) {
   const { born = "", representative } = people.get(patient) ?? {};
   const acting = representative?.ended ? undefined : representative;
   const [appointment, setAppointment] = useState<Appointment>();
+  const { fields: numberFields, number } = useNumberFields();
   const [reason, setReason] = useState("");
   const [isSeen, setSeen] = useState(false);
   const [invitation, setInvitation] = useState<Invitation>();
   const invite = async () => {
     if (!isSeen) throw new Error(say("see_her_first"));
-    setInvitation({ representative: acting, ...(await call("invite", { role: "patient", patient, reason, ...appointment })).report });
+    setInvitation({ representative: acting, ...(await call("invite", { role: "patient", patient, reason, number, ...appointment })).report });
   };
   if (invitation) return <HandOver of={invitation} name={name} role="patient" next={() => go("patients", "invite")} />;
   return (
@@ -96,6 +100,7 @@ export function InviteRegistered({ patient }: { patient: string }) {
           </Notice>
         )}
         <OptionalAppointment label={say(acting ? "has_new_representative" : "has_representative")} born={born} value={appointment} onValue={setAppointment} />
+        {numberFields}
         <TextField label={say("proof")} hint={say("proof_hint")} required mostBytes={256} value={reason} onValue={setReason} />
         <Tick label={tell("she_is_here", { name: appointment?.representative || acting?.name || name })} isTicked={isSeen} onTick={setSeen} />
       </Form>

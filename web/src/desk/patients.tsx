@@ -9,6 +9,7 @@ import { say } from "../words/desk.ts";
 import { useMayChange } from "./account.ts";
 import { call, useReport } from "./operations.ts";
 import { formerEntries, nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { NumbersCard } from "./record_numbers.tsx";
 import { FoundRecords } from "./records.tsx";
 import { RepresentativeCard } from "./representative.tsx";
 import { Table } from "./table.tsx";
@@ -18,7 +19,9 @@ export function Patients() {
   const people = usePeople();
   const mayChange = useMayChange();
   const [text, setText] = useKept("patient", "");
-  const found = (text.trim() ? whoIsMeant(people, text) : [...people.values()]).filter((one) => !one.replaced_by).sort((a, b) =>
+  const numbered = useReport("numbers", /\d/.test(text) ? { number: text } : undefined).report?.patients ?? [];
+  const byNumber = numbered.flatMap((one) => people.get(one.patient) ?? []);
+  const found = (text.trim() ? [...new Set([...byNumber, ...whoIsMeant(people, text)])] : [...people.values()]).filter((one) => !one.replaced_by).sort((a, b) =>
     nameIn(people, a.patient).localeCompare(nameIn(people, b.patient)),
   );
   const actions = (
@@ -90,6 +93,7 @@ export function PatientPage({ patient }: { patient: string }) {
         )}
       </div>
       {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
+      {known && !known.replaced_by && <NumbersCard patient={patient} />}
       {known && !known.replaced_by && <RepresentativeCard of={known} />}
       <FoundRecords search={{ patient }} people={people} />
     </Page>

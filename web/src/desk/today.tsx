@@ -8,6 +8,7 @@ import { Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { say as sayErrors } from "../words/error_reports.ts";
+import { say as sayNumbers } from "../words/record_numbers.ts";
 import { useMayChange } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { Disputes } from "./disputes.tsx";
@@ -16,6 +17,7 @@ import { ErrorReports } from "./error_reports.tsx";
 import { Health, Warnings } from "./health.tsx";
 import { useReport } from "./operations.ts";
 import { type People, usePeople } from "./people.ts";
+import { RefusedMerges } from "./record_numbers.tsx";
 import { Badge, Table } from "./table.tsx";
 
 export function Today() {
@@ -23,6 +25,8 @@ export function Today() {
   const emergencies = useReport("emergencies", { open: true });
   const disputes = useReport("disputes", {});
   const errors = useReport("error-reports", {});
+  const merges = useReport("refused-merges", {});
+  const refused = merges.report?.merges ?? [];
   const people = usePeople();
   const mayChange = useMayChange();
   const [toReview, disputed] = [emergencies.report?.emergencies ?? [], disputes.report?.disputes ?? []];
@@ -51,6 +55,11 @@ export function Today() {
       <Work title={sayErrors("error_reports")} count={errors.report?.reports.length ?? 0} from={errors}>
         <ErrorReports of={errors.report?.reports ?? []} people={people} />
       </Work>
+      {(refused.length > 0 || merges.error) && (
+        <Work title={sayNumbers("refused_merges")} count={refused.length} from={merges}>
+          <RefusedMerges of={refused} people={people} />
+        </Work>
+      )}
       <div class="side-by-side">
         {report && <EndingLicences of={report.ending_licences} />}
         <UnusedInvitations people={people} />

@@ -142,7 +142,10 @@ export const { say, tell, table } = wordsOf({
   // Patients.
   no_patients: ["No patients yet", "还没有患者"],
   find_patient: ["Find a patient", "查找患者"],
-  find_patient_hint: ["Name, date of birth, or the beginning of the patient number", "姓名、出生日期，或编号的开头"],
+  find_patient_hint: [
+    "Name, date of birth, medical record number, or the beginning of the patient number",
+    "姓名、出生日期、病历号，或患者编号的开头",
+  ],
   none_found: ["No patient matches.", "没有找到该患者。"],
   born_on: ["born {date}", "{date} 出生"],
   count: ["{n} {n|record|records}", "{n} 份病历"],

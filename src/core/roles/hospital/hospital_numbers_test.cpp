@@ -1,0 +1,251 @@
+// Tests whom a medical record number finds through invitations, merges and new keys, and what that costs.
+#include "core/roles/hospital/hospital_numbers.h"
+
+#include <gtest/gtest.h>
+
+#include "core/roles/hospital/hospital_desk_codes.h"
+#include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/number_table.h"
+#include "test/hospital_tables.h"
+
+namespace caduceus::roles {
+namespace {
+
+struct RecordNumbersTest : testing::Test, HospitalTables {
+  static constexpr std::uint64_t code_life = 7 * std::uint64_t{86'400'000};
+  using Values = std::vector<std::string>;
+
+  RecordNumbersTest() {
+    declare({{{"urn:example:mrn|urn:oid:1.2.3|HOSP"}, {"urn:example:lab"}}});
+    EXPECT_TRUE(name_patient(view, {ann, anns_name}, now));
+    EXPECT_TRUE(ask(BindNumber{ann, mrn("A")}));
+  }
+
+  static MedicalRecordNumber mrn(const std::string& value) { return {{"HOSP"}, {value}}; }
+  static clinical::Person numbered(const std::string& value, const std::string& born = "", const std::string& called = "") {
+    return {{called}, born, {}, {{"urn:example:mrn", value, {}}}, {}};
+  }
+  void declare(const IdentifierSystems& systems) { view.put(identifier_systems, Byte{0}, systems); }
+  template <class Question>
+  typename Question::Answer ask(const Question& question, Time at = now) {
+    return must(
+        decode<typename Question::Answer>(answer_numbers(view, must(decode<NumberQuestion>(encode(NumberQuestion(question)))), at, rng)));
+  }
+  NumberVerdict verdict(const clinical::Person& seen) { return ask(MatchPeople{{{StatedPerson::of(seen)}}}).items.at(0).verdict; }
+  NumberVerdict verdict_in(const std::string& system) { return verdict({{}, {}, {}, {{system, "A", {}}}, {}}); }
+  [[nodiscard]] std::optional<Identity> whose(const std::string& value) const {
+    const NumberMatch match = match_person(view, numbered(value));
+    return match.member ? std::optional(match.member->patient) : std::nullopt;
+  }
+  NumberVerdict merge(const clinical::Person& prior, const clinical::Person& surviving) {
+    return ask(MergeNumbers{StatedPerson::of(surviving), StatedPerson::of(prior)}).verdict;
+  }
+  [[nodiscard]] Values in_use() const {
+    Values values;
+    std::ranges::transform(NumberTable(view).held_by(ann).numbers.items, std::back_inserter(values),
+                           [](const auto& one) { return one.value.value; });
+    return values;
+  }
+  Identity somebody() { return {Role::patient, {to_hex(rng.bytes<10>())}, 1}; }
+  NumberChange reserve(const Identity& newcomer, const Identity& meant, const PatientName& person, const std::string& value) {
+    return ask(ReserveNumbers{newcomer, meant, {person.known_as.value}, person.born, {{mrn(value)}}, now + code_life});
+  }
+  void make_code(const Identity& newcomer, const Identity& meant, Time at = now) {
+    EXPECT_TRUE(
+        keep_desk_code(view, hospital.signing.identity, {SecretKey(rng.bytes<32>()), newcomer, meant, {"passport"}, at + code_life}, at));
+  }
+  Identity invite(const PatientName& person, const std::string& value) {
+    Identity newcomer = somebody();
+    EXPECT_TRUE(reserve(newcomer, newcomer, person, value));
+    make_code(newcomer, newcomer);
+    EXPECT_TRUE(name_patient(view, {newcomer, person}, now));
+    return newcomer;
+  }
+  void use_code(const Identity& newcomer, const Identity& user) {
+    spend_desk_code(view, hospital.signing.identity, desk_code_of_newcomer(view, newcomer).value(), user, now);
+    bind_reserved_numbers(view, user, now);
+  }
+  Identity join(const std::string& value) {
+    Identity newcomer = invite(toms_name, value);
+    use_code(newcomer, newcomer);
+    return newcomer;
+  }
+  // Counts the rows of the table, its indexes and the refused merges.
+  [[nodiscard]] std::ptrdiff_t rows() const {
+    return std::ranges::count_if(view.writes(),
+                                 [](const auto& one) { return one.first.first >= 118 && one.first.first <= 123 && one.second; });
+  }
+
+  WriteSet view{tables};
+  const Identity ann = patient.signing.identity;
+  const PatientName anns_name{{"Ann Lee"}, {"1950-03-02"}}, toms_name{{"Tom Roe"}, {"1961-07-08"}};
+};
+
+TEST_F(RecordNumbersTest, OnlyDeclaredSpellingsOfTheSystemMatch) {
+  for (const char* system : {"urn:example:mrn", "urn:oid:1.2.3", "1.2.3", "HOSP"}) EXPECT_EQ(verdict_in(system), NumberVerdict::member);
+  for (const char* system : {"", "HOS", "urn:oid:1.2.3.4"}) EXPECT_EQ(verdict_in(system), NumberVerdict::no_known_system);
+  EXPECT_EQ(verdict_in("urn:example:lab"), NumberVerdict::not_member);
+  declare({{{"urn:example:new|urn:example:mrn|(none)"}}});
+  for (const char* system : {"", "urn:example:new"}) EXPECT_EQ(verdict_in(system), NumberVerdict::member);
+  declare({});
+  EXPECT_EQ(verdict_in("urn:example:mrn"), NumberVerdict::no_known_system);
+  EXPECT_TRUE(ask(UnbindNumber{ann, MedicalRecordNumber{{"urn:example:mrn"}, {"A"}}}));
+}
+
+TEST_F(RecordNumbersTest, TheRegisterMustNotContradict) {
+  EXPECT_EQ(verdict(numbered(" A ", "1950", "LEE Ann")), NumberVerdict::member);
+  EXPECT_TRUE(match_person(view, numbered("A", "1950-03-02", "Ann Poe")).is_other_spelling);
+  EXPECT_EQ(verdict(numbered("A", "1950-02-03", "Ann Lee")), NumberVerdict::other_birth_date);
+  EXPECT_EQ(verdict(numbered("A", "", "Tom Roe")), NumberVerdict::other_name);
+  EXPECT_EQ(verdict(numbered("Z", "1950-03-02", "Ann Lee")), NumberVerdict::not_member);
+  EXPECT_EQ(verdict({{}, {}, {}, {}, ann.name.value}), NumberVerdict::member);
+  clinical::Person both = numbered("T");
+  both.identifiers.push_back({"urn:ietf:rfc:3986", "caduceus:patient:" + ann.name.value + ":1", {}});
+  EXPECT_EQ(verdict(both), NumberVerdict::other_number);
+  join("T");
+  EXPECT_EQ(verdict(both), NumberVerdict::two_members);
+  const std::string endless(5000, '\xff');
+  EXPECT_EQ(verdict({Values(99, endless), endless, {}, {{endless, endless, {}}}, endless}), NumberVerdict::no_known_system);
+}
+
+TEST_F(RecordNumbersTest, BindingIsRefusedWithAReason) {
+  const Identity tom = join("T"), stranger = somebody();
+  EXPECT_EQ(ask(BindNumber{tom, mrn("A")}).outcome, NumberOutcome::taken);
+  EXPECT_EQ(reserve(stranger, stranger, anns_name, "A").patient.value().patient, ann);
+  EXPECT_EQ(ask(BindNumber{tom, {{"OTHER"}, {"1"}}}).outcome, NumberOutcome::unknown_system);
+  EXPECT_EQ(ask(BindNumber{stranger, mrn("S")}).outcome, NumberOutcome::unregistered);
+  EXPECT_EQ(reserve(stranger, stranger, {}, "S").outcome, NumberOutcome::unnamed);
+  EXPECT_EQ(ask(UnbindNumber{tom, mrn("A")}).outcome, NumberOutcome::not_bound);
+  for (std::size_t i = 1; i < most_record_numbers; ++i) ASSERT_TRUE(bind_number(view, tom, mrn(std::to_string(i)), now));
+  EXPECT_EQ(ask(BindNumber{tom, mrn("X")}).outcome, NumberOutcome::too_many);
+  EXPECT_EQ(merge(numbered("X"), numbered("T")), NumberVerdict::other_number);
+}
+
+TEST_F(RecordNumbersTest, ANumberGoesToWhoeverUsesTheCode) {
+  const Identity invited = invite(toms_name, "T"), wallet = somebody(), returning = somebody();
+  ASSERT_TRUE(reserve(returning, ann, anns_name, "B"));
+  make_code(returning, ann);
+  EXPECT_FALSE(whose("T") || whose("B"));
+  use_code(invited, wallet);
+  use_code(returning, ann);
+  forget_expired_numbers(view, now + code_life);
+  EXPECT_EQ(whose("T"), wallet);
+  EXPECT_EQ(in_use(), (Values{"A", "B"}));
+}
+
+TEST_F(RecordNumbersTest, ANewInvitationReplacesOnlyTheSamePersons) {
+  const Identity first = invite(toms_name, "T"), second = invite(toms_name, "T"), third = somebody();
+  EXPECT_TRUE(desk_code_of_newcomer(view, first).value().is_cancelled);
+  EXPECT_FALSE(is_in_register(view, first));
+  EXPECT_EQ(ask(BindNumber{ann, mrn("T")}).outcome, NumberOutcome::taken);
+  make_code(third, second, now + 1000);
+  forget_expired_numbers(view, now + code_life);
+  use_code(third, third);
+  EXPECT_EQ(whose("T"), third);
+}
+
+TEST_F(RecordNumbersTest, NothingStaysOfThoseWhoNeverJoined) {
+  const auto before = rows();
+  EXPECT_EQ(merge(numbered("X"), numbered("Y")), NumberVerdict::not_member);
+  EXPECT_EQ(verdict(numbered("X")), NumberVerdict::not_member);
+  EXPECT_EQ(rows(), before);
+  invite(toms_name, "T");
+  EXPECT_EQ(merge(numbered("T"), numbered("U")), NumberVerdict::not_member);
+  EXPECT_EQ(merge(numbered("U"), numbered("V", "1900-01-01")), NumberVerdict::other_birth_date);
+  EXPECT_EQ(ask(FindNumbers{{}, {{mrn("U")}}}, now + (code_life - 1)).items.size(), 1U);
+  forget_expired_numbers(view, now + code_life);
+  EXPECT_EQ(rows(), before);
+}
+
+TEST_F(RecordNumbersTest, MergesGoBothWaysAndRepeatsChangeNothing) {
+  const auto merge_all = [&] {
+    EXPECT_EQ(merge(numbered("A"), numbered("B", "1950-03-02", "Ann Lee")), NumberVerdict::member);
+    EXPECT_EQ(merge(numbered("X", "", "Unknown Female"), numbered("B")), NumberVerdict::member);
+    EXPECT_EQ(merge(numbered("B"), numbered("C")), NumberVerdict::member);
+    EXPECT_EQ(in_use(), Values{"C"});
+    return ask(ListJoined{0, 9}).cursor;
+  };
+  const std::uint64_t cursor = merge_all();
+  EXPECT_EQ(merge_all(), cursor);
+  EXPECT_EQ(merge(numbered("C"), numbered("A")), NumberVerdict::member);
+  EXPECT_EQ(in_use(), Values{"A"});
+  for (const char* value : {"A", "B", "C", "X"}) EXPECT_EQ(whose(value), ann);
+}
+
+TEST_F(RecordNumbersTest, ADoubtfulMergeChangesNothingAndIsListedOnce) {
+  const Identity tom = join("T");
+  for (int repeat = 0; repeat < 2; ++repeat) {
+    EXPECT_EQ(merge(numbered("A"), numbered("T")), NumberVerdict::two_members);
+    EXPECT_EQ(merge(numbered("A"), numbered("B", "1950-02-03")), NumberVerdict::other_birth_date);
+    EXPECT_EQ(merge(numbered("B", "1950-02-03"), numbered("A")), NumberVerdict::other_birth_date);
+    EXPECT_EQ(merge({}, numbered("A")), NumberVerdict::no_known_system);
+  }
+  EXPECT_TRUE(whose("A") == ann && whose("T") == tom && !whose("B"));
+  EXPECT_EQ(ask(ListRefusedMerges{}).items.size(), 3U);
+  EXPECT_EQ(merge(numbered("A"), numbered("B", "1950-03-02")), NumberVerdict::member);
+  const RefusedMerge::Id first = ask(ListRefusedMerges{}).items.at(0).id;
+  EXPECT_EQ(ask(ListRefusedMerges{first}).items.size(), 1U);
+  EXPECT_TRUE(ask(DismissMerge{first}));
+  EXPECT_FALSE(ask(DismissMerge{first}));
+  invite(toms_name, "U");
+  while (!ask(ForgetAllNumbers{})) {
+  }
+  EXPECT_EQ(rows(), 1) << "only the table's secret is left";
+}
+
+TEST_F(RecordNumbersTest, NewKeysKeepTheNumberAndJoinAgain) {
+  const Identity tom = join("T"), renewed = somebody();
+  const JoinedPage first = ask(ListJoined{0, 1}), second = ask(ListJoined{first.cursor, 1});
+  EXPECT_TRUE(!first.is_all && second.is_all);
+  EXPECT_EQ(second.patients.items.at(0).member.patient, tom);
+  replace_name(view, ann, renewed, now);
+  EXPECT_EQ(whose("A"), renewed) << "the old keys get nothing more";
+  EXPECT_EQ(ask(ListJoined{second.cursor, 9}).cursor, second.cursor);
+  pass_entry_on(view, ann, renewed, false, now);
+  EXPECT_EQ(ask(ListJoined{second.cursor, 9}).patients.items.at(0).member.patient, renewed);
+  EXPECT_EQ(match_person(view, {{}, {}, {}, {}, ann.name.value}).member.value().patient, renewed);
+  EXPECT_TRUE(ask(UnbindNumber{renewed}));
+  EXPECT_FALSE(whose("A"));
+  EXPECT_EQ(ask(ListJoined{0, 9}).patients.items.size(), 1U);
+}
+
+struct NumberReadCounter final : Tables {
+  [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView key) const override {
+    ++reads;
+    return stored.get(table, key);
+  }
+  void for_each_from(TableId table, ByteView first, const Visit& visit) const override {
+    stored.for_each_from(table, first, [&](ByteView key, ByteView value) {
+      ++reads;
+      return visit(key, value);
+    });
+  }
+
+  MemoryTables stored;
+  mutable std::size_t reads = 0;
+};
+
+TEST_F(RecordNumbersTest, WorkDoesNotGrowWithTheNumberOfMembers) {
+  int members = 0;
+  const auto reads_with = [&](int size) {
+    for (; members < size; ++members)
+      store_numbers(view, somebody(), {{{mrn(std::to_string(members))}}, {}, next_number_revision(view, now), now});
+    NumberReadCounter counter;
+    counter.stored.apply(view);
+    WriteSet counted(counter);
+    const StatedPerson member = StatedPerson::of(numbered("7")), stranger = StatedPerson::of(numbered("X"));
+    for (const NumberQuestion& question :
+         std::vector<NumberQuestion>{MatchPeople{{{member, stranger}}}, ListJoined{number_revision(view) - 20, 10},
+                                     MergeNumbers{stranger, member}, BindNumber{ann, mrn("B")}}) {
+      static_cast<void>(answer_numbers(counted, question, now, rng));
+    }
+    EXPECT_TRUE(match_person(counted, stranger.person()).member);
+    return counter.reads;
+  };
+  const std::size_t few = reads_with(500);
+  EXPECT_EQ(reads_with(5000), few);
+}
+
+}  // namespace
+}  // namespace caduceus::roles

@@ -1,0 +1,147 @@
+// A medical record number is bound by the desk's code or later, follows new keys and merges, and guards a doctor's writing.
+//   node record_numbers_test.mjs BUILD [SCREENSHOTS]
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { openBrowser } from '../../web/test/browser.mjs';
+import { Person } from './pages/person.mjs';
+
+class WithPortal extends Devnet {
+  start(name, more) {
+    if (name !== 'h1') return super.start(name, more);
+    const ports = ['--pages', `127.0.0.1:${this.port + 48}`, '--mllp', String(this.port + 49)];
+    return this.daemon(name).start(this.program, ['hospital', 'serve', '--dir', this.path(name), ...ports, '--json', ...this.words], more);
+  }
+}
+
+const net = new WithPortal(forTest('record_numbers'));
+const desk = (...args) => net.of('h1', 'hospital', ...args);
+const app = (folder, ...args) => net.of(folder, 'patient', ...args);
+const invite = async (...args) => (await desk('invite', '--role', 'patient', ...args)).invitation;
+const inviteNew = (name, number) => invite('--known-as', name, '--born', '1980-03-02', '--number', number);
+const whose = async (number) => (await desk('numbers', '--number', number)).patients.find((one) => one.joined)?.patient;
+
+async function declaring() {
+  await assert.rejects(inviteNew('Ann Lee', '001'), /hospital identifiers/);
+  await assert.rejects(desk('identifiers', '--system', 'urn:a|HOSP', '--system', 'urn:b|HOSP'), /another system/);
+  await assert.rejects(desk('identifiers', '--system', 'urn:a|'), /\(none\)/);
+  await desk('identifiers', '--system', 'urn:example:mrn | 1.2.3 | HOSP', '--system', 'urn:example:lab');
+  await assert.rejects(inviteNew('Ann Lee', 'HOSP|'), /SYSTEM\|VALUE/);
+  await assert.rejects(invite('--number', '001'), /--known-as/);
+  assert.deepEqual((await desk('invitations')).invitations, []);
+}
+
+async function joining() {
+  const code = await inviteNew('Ann Lee', '001');
+  assert.equal(await whose('001'), undefined);
+  const { identity } = await app('ann', 'start', code);
+  assert.equal(await whose('urn:oid:1.2.3|001'), identity);
+  await assert.rejects(inviteNew('Tom Roe', 'HOSP|001'), /belongs to Ann Lee/);
+
+  const tom = await app('tom', 'start', (await net.of('h2', 'hospital', 'invite', '--role', 'patient')).invitation);
+  await app('tom', 'use-code', await inviteNew('Tom Roe', 'HOSP|002'), '--yes');
+  assert.equal(await whose('002'), tom.identity);
+  return identity;
+}
+
+async function writing(patient) {
+  await app('ann', 'card', '--out', net.path('anns-card'));
+  const write = (system, value) => {
+    const resource = { resourceType: 'Condition', code: { text: `Asthma ${value}` }, subject: { identifier: { system, value } } };
+    return net.of('dr-lee', 'doctor', 'write', '--patient', net.path('anns-card'), net.file('condition.json', JSON.stringify(resource)));
+  };
+  await assert.rejects(write('urn:oid:1.2.3', '002'), /number/);
+  await write('urn:oid:1.2.3', '001');
+  await desk('unbind-number', '--patient', patient, '--all');
+  await desk('bind-number', '--patient', patient, '--number', '003');
+  await assert.rejects(write('urn:example:mrn', '001'), /number/);
+  await write('urn:example:mrn', '003');
+}
+
+async function newKeys(patient) {
+  const code = await invite('--patient', patient, '--reason', 'passport shown', '--number', 'urn:example:lab|L7');
+  const { identity } = await app('ann-2', 'start', code);
+  assert.deepEqual([await whose('003'), await whose('L7')], [identity, identity]);
+  await app('ann-3', 'replace-keys', '--old', net.path('ann-2'));
+  await net.daemon('h1').stop();
+  await net.start('h1');
+  assert.equal(await whose('003'), (await app('ann-3', 'status', '--offline')).identity);
+  assert.equal((await desk('numbers')).patients.length, 2);
+}
+
+async function oneOfTwoEntries() {
+  const { identity } = await app('tom-again', 'start', await inviteNew('Tom Roe', '009'));
+  await app('tom', 'use-code', await invite('--patient', identity, '--reason', 'registered twice'), '--yes');
+  assert.equal(await whose('009'), await whose('002'));
+}
+
+async function merge(prior, surviving) {
+  const socket = connect(net.port + 49, '127.0.0.1');
+  socket.write(
+    `\vMSH|^~\\&|EHR|HOSP|||20260101120000||ADT^A40|${prior}|P|2.5\rPID|||${surviving}^^^HOSP^MR||Lee^Ann||19800302\rMRG|${prior}^^^HOSP^MR\r\x1c\r`,
+  );
+  const [answer] = await once(socket, 'data');
+  socket.destroy();
+  return String(answer);
+}
+
+async function atTheConsole(browser) {
+  const passphrase = 'four words nobody guesses';
+  await net.call('hospital', 'clerk', '--dir', net.path('h1'), '--name', 'kim', '--new-passphrase-file', net.file('words', passphrase));
+  const wrong = [];
+  const kim = await Person.open(browser, `http://127.0.0.1:${net.port + 48}`, wrong, { width: 1280 });
+  const look = async (name) => {
+    await kim.look();
+    if (process.argv[3]) await kim.page.screenshot({ path: join(process.argv[3], `${name}.png`), fullPage: true });
+  };
+  await kim.page.locator('input').first().fill('kim');
+  await kim.page.locator('input[type=password]').fill(passphrase);
+  await kim.page.keyboard.press('Enter');
+  await kim.page.locator('nav').waitFor();
+
+  assert.match(await merge('003', '004'), /MSA\|AA/);
+  assert.match(await merge('002', '004'), /MSA\|A[ER]/);
+  await kim.sees('002 → 004');
+  await look('merges');
+  await kim.press('Mark as checked');
+  await kim.page.getByText('Merges to check').first().waitFor({ state: 'detached' });
+  await assert.rejects(desk('dismiss-merge', '--merge', 'none'), /no refused merge/);
+
+  await kim.go('patients');
+  await kim.fill('Find a patient', '003');
+  await kim.page.getByRole('link', { name: 'Tom Roe' }).waitFor({ state: 'detached' });
+  await kim.follow('Ann Lee');
+  await kim.sees('merged into another number');
+  await kim.press('Add a number');
+  await kim.page.getByRole('dialog').getByRole('textbox').fill('005');
+  await kim.confirm('Save');
+  await kim.page.getByRole('row', { name: /L7/ }).getByRole('button').click();
+  await kim.confirm('Remove');
+  await kim.page.getByRole('dialog').waitFor({ state: 'detached' });
+  await look('patient');
+  assert.deepEqual([await whose('005'), await whose('L7')], [await whose('004'), undefined]);
+
+  await kim.go('patients', 'invite');
+  await kim.fill("Patient's name", '王小明');
+  await kim.fill('Born', '1975-06-01');
+  await kim.fill('Medical record number', '006');
+  await look('invitation');
+  await kim.press('Make the invitation');
+  await kim.sees('It works once');
+  assert.equal((await desk('numbers', '--number', '006')).patients[0].known_as, '王小明');
+  assert.deepEqual(wrong, []);
+}
+
+await runAndReset(net, async () => {
+  await net.up();
+  await declaring();
+  const patient = await joining();
+  await writing(patient);
+  await newKeys(patient);
+  await oneOfTwoEntries();
+  const browser = await openBrowser();
+  await atTheConsole(browser).finally(() => browser.close());
+  await net.down();
+});
