@@ -28,16 +28,17 @@ std::string prescription_status(const Segment& orc) {
 
 // Has the parts of a TQ1 segment, or of the TQ field of versions before 2.5.
 struct Schedule {
-  Field quantity, pattern, times, interval, duration, start, end, priority, condition, text, occurrences;
+  Field quantity, pattern, times, interval, duration, start, end, priority, condition, text, conjunction, occurrences;
 };
 
 std::vector<Schedule> schedules_in(Segments segments, const Field& old_form) {
   std::vector<Schedule> all;
   for (const Segment& one : segments) {
-    if (one.name() == "TQ1") all.push_back({one[2], one[3], one[4], one[5], one[6], one[7], one[8], one[9], one[10], one[11], one[14]});
+    if (one.name() == "TQ1")
+      all.push_back({one[2], one[3], one[4], one[5], one[6], one[7], one[8], one[9], one[10], one[11], one[12], one[14]});
   }
   for (const Field& one : all.empty() ? old_form.repetitions() : std::vector<Field>())
-    all.push_back({one[1], one[2], one[2][2], {}, one[3], one[4], one[5], one[6], one[7], one[8], one[12]});
+    all.push_back({one[1], one[2], one[2][2], {}, one[3], one[4], one[5], one[6], one[7], one[8], one[9], one[12]});
   return all;
 }
 
@@ -89,15 +90,21 @@ Json dose_of(Segments from) {
           {"doseAndRate", list_of(std::move(dose))}};
 }
 
+// The strength of a liquid means nothing without its volume.
+std::string strength_in(const Segment& rx) {
+  const std::size_t amount = rx.name() == "RXE" ? 25 : 18, volume = rx.name() == "RXE" ? 33 : 25;
+  return rx[amount].empty() ? "" : clinical::joined({amount_in(rx[amount], rx[amount + 1]), amount_in(rx[volume], rx[volume + 1])}, " / ");
+}
+
 // A mixture is named with its components, since the additive matters more than the bag of saline.
 Json product_of(Segments from) {
   const Segment& rx = from.front();
   const bool is_encoded = rx.name() == "RXE";
   const Field product = rx[is_encoded ? 2 : 1];
-  const std::string name = words_of(product), code = product.code(),
-                    strength = is_encoded ? amount_in(rx[25], rx[26]) : amount_in(rx[18], rx[19]);
+  const std::string name = words_of(product), code = product.code(), strength = strength_in(rx);
   if (rx.name() == "ORC") return {};
-  clinical::Texts names{strength.empty() || name.find(strength) != std::string::npos ? name : name + " (" + strength + ")"};
+  clinical::Texts names{
+      strength.empty() || name.find(strength.substr(0, strength.find(' '))) != std::string::npos ? name : name + " (" + strength + ")"};
   for (const Segment& one : from) {
     if (one.name() == "RXC" && (code.empty() || one[2].code() != code))
       names.push_back(one_line(words_of(one[2]).append(" ").append(amount_in(one[3], one[4]))));
@@ -114,11 +121,14 @@ void add_dosages(Translation& to, Json& request, Segments order, Segments from) 
   if (schedules.size() > most_schedules) to.leave_unread(Unread::Topic::medicines, from.front());
   schedules.resize(std::clamp<std::size_t>(schedules.size(), 1, most_schedules));
   Json dose = dose_of(from);
+  const std::string unit = unit_in(from.front()[from.front().name() == "RXE" ? 5 : 4]);
+  int step = 1;
   for (const Schedule& schedule : schedules) {
     Json dosage = scheduled_dosage(to, schedule);
     dosage.update(dose);
     // The steps of a taper have their own amounts.
-    if (schedules.size() > 1 && !schedule.quantity[2].empty()) dosage.erase("doseAndRate");
+    if (schedules.size() > 1 && !unit.empty() && unit_in(schedule.quantity[2]) == unit) dosage.erase("doseAndRate");
+    dosage["sequence"] = schedule.conjunction.code() == "S" ? step++ : step;
     request["dosageInstruction"].push_back(std::move(dosage));
     dose = {{"doseAndRate", dose["doseAndRate"]}};
   }

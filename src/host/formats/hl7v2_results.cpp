@@ -7,7 +7,6 @@
 namespace caduceus::formats::v2 {
 namespace {
 
-// The chart warns of a status that is passed on untranslated.
 std::string result_status(const std::string& code) {
   return translated(code,
                     {{"F U V", "final"},
@@ -18,7 +17,7 @@ std::string result_status(const std::string& code) {
                      {"X N", "cancelled"},
                      {"D W", "entered-in-error"},
                      {"O", "unknown"}},
-                    code.empty() ? "unknown" : code);
+                    "unknown");
 }
 
 std::string report_status(const std::string& code) {
@@ -176,6 +175,9 @@ class OrderTranslator {
                      {"method", concept_of((*result.obx)[17])},
                      {"bodySite", concept_of((*result.obx)[20])},
                      {"note", list_of("text", result.notes)}};
+    // A status of the sender's own may mean anything, so the chart has to warn of it.
+    if (const std::string code = (*result.obx)[11].code(); result.status == "unknown" && !clinical::is_among(code, {"", "O"}))
+      observation["modifierExtension"] = list_of({{"url", "caduceus:hl7v2:OBX-11"}, {"valueString", code}});
     if (result.status != "entered-in-error") add_value(observation, result);
     return observation;
   }

@@ -184,6 +184,7 @@ TEST(hl7v2, replaces_only_versions_of_the_same_result) {
   EXPECT_EQ(standing(first + panel(11, potassium("4", "C"), "202506110700")), Texts{"4 mmol/L"});
   EXPECT_EQ(standing(first + panel(11, potassium("4", "F"), "202506110900")).size(), 2);
   EXPECT_EQ(standing(first + panel(11, potassium("", "U"))).front(), "5 mmol/L");
+  EXPECT_EQ(charted(panel(10, "OBX|1|NM|K^^L^CHEM||5\rOBX|2|NM|NA^^L^CHEM||140")).lines(Section::results).size(), 2);
   const std::string series = panel(10, potassium("5", "F|||202506110800") + potassium("6", "F|||202506110900"));
   EXPECT_EQ(standing(series + panel(11, potassium("4", "C|||202506110900"))), (Texts{"5 mmol/L", "4 mmol/L"}));
   const auto drawn = [](const std::string& day, const std::string& obx) {
@@ -232,6 +233,10 @@ TEST(hl7v2, follows_medicines) {
     EXPECT_THAT(section_text(later, Section::medicines), AllOf(HasSubstr("Cefazolin"), Not(HasSubstr("Warfarin"))));
     expect_all(section_text(later, Section::stopped_medicines), {"Warfarin"});
   }
+  const std::string taper = sent("RDE^O11", 10, "ORC|NW\rRXE|40&mg^QD^D3^^^^^^S~20&mg^QD^D3|^Prednisone|40||mg");
+  expect_all(section_text(taper, Section::medicines), {"40 mg", "step: 2", "20 mg"});
+  const std::string syrup = sent("RDE^O11", 10, "RXE||^Amoxicillin" + std::string(23, '|') + "250|mg|||||||5|mL");
+  expect_all(section_text(syrup, Section::medicines), {"250 mg / 5 mL"});
   const std::string vaccine = "ORC|RE\rRXA|0|1|20250101||03^MMR^CVX|999";
   expect_all(section_text(sent("VXU^V04", 10, vaccine), Section::immunizations), {"MMR"});
   EXPECT_EQ(section_text(sent("VXU^V04", 10, vaccine + std::string(14, '|') + "RE"), Section::immunizations), "");

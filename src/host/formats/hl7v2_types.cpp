@@ -98,7 +98,8 @@ Json concept_of(const Field& coded, const std::optional<std::string>& local_syst
   Json codings = Json::array();
   for (const std::size_t at : {1U, 4U}) {
     const std::string system = code_system(coded.code(at + 2));
-    if (coded[at].empty() || (system.empty() && !local_system)) continue;
+    // A local alternate code may name a whole class of tests.
+    if (coded[at].empty() || (system.empty() && (!local_system || !codings.empty()))) continue;
     codings.push_back({{"system", system.empty() ? *local_system : system}, {"code", coded.code(at)}, {"display", coded[at + 1].text()}});
   }
   const bool is_bare_code = words_of(coded) == coded.code() && !code_system(coded.code(3)).empty();
