@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
+import { Town } from './pages/town.mjs';
 
-class WithPortal extends Devnet {
+class WithPortal extends Town {
   start(name, more) {
     if (name !== 'h1') return super.start(name, more);
     const ports = ['--pages', `127.0.0.1:${this.port + 48}`, '--mllp', String(this.port + 49)];
@@ -47,10 +48,9 @@ async function joining() {
 }
 
 async function writing(patient) {
-  await app('ann', 'card', '--out', net.path('anns-card'));
   const write = (system, value) => {
     const resource = { resourceType: 'Condition', code: { text: `Asthma ${value}` }, subject: { identifier: { system, value } } };
-    return net.of('dr-lee', 'doctor', 'write', '--patient', net.path('anns-card'), net.file('condition.json', JSON.stringify(resource)));
+    return net.of('dr-lee', 'doctor', 'write', '--patient', net.path('ann', 'card'), net.file('condition.json', JSON.stringify(resource)));
   };
   await assert.rejects(write('urn:oid:1.2.3', '002'), /number/);
   await write('urn:oid:1.2.3', '001');

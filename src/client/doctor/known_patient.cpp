@@ -115,6 +115,13 @@ std::vector<Identity> patients_named_by(const roles::WriteSet& view, const Perso
   return {all.begin(), all.end()};
 }
 
+void ask_register_about(DoctorSession& session, std::span<const Person> people) {
+  ask_register(session, std::nullopt);
+  std::set<Identity> named;
+  for (const Person& one : people) std::ranges::copy(patients_named_by(session.step(), one), std::inserter(named, named.end()));
+  for (const Identity& one : named) ask_register(session, one);
+}
+
 Match ExpectedPatient::match(const roles::WriteSet& view, const Person& seen) const {
   const Match compared = compare(person, seen, systems);
   if (compared <= Match::other_spelling || refuses(compared)) return compared;

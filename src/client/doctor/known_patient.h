@@ -16,6 +16,8 @@ namespace caduceus {
 // Asks the doctor's hospital for its identifier systems, and for the name and birth date in its register. If it does not answer,
 // what it said before counts.
 void ask_register(DoctorSession& session, const std::optional<Identity>& patient);
+// Does that for every patient whom these people name, so that a number which the hospital has unbound finds nobody.
+void ask_register_about(DoctorSession& session, std::span<const clinical::Person> people);
 
 // Returns whom a file is about: the subjects of a FHIR record, or the patient in the header of a CDA document.
 [[nodiscard]] std::vector<clinical::Person> subjects_in(const std::filesystem::path& file, const std::string& media_type);
