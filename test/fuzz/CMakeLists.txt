@@ -63,7 +63,7 @@ caduceus_fuzz_targets(300
   emergency_requester envelope
   g1 g2 genesis grant grant_content grant_memory grant_request grant_requester held_record hello helper hospital_visit
   identity_keys individual_signature initiator issued_keys keyslot keystore letter log_entry master_secrets med_body
-  med_message multi_signature notice number_question open_bundle pending_registration quorum_certificate record_request
+  intake_request med_message multi_signature notice number_question open_bundle pending_registration quorum_certificate record_request
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
   timeout_certificate vault_request scan_code verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message

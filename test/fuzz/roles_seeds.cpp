@@ -3,6 +3,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/intake_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/number_request.h"
 #include "core/roles/sealed_backup.h"
@@ -66,6 +67,8 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   const EmergencyTerms emergency{EmergencyKind::open, seeds.w.doctor.signing.identity, seeds.hospital, {1}, {}, 3, now};
   const roles::StatedPerson numbered = roles::StatedPerson::of({{"Ann Lee"}, "1950-03-02", {}, {{"HOSP", "7", {}}}, {}});
   corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
+  const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{seeds.w.patient.signing.identity, {"title"}, {"text/plain"}}};
+  corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteIntake{{{"ehr"}}, {{change}}}), "valid_write");
   add("valid_deposit", roles::Deposit{seeds.envelope});
   add("valid_collect", roles::Collect{3});
   add("valid_discard", roles::Discard{4});

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/intake_request.h"
 #include "core/roles/letter.h"
 #include "core/roles/number_request.h"
 #include "core/roles/patient/patient_letters.h"
@@ -121,6 +122,7 @@ FUZZ_DECODER(number_question, roles::NumberQuestion) {
   if (const auto* const merge = std::get_if<roles::MergeNumbers>(&value))
     CHECK(decode<roles::StatedPerson>(encode(roles::StatedPerson::of(merge->prior.person()))).has_value());
 }
+FUZZ_DECODER(intake_request, roles::IntakeRequest) {}
 
 // What a hospital answers: a list that says that it is all has an end that fits.
 FUZZ_DECODER(record_response, roles::NumberedResponse) {}

@@ -300,6 +300,7 @@ void Filing::finish() {
   }
   for (auto& of_patient : by_patient) place_by_encounter(of_patient.second);
   unplaced_.clear();
+  for (const std::string& name : drafts_.detached()) static_cast<void>(remove(name));
   drafts_.finish([this](const std::string& name, const Bytes32& record) { return shared_text(name, record); });
 }
 

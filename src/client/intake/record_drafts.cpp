@@ -23,6 +23,15 @@ fhir::Emr withdrawal_of(const std::string& title) {
   return notice;
 }
 
+std::set<std::string> attachments_of(const std::vector<fhir::Accepted>& resources) {
+  std::set<std::string> all;
+  for (const fhir::Accepted& one : resources) {
+    std::ranges::copy_if(one.resource.references, std::inserter(all, all.end()),
+                         [](const std::string& to) { return to.starts_with("Binary/"); });
+  }
+  return all;
+}
+
 }  // namespace
 
 bool is_shared(const fhir::Resource& resource) {
@@ -36,7 +45,8 @@ bool may_name_shared(std::string_view reference) {
 }
 
 bool names_medicine(std::string_view reference) {
-  return clinical::is_among(reference.substr(0, reference.find_first_of("/?")), {"Medication", "Substance"});
+  return reference.find("/Medication/") != std::string_view::npos ||
+         clinical::is_among(reference.substr(0, reference.find_first_of("/?")), {"Medication", "Substance"});
 }
 
 std::optional<Identity> RecordDrafts::owner_of(const Bytes32& key) {
@@ -69,7 +79,21 @@ RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resource
       one.resources.push_back({std::move(resource), fhir::text_member(entry, "fullUrl"), 0});
     }
   }
+  one.attached = attachments_of(one.resources);
   return one;
+}
+
+std::vector<std::string> RecordDrafts::detached() const {
+  std::set<std::string> before, now;
+  for (const auto& [key, one] : drafts_) {
+    now.merge(attachments_of(one.resources));
+    for (const fhir::Accepted& held : one.resources) {
+      if (one.attached.contains(name_of(held.resource))) before.insert(name_of(held.resource));
+    }
+  }
+  std::vector<std::string> names;
+  std::ranges::set_difference(before, now, std::back_inserter(names));
+  return names;
 }
 
 void RecordDrafts::put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json) {

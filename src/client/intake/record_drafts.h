@@ -2,6 +2,8 @@
 // of the record that did not change; a record that has none left is withdrawn.
 #pragma once
 
+#include <set>
+
 #include "client/intake/node_rows.h"
 #include "host/fhir/references.h"
 
@@ -36,6 +38,8 @@ class RecordDrafts {
   // Corrects the record if a shared resource in it has changed.
   void refresh(const Bytes32& key) { draft(key, true); }
 
+  // Returns each Binary that a corrected record no longer refers to.
+  [[nodiscard]] std::vector<std::string> detached() const;
   // Passes the records to the rows.
   void finish(const SharedText& shared_text);
 
@@ -46,6 +50,7 @@ class RecordDrafts {
     std::string patient_json{};
     std::vector<fhir::Accepted> resources{};  // without shared ones
     Bytes32 before{};                         // the hash of the record that was read
+    std::set<std::string> attached{};  // the Binaries that it referred to
   };
 
   Draft& draft(const Bytes32& key, bool needs_resources);

@@ -186,7 +186,8 @@ SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language
     if (references.add(entry.sent, i)) continue;
     // References lead to the first entry of a name, so that one is about the people of all.
     const auto first = references.find(entry.sent.full_url).value_or(references.find(name_of(entry.resource())).value_or(i));
-    if (first != i && entry.resource().type == "Patient") std::ranges::copy(entry.people, std::back_inserter(all[first].people));
+    const bool is_other = entry.resource().type == "Patient" && entry.resource().text != all[first].resource().text;
+    if (is_other) std::ranges::copy(entry.people, std::back_inserter(all[first].people));
     references.add({{}, entry.sent.full_url, i}, i);
   }
   const std::string other(version.other_than_r4());

@@ -65,6 +65,7 @@ caduceus_test(roles
           hospital/hospital_emergency_test.cpp hospital/hospital_patients_test.cpp hospital/hospital_publishing_test.cpp
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
+          hospital/hospital_intake_test.cpp
           hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp

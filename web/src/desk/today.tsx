@@ -14,6 +14,7 @@ import { PatientCell } from "./cells.tsx";
 import { Disputes } from "./disputes.tsx";
 import { EmergencyTable } from "./emergencies.tsx";
 import { ErrorReports } from "./error_reports.tsx";
+import { Feeds } from "./feeds.tsx";
 import { Health, Warnings } from "./health.tsx";
 import { useReport } from "./operations.ts";
 import { type People, usePeople } from "./people.ts";
@@ -64,6 +65,7 @@ export function Today() {
         {report && <EndingLicences of={report.ending_licences} />}
         <UnusedInvitations people={people} />
       </div>
+      {report && <Feeds />}
       {report && <Health of={report} />}
     </Page>
   );
