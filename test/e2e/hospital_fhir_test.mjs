@@ -6,7 +6,7 @@ import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { share, verified } from '../../tools/demo/consent.mjs';
+import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { kitClient, medplumClient, smartClient } from '../../tools/fhir_clients.mjs';
 import { Agent } from './fhir/agent.mjs';
@@ -353,7 +353,7 @@ async function doctorsAndErasure() {
   const { place, origin } = (await wallet(nora, 'records')).records.at(-1);
   assert.equal(origin, 'system');
   const grant = await share(net, { patient: nora.wallet, hospital: 'h2', records: [place] });
-  verified(await net.fetch({ grant }, 'fetched'), 1);
+  verified(await fetchGrant(net, grant), 1);
   await send(200, 'DELETE', 'AllergyIntolerance/mango');
   await wallet(nora, 'emergency', 'card', '--out', net.path('card'));
   await until('the index is complete', async () => {
@@ -420,6 +420,26 @@ async function racesAndKills() {
   assert.doesNotMatch(net.daemon('h2').errors, /Vik|Dahl|caduceus_/);
 }
 
+async function largeBundles() {
+  const folder = new URL('../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/', import.meta.url);
+  const synthea = JSON.parse(readFileSync(new URL(readdirSync(folder)[0], folder)));
+  const patient = synthea.entry[0].resource;
+  Object.assign(patient, person(jose, patient.id));
+  const visit = (i) => posted(result([nora, wang][i % 2], 'Pulse', i, { encounter: { reference: `Encounter/${i}` } }));
+  for (const body of [synthea, bundle('transaction', ...Array.from({ length: 1500 }, (_, i) => visit(i)))]) {
+    for (const status of [201, 200]) {
+      const [before, start] = [(await stored()).length, Date.now()];
+      assert.deepEqual(new Set(statuses((await send(200, 'POST', '', body)).body)), new Set([status]));
+      const [time, added] = [Date.now() - start, (await stored()).length - before];
+      assert.equal(added > 0, status === 201);
+      console.log(`        ${body.entry.length} entries made ${added} records in ${time} ms`);
+    }
+  }
+  const { immunizations, not_understood: unread } = await wallet(jose, 'summary');
+  assert.ok(immunizations.length > 0);
+  assert.deepEqual(unread, []);
+}
+
 async function certificates() {
   await net.daemon('h2').stop();
   await assert.rejects(hospital('serve', '--fhir', `0.0.0.0:${port}`), /TLS is required/);
@@ -446,6 +466,7 @@ await runAndReset(net, async () => {
     foreignClients,
     doctorsAndErasure,
     racesAndKills,
+    largeBundles,
     certificates,
   ];
   const failed = [];

@@ -67,7 +67,7 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   const EmergencyTerms emergency{EmergencyKind::open, seeds.w.doctor.signing.identity, seeds.hospital, {1}, {}, 3, now};
   const roles::StatedPerson numbered = roles::StatedPerson::of({{"Ann Lee"}, "1950-03-02", {}, {{"HOSP", "7", {}}}, {}});
   corpus.add_value("number_question", roles::NumberQuestion(roles::MergeNumbers{numbered, numbered}), "valid_merge");
-  const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{seeds.w.patient.signing.identity, {"title"}, {"text/plain"}}};
+  const roles::IntakeChange change{{1}, 2, {{3}}, roles::NewIntakeRecord{Identity{Role::patient, {"ann"}, 1}, {"title"}, {"text/plain"}}};
   corpus.add_value("intake_request", roles::IntakeRequest(roles::WriteIntake{{{"ehr"}}, {{change}}}), "valid_write");
   add("valid_deposit", roles::Deposit{seeds.envelope});
   add("valid_collect", roles::Collect{3});
