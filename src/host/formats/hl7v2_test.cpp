@@ -76,6 +76,7 @@ std::string with_each(std::string_view text, char from, const std::string& to) {
   return all;
 }
 
+// NOLINTBEGIN(performance-inefficient-string-concatenation): files are easiest to read as sums of their messages
 TEST(hl7v2, reads_a_message_however_it_was_saved_and_keeps_its_bytes) {
   const std::string plain = panel(10, potassium("4.10", "F"));
   std::string wide = "\xff\xfe";
@@ -276,6 +277,8 @@ TEST(hl7v2, the_digest_changes_only_with_clinical_news) {
   EXPECT_EQ(digest(10, "PV1|1|E\rAL1|1||Latex\rAL1|2||Egg"), digest(11, "PV1|1|I\rAL1|1||Egg\rAL1|2||Latex"));
   EXPECT_NE(digest(10, "AL1|1||Latex"), digest(10, "AL1|1||Latex|SV"));
 }
+
+// NOLINTEND(performance-inefficient-string-concatenation)
 
 }  // namespace
 }  // namespace caduceus::formats::v2
