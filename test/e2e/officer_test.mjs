@@ -213,6 +213,7 @@ async function theRole() {
     'doctors',
     'emergencies',
     'error-reports',
+    'feeds',
     'finger-code',
     'finger-touch',
     'invitations',
