@@ -223,11 +223,16 @@ async function main() {
     await net.of('pat-b', 'patient', 'visit', '--hospital', 'h3');  // brings its backup up to date, and knows of no copy
     rmSync(net.path('pat-b'), { recursive: true });
     await net.call('patient', 'restore', '--from', old, '--dir', net.path('pat-b'), ...net.words);
+    // An old backup learns of the link from the mailbox host, and is locked out only without it.
+    await net.call('patient', 'restore', '--from', old, '--dir', net.path('pat-b again'), ...net.words);
+    expect(!(await net.of('pat-b again', 'patient', 'visit', '--hospital', 'h3')).first, 'the link was made twice');
+    await net.daemon('h1').stop();
     const locked = await net.attemptOf('pat-b', 'patient', 'visit', '--hospital', 'h3');
     expect(locked.status === 1 && /go to its front desk/.test(locked.err), locked.err);
     const { identity } = await net.of('pat-b', 'patient', 'status');
     await net.of('h3', 'hospital', 'readmit', '--patient', identity, '--reason', 'lost her phone');
     await net.of('pat-b', 'patient', 'visit', '--hospital', 'h3');
+    await net.start('h1');
     expect(/dr-lee/.test((await shown('h1', 'hospital', 'doctors')).out), 'no list of doctors');
   });
 
