@@ -2,7 +2,7 @@
 # Formatting, architecture rules, scripts, types, and the linters of new files. Sourced by ./dev.
 
 run_lint() {
-  local fix=false what=all base code=() linted=() scripts=() failed=() file
+  local fix=false what=all units=alone base code=() linted=() scripts=() failed=() file
   while [[ ${1-} == -* ]]; do
     case $1 in
       --fix) fix=true ;;
@@ -33,11 +33,12 @@ run_lint() {
     if [[ $what == all ]]; then lint_step 'each header compiles alone' ninja -C build/release all_verify_interface_header_sets; fi
   fi
   if [[ $what == changed ]]; then
+    units=together
     base=$(base_commit)
     mapfile -t linted < <(changed_since "$base" | grep -xFf <(printf '%s\n' "${linted[@]}"))
   fi
   mapfile -t code < <(printf '%s\n' "${linted[@]}" | grep -E '\.(cpp|h)$')
-  if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "${code[@]}"; fi
+  if [[ $what != quick ]] && ((${#code[@]} > 0)); then lint_step "clang-tidy, ${#code[@]} files" tidy "$units" "${code[@]}"; fi
 
   for file in "${failed[@]}"; do echo "${red}failed: $file$plain"; done
   ((${#failed[@]} == 0)) || exit 1
@@ -64,19 +65,26 @@ check_packages() {
   [[ -z $packages ]]
 }
 
-# tidy FILE…: looks at each file by itself, so that no older header that it includes is reported.
+# tidy alone|together FILE…: reports on these files, and on no older header that they include. Together, the files of a target
+# are one unit, as in the build: that is quicker, but does not notice an include that only a neighbour has.
 tidy() {
-  local file
   configure tidy
   ninja -C build/tidy --quiet build.ninja
-  for file; do
-    case $file in
-      src/browser/* | test/browser/*)
-        ninja -C build/release wallet_module >&2
-        printf '%s\0' -p=build/release/browser "$file"
-        ;;
-      *) printf '%s\0' -p=build/tidy "$file" ;;
-    esac
-  done | xargs -0 -n 2 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable 2>&1 |
+  tidy_arguments "$@" | xargs -0 -n 3 -P "$(nproc)" clang-tidy-19 --quiet --warnings-as-errors='*' --extra-arg=-Wno-unused-const-variable 2>&1 |
     sed '/ warnings\? generated\.$/d' # these count system headers, and would push the findings out of a log's last lines
+}
+
+tidy_arguments() {
+  local file gathered=()
+  for file in "${@:2}"; do
+    if [[ $file =~ ^(src|test)/browser/ ]]; then
+      ninja -C build/release wallet_module >&2
+      printf '%s\0' -p=build/release/browser --header-filter= "$file"
+    elif [[ $1 == alone ]]; then
+      printf '%s\0' -p=build/tidy --header-filter= "$file"
+    else
+      gathered+=("$file")
+    fi
+  done
+  node tools/tidy_units.mjs build/tidy "${gathered[@]}"
 }
