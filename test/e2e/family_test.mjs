@@ -33,6 +33,8 @@ async function linkAddsChild({ wrong, keep }) {
   await tab.page.locator('.paper-card').getByText(child.name).waitFor();
   child.code = await tab.writeCodeDown('Make my emergency card');
   child.emergencyCard = net.file('sos', await tab.page.getByText('sos:').innerText());
+  await tab.sees(`Emergency card of ${child.name}`);
+  await tab.sees('Never carry it as your own');
   const card = await tab.page.evaluate(
     (name) => calls.findLast((one) => one.name === 'status' && one.report.name === name).report.card_code,
     child.name,

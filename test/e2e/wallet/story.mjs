@@ -157,7 +157,7 @@ async function openInEmergency(net, { phone, wrong, card }, scan) {
 export async function emergency(net, her) {
   const { tab: she, code } = her;
   await she.to('Emergency');
-  await she.sees('Now a doctor would find nothing');
+  await she.sees('In an emergency, a doctor would find nothing');
   const [first, second] = await net.scan();
   await net.of('computer', 'patient', 'recover', '--code-file', net.file('code', code), '--at', net.network.hospitals.h2.records);
   const { version } = await net.of('computer', 'patient', 'biometrics', 'enrol', '--scan', first, '--holder', 'h2');

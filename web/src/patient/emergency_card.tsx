@@ -8,6 +8,7 @@ import { ConfirmedChange, type Setup } from "./lock_change.tsx";
 import { paintLockScreen } from "./lock_screen.ts";
 import { call } from "./operations.ts";
 import { OwnNameField, useOwnName } from "./own_name.tsx";
+import { useRepresented } from "./representative.tsx";
 
 export function MakeCard({ status, onChange }: Setup) {
   const make = () => call("emergency-card", { new: true, replace: status.enrol_again, patience: 0 }).then(onChange);
@@ -23,6 +24,7 @@ export function MakeCard({ status, onChange }: Setup) {
 export function EmergencyCard({ status, onChange }: Setup) {
   const [card, setCard] = useState<{ code?: string; made?: number; error?: string }>();
   const [showsNumber, setShowsNumber] = useState(false);
+  const name = useRepresented();
   const hasCard = status.locks.includes("card");
   const version = hasCard && status.locks_changed;
   useEffect(() => {
@@ -35,10 +37,10 @@ export function EmergencyCard({ status, onChange }: Setup) {
   const cancel = () => call("emergency-remove", { lock: "card", patience: 0 }).then(onChange);
   return (
     <section class={card?.code || showsNumber ? "year on-paper" : "year"}>
-      <h2>{say("emergency_card")}</h2>
+      <h2>{name ? say("card_of", { name }) : say("emergency_card")}</h2>
       <Troubles of={{ error: card?.error }} />
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
-      <p>{say("card_is_key")}</p>
+      <p>{name ? say("their_card_is_key", { name }) : say("card_is_key")}</p>
       {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
       <div class="actions">
         <MakeCard status={status} onChange={onChange} />

@@ -7,6 +7,12 @@ import { useReport } from "./operations.ts";
 
 const warningTime = 90 * 86_400_000;
 
+// Returns the name of the person for whom the user acts, or nothing if the records are the user's own.
+export function useRepresented(): string {
+  const status = useReport("status", { offline: true }).report;
+  return status?.representative && !status.representative.ended ? status.name || say("this_person") : "";
+}
+
 export function RepresentativeNotice() {
   const status = useReport("status", { offline: true }).report;
   if (!status?.representative) return null;

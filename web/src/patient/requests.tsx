@@ -4,6 +4,7 @@ import { Card, Notice } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
 import { type DoctorsRequest, useReport } from "./operations.ts";
+import { useRepresented } from "./representative.tsx";
 
 export function Requests() {
   const { report } = useReport("requests", { offline: true });
@@ -20,10 +21,15 @@ export function Requests() {
 }
 
 function RequestCard({ of: request }: { of: DoctorsRequest }) {
+  const name = useRepresented();
   return (
     <Card
       tone="good"
-      title={tell("asks_now", { doctor: loggedName(request.doctor), hospital: hospitalName(request.works_at) })}
+      title={tell(name ? "asks_for_other" : "asks_now", {
+        name,
+        doctor: loggedName(request.doctor),
+        hospital: hospitalName(request.works_at),
+      })}
       actions={
         <a class="button main" href={addressOf("sharing", "answer", request.question)}>
           {say("answer")}

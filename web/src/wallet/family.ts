@@ -36,7 +36,7 @@ export interface Person {
   state: "locked" | "opening" | "open";
   fault?: FaultKind;
   status?: PatientStatusOutput; // has the name, which is stored only in the encrypted tables
-  waiting?: { requests: number; emergencies: number };
+  waiting?: { requests: number; emergencies: number; answers: number };
   troubles: string[]; // of the last round, or of opening
 }
 

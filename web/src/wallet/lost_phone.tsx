@@ -7,10 +7,12 @@ import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progres
 import { plainWords } from "../plain_words.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/keys.ts";
+import { say as sayWallet } from "../words/wallet.ts";
 import { type Person, redraw, removeOpenPerson } from "./family.ts";
 import { ask } from "./program.ts";
 import { roundNow } from "./rounds.ts";
 import { attemptOf, beginShutOut, type Ending, isUnderWay, updateStanding } from "./shut_out.ts";
+import { switchToNew } from "./switcher.tsx";
 import { unlockAgain } from "./unlock_again.tsx";
 
 interface Input {
@@ -49,6 +51,7 @@ function LostPhoneQuestion({ person }: Input) {
       <Button onPress={() => setReason("lost")}>{say("lost_yes")}</Button>
       <Button onPress={() => updateStanding(person, "keep-devices")}>{say("lost_no")}</Button>
       <Button onPress={() => setReason("handed_over")}>{say("lost_handed_over")}</Button>
+      <p>{say("family_missing")}</p>
       <p class="hint">{say("lost_later")}</p>
     </Page>
   );
@@ -76,6 +79,9 @@ function Confirmation({ onConfirm }: { onConfirm: () => Promise<unknown> }) {
         {ending.had_fingers && <li>{say("ends_fingers")}</li>}
         <li>{say("ends_requests")}</li>
       </ul>
+      <Notice tone="warning" title={say("family_title")}>
+        {say("family_still_open")}
+      </Notice>
       <p class="hint">{say("not_erased")}</p>
       <Button kind="danger" onPress={onConfirm}>
         {say("sign_out_now")}
@@ -140,6 +146,9 @@ export function ShutOutNotice({ person }: Input) {
         <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
           {shutOut.doctors.length > 0 && <p>{say("ended_grants", { names: formatList(shutOut.doctors.map(doctorName)) })}</p>}
           <p>{say("show_new_code")}</p>
+          <p>
+            <strong>{say("family_title")}</strong> {say("family_still_open")}
+          </p>
           {shutOut.unread.length > 0 && <p>{say("history_gap", { names: hospitalsIn(shutOut.unread) })}</p>}
           <div class="actions">
             {(lacksCard || shutOut.had_fingers) && (
@@ -147,6 +156,7 @@ export function ShutOutNotice({ person }: Input) {
                 {say(lacksCard ? "redo_card" : "redo_fingers")}
               </a>
             )}
+            <Button onPress={switchToNew}>{sayWallet("add_person")}</Button>
             {isDone && <Button onPress={() => updateStanding(person, "shut-out-seen")}>{say("understood")}</Button>}
           </div>
         </Notice>

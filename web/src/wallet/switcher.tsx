@@ -12,6 +12,7 @@ export const switchToNew = () => finishWork().then(addPerson);
 function newsOf({ waiting, state, standing, fault }: Person): string {
   if (waiting?.emergencies) return say("emergency_waits");
   if (waiting?.requests) return say("requests_wait", { n: waiting.requests });
+  if (waiting?.answers) return say("answer_waits");
   if (standing.invitation || standing.is_code_due) return say("setup_waits");
   return fault || (state === "locked" && standing.has_keys) ? say("not_open") : "";
 }

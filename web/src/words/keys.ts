@@ -29,7 +29,7 @@ export const { say, table } = wordsOf({
   go_back: ["Go back", "返回"],
   you_keep: [
     "You keep your records, the list of who read them, and what you have hidden from emergencies. This changes:",
-    "您的病历、查看记录，以及急救时不公开的设置都会保留。以下内容会有变化：",
+    "您的病历、查看记录，以及“急诊时隐藏”的设置都会保留。以下内容会有变化：",
   ],
   ends_grants: ["Sharing with {names} ends.", "对{names}的授权将终止。"],
   ends_code: [
@@ -41,6 +41,15 @@ export const { say, table } = wordsOf({
   ends_requests: [
     "Your doctors have to scan your code again, and repeat any open request. Notifications have to be turned on again.",
     "医生需要重新扫描您的二维码，并重新发送尚未答复的申请。通知也需要重新开启。",
+  ],
+  family_title: ["Do you also look after someone's records?", "您是否还代管家人的病历？"],
+  family_still_open: [
+    "This covers only one person. If another device has anyone else's records, it can still open and share them. Add each person here with their own recovery code, or switch to them, and sign out their other devices too. Without their code, go to the hospital's front desk.",
+    "此操作仅对一个人生效。如果其他设备上还有别人的病历，它仍能查看和授权那些病历。请用各人的恢复码逐一添加（或切换到该家人），再分别停用其他设备。没有恢复码的，请到医院服务台办理。",
+  ],
+  family_missing: [
+    "A recovery code brings back one person. Add each family member under Account, with their own code.",
+    "一个恢复码只能找回一个人的病历。家人的病历请在“账户”中用各自的恢复码添加。",
   ],
   not_erased: [
     "What another device has already downloaded cannot be erased from here. It stays protected by that device's password or passkey.",

@@ -12,6 +12,7 @@ export const { say, tell, table } = wordsOf({
 
   // Home, and who read what.
   accesses_title: ["Who read your records", "谁看过您的病历"],
+  asks_for_other: ["{doctor} of {hospital} asks to read the records of {name}", "{hospital}的{doctor}请求查看{name}的病历"],
   asks_now: ["{doctor} of {hospital} asks to read your records", "{hospital}的{doctor}请求查看您的病历"],
   request_passed_by: ["Passed on by {doctor}", "由{doctor}转交"],
   for_purpose: ["For: {purpose}", "用途：{purpose}"],
@@ -220,6 +221,9 @@ export const { say, tell, table } = wordsOf({
   choices_wait: ["{hospitals} did not confirm your last change, so a cancelled card or your earlier choice about being found may still count there. This app keeps trying while it is open.", "{hospitals}尚未确认您的最新更改，已注销的卡或此前的查找设置在该院可能仍然有效。本应用打开期间会继续尝试。"],
   guarded_together: ["It takes several hospitals together to check your card or finger. Every attempt is recorded, and you see it.", "须由几家医院合作才能核验您的卡或指纹。每一次尝试都有记录，您都看得到。"],
   emergency_card: ["Your emergency card", "您的急救卡"],
+  card_of: ["Emergency card of {name}", "{name}的急救卡"],
+  their_card_why: ["If you cannot be reached in an emergency, this card lets a doctor see the allergies and medicines of {name}. You see afterwards who used it.", "急救时如果联系不上您，医生可凭此卡查看{name}的过敏和用药信息。事后您会看到是谁使用了它。"],
+  their_card_is_key: ["{name} should carry it. Never carry it as your own or put it on your lock screen: a doctor could treat you by the wrong records. It is a key, and a photo of it works as well.", "请让{name}随身携带。切勿当作您自己的卡或设为您的手机锁屏，以免医生按错误的病历救治您。它是一把钥匙，照片同样有效。"],
   card_is_key: ["Carry it on paper, or put it on your lock screen. It is a key: any doctor of these hospitals can open your records with it, and a photo of it works as well.", "请打印后随身携带，或设为手机锁屏。它是一把钥匙：联盟医院的任何医生都能凭它打开您的病历，照片同样有效。"],
   make_card: ["Make my emergency card", "生成我的急救卡"],
   new_card: ["Replace the card", "更换急救卡"],
@@ -250,7 +254,7 @@ export const { say, tell, table } = wordsOf({
   find_costs: ["Give a number, or your name and date of birth, or both. You see every search that finds you. Any of the hospitals could work out from this that you use Caduceus and where you signed up, but nothing about your health.", "请填写证件号码，或姓名和出生日期，也可都填。每次找到您的查找，您都能看到。任一联盟医院都可能据此推知您在使用 Caduceus 以及在哪家医院注册，但无法得知您的健康信息。"],
   story_after: ["After an emergency, replace the card or the finger that was used: the doctor could have kept a copy.", "急诊之后，请更换用过的急救卡或手指：医生可能保留了副本。"],
   would_see: ["What a doctor would see first", "医生首先会看到"],
-  would_see_nothing: ["Now a doctor would find nothing", "目前医生什么也找不到"],
+  would_see_nothing: ["In an emergency, a doctor would find nothing", "目前遇到急救时，医生查不到病历"],
   preview_needs_card: ["Doctors can see this only after you make an emergency card or add a fingerprint.", "生成急救卡或录入指纹后，医生才能看到以下内容。"],
   set_up: ["Set up", "设置"],
   enrol_again: ["Please add a new fingerprint", "请重新录入指纹"],

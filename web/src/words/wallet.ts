@@ -103,6 +103,7 @@ export const { say, tell, table } = wordsOf({
   news_for: ["For {name}: {news}", "家人{name}：{news}"],
   emergency_waits: ["A doctor used emergency access", "有医生紧急调阅了病历"],
   requests_wait: ["{n} {n|request is|requests are} waiting", "有 {n} 条申请待处理"],
+  answer_waits: ["A hospital has answered", "医院已答复"],
   setup_waits: ["The setup is not finished", "设置尚未完成"],
   add_person: ["Add a person", "添加家人"],
   add_person_how: ["To look after the records of a child or of someone in your care, ask the hospital's front desk for their invitation.", "如需代管孩子或被照护人的病历，请向医院前台索取其邀请码。"],
