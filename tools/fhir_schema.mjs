@@ -2,6 +2,7 @@
 // R4's own files; VERSIONS is src/host/fhir/versions.json.
 //
 // TABLES is written with `patients`, where a resource of each type names patients, and `versions`, which is VERSIONS.
+// `search` has a row for each search parameter: resource type, name, kind, paths, and the systems that a plain code implies.
 //
 // SCHEMA is written with R4's JSON schema. What is changed in it, and why:
 //   - what Medplum added to R4 is not in it: resources of its own, and some members of Meta and Reference;
@@ -20,7 +21,8 @@ const [folder, versions, schemaTo, tablesTo] = process.argv.slice(2);
 const parse = (path) => JSON.parse(readFileSync(path, 'utf8'));
 const read = (name) => parse(`${folder}/${name}`);
 const { definitions } = read('fhir.schema.json');
-const types = read('profiles-resources.json').entry.map(({ resource }) => resource)
+const profiles = read('profiles-resources.json').entry.map(({ resource }) => resource);
+const types = profiles
   .filter(({ resourceType, kind, abstract }) => resourceType === 'StructureDefinition' && kind === 'resource' && !abstract)
   .map(({ type }) => type).filter((type) => type in definitions);  // not SubscriptionStatus, which is R4B's
 if (types.length !== 146) throw new Error(`R4 has 146 types of resources, not ${types.length}`);
@@ -111,4 +113,25 @@ const patients = Object.fromEntries(compartment.filter(({ code }) => code !== 'P
   if (about === undefined) throw new Error(`where does ${type} name a patient?`);
   return [type, { about: [...new Set(about)], beside: all.filter((path) => !about.includes(path)) }];
 }));
-writeFileSync(tablesTo, JSON.stringify({ patients, versions: parse(versions) }));
+
+const elements = new Map(profiles.flatMap(({ snapshot }) => snapshot?.element ?? []).map((one) => [one.path, one]));
+const valueSets = new Map(['valuesets.json', 'v3-codesystems.json'].flatMap((name) => read(name).entry).map(({ resource }) => [resource.url, resource]));
+const capital = (name) => name[0].toUpperCase() + name.slice(1);
+
+// Returns the JSON paths of one FHIRPath alternative, with each type of a choice.
+function jsonPaths(expression) {
+  const path = expression.replace(/\.where\(resolve\(\) is \w+\)/, '').replace(/^\(/, '').replace(/(?: as |\.as\()(\w+)\)/, (_, type) => capital(type));
+  return elements.get(`${path}[x]`)?.type.map(({ code }) => path + capital(code)) ?? [path];
+}
+function impliedSystems(path) {
+  const { type, binding } = elements.get(path) ?? {};
+  const parts = type?.[0].code === 'code' ? valueSets.get(binding?.valueSet?.split('|')[0])?.compose?.include : [];
+  return (parts ?? []).flatMap(({ system }) => system ?? []);
+}
+// A parameter that needs more of FHIRPath, or matching by sound, is left out, and so a search by it is refused.
+const search = parameters.filter(({ code, type }) => code !== 'phonetic' && type !== 'composite').flatMap(({ base, code, type, expression = '' }) => base.flatMap((of) => {
+  const all = expression.split('|').flatMap((one) => jsonPaths(one.trim())).filter((path) => path.startsWith(`${of}.`));
+  const isPlain = all.length > 0 && all.every((path) => /^[\w.]+$/.test(path));
+  return isPlain ? [[of, code, type, all.map((path) => path.slice(of.length + 1)), all.flatMap(impliedSystems)]] : [];
+}));
+writeFileSync(tablesTo, JSON.stringify({ patients, search, versions: parse(versions) }));

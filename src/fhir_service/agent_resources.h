@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 
 #include "client/doctor/readable_records.h"
@@ -13,6 +14,11 @@
 #include "fhir_service/record_resources.h"
 
 namespace caduceus {
+
+using PatientScope = std::optional<std::set<Identity>>;  // nothing: everybody
+
+// Says whether the agent makes resources of this type itself, which uses no grant.
+[[nodiscard]] bool is_made_by_agent(std::string_view type);
 
 // What a request sees of the agent.
 struct AgentView {
@@ -39,6 +45,9 @@ struct AgentView {
 
 // Returns whose card the doctor was shown, or whose emergency the doctor has open, as far as the token is for them.
 [[nodiscard]] std::set<Identity> known_patients(const AgentView& view);
+[[nodiscard]] std::set<Identity> emergency_patients(const AgentView& view);
+// Returns the one of known_patients() who has this id.
+[[nodiscard]] std::optional<Identity> patient_with_id(const AgentView& view, const std::string& id);
 // Returns a Patient for each of known_patients(). `found`: Patients out of their records; the newest has what is known
 // of a person.
 [[nodiscard]] std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found);

@@ -5,7 +5,9 @@
 
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
+#include "fhir_service/search_scope.h"
 #include "host/fhir/validate.h"
 #include "test/doctor_agent.h"
 #include "test/temporary_folder.h"
@@ -207,6 +209,77 @@ TEST_F(FhirAgent, a_number_stays_with_whom_it_was_first) {
     roles::learn_numbers(writes, other, {{{"urn:oid:1.2"}, {"17"}}});
   });
   EXPECT_EQ(roles::patient_of(view(), {{"urn:oid:1.2"}, {"17"}}), her());
+}
+
+struct BusyAgent : FhirAgent {
+  struct Counted final : roles::Tables {
+    explicit Counted(const Tables& of) : inner(of) {}
+    std::optional<SecretBytes> get(roles::TableId table, ByteView key) const override {
+      ++rows;
+      return inner.get(table, key);
+    }
+    void for_each_from(roles::TableId table, ByteView first, const Visit& visit) const override {
+      inner.for_each_from(table, first, [&](ByteView key, ByteView value) {
+        ++rows;
+        return visit(key, value);
+      });
+    }
+    const Tables& inner;
+    mutable std::size_t rows = 0;
+  };
+
+  // Each has a card, a number, a record, a grant and an access.
+  void add_others(const Policy& model, Byte first, Byte end) {
+    write([&](WriteSet& writes) {
+      for (Byte i = first; i < end; ++i) {
+        const Identity other{Role::patient, {to_hex(Bytes(16, i))}, 1};
+        writes.put(roles::doctor_patients, other, *writes.get(roles::doctor_patients, her()));
+        roles::learn_numbers(writes, other, {{{"urn:example:mrn"}, {"X" + std::to_string(i)}}});
+        writes.put(roles::written_records, {other, TransactionHash{i}}, {});
+        roles::ReceivedGrant given = *writes.get(roles::doctor_grants, model.id);
+        given.content.grant.policy.patient = other;
+        writes.put(roles::doctor_grants, roles::GrantId{i}, given);
+        roles::index_row(writes, roles::doctor_grants, roles::GrantId{i}, other);
+        roles::note_access(writes, now, {roles::AccessKind::granted, other, self.hospital(), {"00"}, {}, 0, {}, {}});
+      }
+    });
+  }
+
+  // Finds the patient by number, as a POST and a search do, and lists all that the agent has of them.
+  std::size_t rows_for_one_patient() {
+    const Counted counted(tables);
+    const WriteSet rows(counted);
+    TokenTerms scope;
+    AgentView agent{rows, self.identity(), "http://a", Language::english, now, scope, {}};
+    EXPECT_EQ(scope_of(agent, "Patient", {*SearchFilter::read("Patient", "identifier", "urn:example:mrn|1001")}), std::set{her()});
+    EXPECT_EQ(patient_with_id(agent, patient_id(her())), her());
+    scope.patients.items = {her()};
+    agent.records = readable_records(rows, {self.hospital(), folder.path() / "written", scope, now});
+    EXPECT_EQ(agent.records.size(), 4U);
+    EXPECT_EQ(files_of(agent.records).size(), 2U);
+    EXPECT_EQ(consents(agent).size(), 1U);
+    EXPECT_EQ(audit_events(agent).size(), 3U);
+    EXPECT_EQ(patients(agent, {}).size(), 1U);
+    return counted.rows;
+  }
+};
+
+TEST_F(BusyAgent, older_data_is_indexed_and_other_patients_cost_nothing) {
+  const Policy policy = granted();
+  fetch(policy, policy.records.items[0], "{}");
+  write([&](WriteSet& writes) {
+    roles::learn_numbers(writes, her(), {{{"urn:example:mrn"}, {"1001"}}});
+    writes.put(roles::written_records, {her(), TransactionHash{255}}, {});
+  });
+  std::filesystem::create_directory(folder.path() / "written");
+  std::ofstream(folder.path() / "written" / (to_hex(TransactionHash{255}) + ".PDF")) << "%PDF-";
+  add_others(policy, 0, 20);
+  const std::size_t scanned = rows_for_one_patient();
+  write([&](WriteSet& writes) { index_by_patient(writes, folder.path() / "written", world.rng); });
+  const std::size_t few = rows_for_one_patient();
+  EXPECT_LT(few, scanned);
+  add_others(policy, 20, 200);
+  EXPECT_LE(rows_for_one_patient(), few + 8) << "a range ends at its neighbour's first row, if it has a neighbour";
 }
 
 }  // namespace

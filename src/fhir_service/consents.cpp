@@ -6,6 +6,7 @@
 
 #include "client/doctor/doctor_grants.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/emergency_reasons.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_answer.h"
@@ -159,18 +160,17 @@ FhirJson event_of(const AgentView& view, Time when, const roles::DoctorAccess& a
 
 std::vector<ServedResource> consents(const AgentView& view) {
   std::vector<ServedResource> all;
-  const auto questions = roles::asked_questions(view.tables);
+  const auto questions = roles::requests_to(view.tables, view.token.patients.items);
   std::map<roles::QuestionId, bool> is_open;  // whether no grant has a question's id yet
   for (const auto& [id, question] : questions) is_open[id] = true;
-  for (const roles::ReceivedGrant& grant : roles::received_grants(view.tables)) {
+  for (const roles::ReceivedGrant& grant : roles::grants_from(view.tables, view.token.patients.items)) {
     const Policy& policy = grant.content.grant.policy;
-    if (!view.token.is_for(policy.patient)) continue;
     const auto question = is_open.find(grant.content.question);
     const bool answers = question != is_open.end() && std::exchange(question->second, false);
     all.push_back(granted(view, grant, to_hex(answers ? grant.content.question : policy.id)));
   }
   for (const auto& [id, question] : questions) {
-    if (is_open[id] && view.token.is_for(question.patient)) all.push_back(asked(view, id, question));
+    if (is_open[id]) all.push_back(asked(view, id, question));
   }
   return all;
 }
@@ -190,8 +190,7 @@ FhirJson narrative_of(std::string_view text) {
 
 std::vector<ServedResource> audit_events(const AgentView& view) {
   std::vector<ServedResource> all;
-  for (const auto& [when, access] : roles::accesses_since(view.tables, Time(0))) {
-    if (!view.token.is_for(access.patient)) continue;
+  for (const auto& [when, access] : roles::accesses_to(view.tables, view.token.patients.items, Time(0))) {
     const std::string patient = patient_id(access.patient), id = std::to_string(when.value());
     // Opening an index reads none of her records.
     if (access.records.items.empty()) all.push_back(served(event_of(view, when, access, id), patient, when));

@@ -62,6 +62,25 @@ clinical::Texts missing_records(const DoctorChart& made) {
   return clinical::ChartPresenter(bare).gaps();
 }
 
+using ServedEntries = std::map<std::pair<std::size_t, std::size_t>, ServedResource>;  // by record and position
+
+ServedEntries served_entries(const DoctorChart& made, const std::string& patient, const std::string& base) {
+  ServedEntries all;
+  for (std::size_t i = 0; i < made.records.size(); ++i) {
+    const clinical::Source& source = made.chart.sources[i];
+    if (!source.feeds_chart() || source.content != clinical::Content::fhir) continue;
+    const ReadableRecord& record = made.records[i];
+    for (ServedResource& one : resources_in(made.json_of(i), {record.id, patient, record.since, base})) {
+      one.stored_as = source.id + "/" + std::to_string(one.position);
+      one.newest = one.id;
+      one.is_own = record.is_own;
+      const std::pair place(i, one.position);
+      all.emplace(place, std::move(one));
+    }
+  }
+  return all;
+}
+
 bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
 
 }  // namespace
@@ -71,22 +90,28 @@ FhirChart::FhirChart(DoctorSession& session, const FhirRequest& request, Asks as
       request_(request),
       asks_(asks),
       tables_(session.step()),
-      view_{tables_, session.self().identity(), request.base, request.language, session.now(), request.token.terms, {}} {
+      scope_(request.token.terms),
+      view_{tables_, session.self().identity(), request.base, request.language, session.now(), scope_, {}} {}
+
+void FhirChart::look_at(const PatientScope& patients) {
+  if (patients) {
+    std::vector<Identity> allowed;
+    std::ranges::copy_if(*patients, std::back_inserter(allowed), [&](const Identity& one) { return scope_.is_for(one); });
+    // An empty list would mean everybody. The doctor is no patient.
+    scope_.patients.items = allowed.empty() ? std::vector{view_.doctor} : allowed;
+  }
   look_anew();
 }
 
-void FhirChart::look_anew() { view_.records = readable_records(tables_, ReaderTerms::of(session_, request_.token.terms)); }
+void FhirChart::look_anew() {
+  view_.records = readable_records(tables_, ReaderTerms::of(session_, scope_));
+  by_patient_.clear();
+  for (std::size_t i = 0; i < view_.records.size(); ++i) by_patient_.emplace(patient_id(view_.records[i].patient), i);
+}
 
 const ReadableRecord* FhirChart::find(const std::string& id) const {
   const auto found = std::ranges::find(view_.records, id, &ReadableRecord::id);
   return found == view_.records.end() ? nullptr : &*found;
-}
-
-std::optional<Identity> FhirChart::patient(const std::string& id) const {
-  for (const Identity& one : known_patients(view_)) {
-    if (patient_id(one) == id) return one;
-  }
-  return std::nullopt;
 }
 
 void FhirChart::fetch(const roles::GrantId& grant) {
@@ -144,8 +169,7 @@ FhirResult<SecretBytes> FhirChart::bytes_of(const ReadableRecord& record) const 
 
 DoctorChart FhirChart::chart_of(const std::string& patient) const {
   std::vector<ReadableRecord> records;
-  std::ranges::copy_if(view_.records, std::back_inserter(records),
-                       [&](const ReadableRecord& one) { return patient_id(one.patient) == patient; });
+  for (auto [next, end] = by_patient_.equal_range(patient); next != end; ++next) records.push_back(view_.records[next->second]);
   std::optional<roles::EmergencyCase> newest;
   tables_.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, roles::EmergencyCase one) {
     const bool is_meant = one.committed && patient_id(one.patient) == patient && request_.token.terms.is_for(one.patient);
@@ -159,19 +183,15 @@ DoctorChart FhirChart::chart_of(const std::string& patient) const {
 std::vector<ServedResource> FhirChart::resources(const std::string& patient, Versions versions) {
   const DoctorChart made = chart_of(patient);
   const clinical::Chart& chart = made.chart;
-  std::map<std::pair<std::size_t, std::size_t>, ServedResource> served;  // by record and position
-  for (std::size_t i = 0; i < made.records.size(); ++i) {
-    if (!chart.sources[i].feeds_chart() || chart.sources[i].content != clinical::Content::fhir) continue;
-    const ReadableRecord& record = made.records[i];
-    for (ServedResource& one : resources_in(made.json_of(i), {record.id, patient, record.since, request_.base}))
-      served.emplace(std::pair(i, one.position), one).first->second.stored_as = chart.sources[i].id + "/" + std::to_string(one.position);
-  }
+  ServedEntries served = served_entries(made, patient, request_.base);
   std::map<std::string, std::string, std::less<>> newest;
   const auto served_as = [&](std::size_t entry) { return served.find({chart.entries[entry].source, chart.entries[entry].position}); };
-  for (std::size_t i = 0; versions == Versions::newest && i < chart.entries.size(); ++i) {
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
     if (chart.fates[i] != clinical::Fate::superseded || !chart.entries[i].is_whole_resource) continue;
     const auto older = served_as(i), newer = served_as(chart.newest[i]);
     if (older == served.end() || newer == served.end() || !chart.entries[chart.newest[i]].is_whole_resource) continue;
+    older->second.newest = newer->second.id;
+    if (versions == Versions::all) continue;
     if (older != newer) newest.emplace(older->second.type + "/" + older->second.id, newer->second.type + "/" + newer->second.id);
     served.erase(older);
   }
@@ -190,15 +210,15 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
   std::set<std::pair<std::string, std::string>> seen;
   for (auto& [place, resource] : served) {
     if (!newest.empty()) resource.members = with_newest(resource.members, newest);
-    if (resource.type == "Patient" || seen.emplace(resource.type, resource.id).second) all.push_back(std::move(resource));
+    if (versions == Versions::all || seen.emplace(resource.type, resource.id).second) all.push_back(std::move(resource));
   }
   return all;
 }
 
-std::vector<ServedResource> FhirChart::patients(const std::string& only) const {
+std::vector<ServedResource> FhirChart::patients() const {
   std::set<std::string> wanted;
   for (const ReadableRecord& one : view_.records) {
-    if (one.file.extension() == ".json" && (only.empty() || patient_id(one.patient) == only)) wanted.insert(patient_id(one.patient));
+    if (one.file.extension() == ".json") wanted.insert(patient_id(one.patient));
   }
   std::vector<ServedResource> found;
   for (const std::string& patient : wanted) {

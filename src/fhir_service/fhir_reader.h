@@ -22,10 +22,12 @@ class FhirChart {
   FhirChart& operator=(const FhirChart&) = delete;
   ~FhirChart() = default;
 
+  // Narrows the view to these patients, and lists their records. Until then the view has no record.
+  void look_at(const PatientScope& patients);
   [[nodiscard]] const AgentView& view() const { return view_; }
   [[nodiscard]] const ReadableRecord* find(const std::string& id) const;
   // Returns the patient with this id. Nothing: none of known_patients() has it.
-  [[nodiscard]] std::optional<Identity> patient(const std::string& id) const;
+  [[nodiscard]] std::optional<Identity> patient(const std::string& id) const { return patient_with_id(view_, id); }
 
   // Fetches the records that are wanted and not here. All that a grant gives comes at once: that is one use. What
   // cannot be had is among the issues. Errors: needs_hospitals.
@@ -37,10 +39,11 @@ class FhirChart {
   [[nodiscard]] DoctorChart chart_of(const std::string& patient) const;
   enum class Versions : std::uint8_t { newest, all };
   // Returns the resources in her current records that are here, each once. References to an older version lead to the newest.
+  // Versions::all has a resource once for each record that holds it, with its references as they were written.
   // Versions::newest leaves out what other entries have ended or contradict, and adds that and missing records to the issues.
   [[nodiscard]] std::vector<ServedResource> resources(const std::string& patient, Versions versions = Versions::newest);
-  // Returns a Patient for each that the token is for. Only the one with this id has more than a name; empty: all have.
-  [[nodiscard]] std::vector<ServedResource> patients(const std::string& only) const;
+  // Returns a Patient for each patient in view.
+  [[nodiscard]] std::vector<ServedResource> patients() const;
 
   // Returns what has to be said beside the answer, as issues of an OperationOutcome.
   [[nodiscard]] const FhirJson& issues() const { return issues_; }
@@ -54,7 +57,9 @@ class FhirChart {
   const FhirRequest& request_;
   Asks asks_;
   roles::WriteSet tables_;
+  TokenTerms scope_;
   AgentView view_;
+  std::multimap<std::string, std::size_t> by_patient_;  // positions in the view's records
   FhirJson issues_ = FhirJson::array();
   std::map<std::string, FhirRefusal> missing_;  // by the record's id
 };

@@ -67,8 +67,17 @@ FhirResult<Posted> what_is_posted(const HttpRequest& request, std::string_view p
     return Posted::json;
   }
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
-  if (path == "Binary" && !is_form && type.find("xml") == std::string::npos) return Posted::file;
+  if (path == "Binary" && !is_form && !type.starts_with("application/fhir+xml")) return Posted::file;
   return tl::unexpected(FhirRefusal{415, "not-supported", say(language, Phrase::page_wants_type, {"application/fhir+json"}), {}, {}});
+}
+
+std::string default_file_name(std::string_view media_type) {
+  constexpr auto endings = std::to_array<std::pair<std::string_view, std::string_view>>(
+      {{"msword", ".doc"}, {"wordprocessingml", ".docx"}, {"ms-excel", ".xls"}, {"spreadsheetml", ".xlsx"}, {"presentationml", ".pptx"}});
+  for (const auto& [part, ending] : endings) {
+    if (media_type.find(part) != std::string_view::npos) return "document" + std::string(ending);
+  }
+  return "document";
 }
 
 std::string sent_name(const HttpRequest& request) {
@@ -82,7 +91,7 @@ std::string sent_name(const HttpRequest& request) {
     return percent_decoded(rest.substr(0, rest.find(';'))).value_or("document");
   }
   const std::size_t at = header.find(plain);
-  if (at == std::string_view::npos) return "document";
+  if (at == std::string_view::npos) return default_file_name(request.header("content-type"));
   std::string_view rest = header.substr(at + plain.size());
   if (!rest.starts_with('"')) return std::string(rest.substr(0, rest.find(';')));
   rest.remove_prefix(1);
@@ -121,6 +130,7 @@ FhirRequest read_request(const HttpRequest& request, std::string_view path, std:
   read.wants_no_body = prefers.find("return=minimal") != std::string_view::npos;
   read.wants_bytes = accepts.find("json") == std::string_view::npos && read.parameter("_format").find("json") == std::string::npos;
   read.known_versions = request.header("if-none-match");
+  read.if_none_exist = request.header("if-none-exist");
   read.security_context = request.header("x-security-context");
   return read;
 }

@@ -47,7 +47,9 @@ enum class Posted : std::uint8_t { form, json, file };
 // Errors: 415.
 [[nodiscard]] FhirResult<Posted> what_is_posted(const HttpRequest& request, std::string_view path, Language language);
 
-// Returns the name that a file was sent under; "document" if it has none.
+// Returns "document", with an ending for those types that the first bytes of a file do not tell.
+[[nodiscard]] std::string default_file_name(std::string_view media_type);
+// Returns the name that a file was sent under, or else the default.
 [[nodiscard]] std::string sent_name(const HttpRequest& request);
 
 // A request as the FHIR service understands it, once its token is known.
@@ -65,6 +67,7 @@ struct FhirRequest {
   std::string security_context;  // X-Security-Context: whose a file is that is posted
   std::filesystem::path body;  // what is posted
   bool is_file = false;  // it is no JSON
+  std::string if_none_exist;
 
   // Returns the value of the first parameter of this name; empty: there is none.
   [[nodiscard]] std::string parameter(std::string_view name) const;

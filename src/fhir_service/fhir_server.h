@@ -9,6 +9,7 @@
 namespace caduceus {
 
 class DismissalWatch;
+class DoctorFhirService;
 
 struct FhirSettings {
   HttpPlace place;
@@ -38,10 +39,9 @@ class FhirServer {
   [[nodiscard]] const std::string& address() const { return address_; }
 
  private:
-  class Service;
   FhirServer();
 
-  std::shared_ptr<Service> service_;  // jobs have it, too
+  std::shared_ptr<DoctorFhirService> service_;  // jobs have it, too
   std::unique_ptr<HttpServer> server_;
   std::unique_ptr<DismissalWatch> dismissal_;
   std::string address_;

@@ -3,8 +3,10 @@
 #include <map>
 
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/emr_import.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/patient_index.h"
 #include "fhir_service/fhir_answer.h"
 #include "fhir_service/fhir_search.h"
 #include "fhir_service/record_resources.h"
@@ -12,6 +14,7 @@
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
+#include "host/formats/any_file.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 
@@ -29,12 +32,28 @@ class FhirWriter {
   FhirWriter(DoctorSession& session, const FhirRequest& request) : session_(session), request_(request) {}
 
   FhirResult<HttpResponse> answer() {
-    const std::string type = request_.path.empty() ? "Bundle" : request_.path.front();
     if (request_.is_file) return post_file(request_.body, request_.security_context);
     const auto body = read_whole(request_.body, fhir::most_bundle_size);
     if (!body) return tl::unexpected(refusal_of(body.error()));
     std::string_view text = as_text(body->expose());
+    const fhir::Encoding encoding = fhir::encoding_of(text);
+    const bool is_wide = encoding == fhir::Encoding::utf16le || encoding == fhir::Encoding::utf16be;
+    const std::string decoded = is_wide ? fhir::utf8_of_utf16(text, encoding) : std::string();
+    if (is_wide) text = decoded;
     if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
+    auto answered = post_json(text);
+    const bool is_unread = !answered && (answered.error().status == 400 || answered.error().reason == "patient_unclear");
+    if (!is_unread || nlohmann::json::accept(text)) return answered;
+    // The import names the encoding, or the line at which the JSON is broken.
+    const auto imported = formats::read_any(formats::NamedBytes{as_bytes(text), "posted.json"});
+    auto broken = refuse(400, "structure", Phrase::fhir_no_resource, {});
+    if (!imported) broken.value().text += ": " + import_in_words(request_.language, imported.error().message);
+    return broken;
+  }
+
+ private:
+  FhirResult<HttpResponse> post_json(std::string_view text) {
+    const std::string type = request_.path.empty() ? "Bundle" : request_.path.front();
     const std::string posted = text_member(text, "resourceType");
     if (posted.empty()) return refuse(400, "structure", Phrase::fhir_no_resource, {});
     if (posted != type) return refuse(400, "invalid", Phrase::fhir_other_type, {posted, type});
@@ -48,7 +67,6 @@ class FhirWriter {
     return posted == "Binary" ? post_binary(text) : post_resource(text);
   }
 
- private:
   [[nodiscard]] tl::unexpected<FhirRefusal> refuse(unsigned status, std::string code, Phrase phrase,
                                                    std::initializer_list<std::string> with) const {
     return tl::unexpected(FhirRefusal{status, std::move(code), say(request_.language, phrase, with), {}, {}});
@@ -62,12 +80,13 @@ class FhirWriter {
 
   FhirResult<HttpResponse> post_resource(std::string_view text) {
     TRY_VOID(may(TokenRight::write));
-    const std::vector<BundleEntry> entries{BundleEntry{{}, text, text_member(text, "resourceType"), text_member(text, "id"), {}, {}}};
-    TRY(const std::vector<PostedResource> all, write_entries(session_, request_, entries, true));
+    const std::vector<BundleEntry> entries{
+        BundleEntry{{}, text, text_member(text, "resourceType"), text_member(text, "id"), {}, {}, 0, request_.if_none_exist}};
+    TRY(const std::vector<PostedResource> all, write_entries(session_, request_, {}, entries, true));
     const PostedResource& one = all.front();
     if (one.status >= 400) return tl::unexpected(one.issues.front());
     if (!one.made) return fhir_response(one.status, outcome_of(list_of(issue_of(Severity::information, done()))));
-    HttpResponse response = fhir_response(one.status, request_.wants_no_body ? std::string() : one.made->text());
+    HttpResponse response = fhir_response(one.status, request_.wants_no_body || !one.may_be_shown ? std::string() : one.made->text());
     response.headers.emplace_back("Location", request_.base + "/" + address_of(*one.made));
     response.headers.emplace_back("ETag", "W/\"" + one.made->version() + "\"");
     return response;
@@ -75,12 +94,12 @@ class FhirWriter {
 
   // Takes a file that came as base64 in a resource.
   FhirResult<HttpResponse> post_binary(std::string_view text) {
-    const auto json = parse_json(text);
-    const auto bytes = from_base64(fhir::text_at(json, "/data"));
+    const auto tree = parse_json(text);
+    const auto bytes = from_base64(fhir::text_at(tree, "/data"));
     if (!bytes) return refuse(400, "value", Phrase::fhir_bad_value, {"data", ""});
-    const std::filesystem::path file = request_.body.parent_path() / "document";
+    const std::filesystem::path file = request_.body.parent_path() / default_file_name(fhir::text_at(tree, "/contentType"));
     if (const auto written = write_durably(file, *bytes, IfExists::replace); !written) return tl::unexpected(refusal_of(written.error()));
-    const std::string whose = fhir::text_at(json, "/securityContext/reference");
+    const std::string whose = fhir::text_at(tree, "/securityContext/reference");
     return post_file(file, whose.empty() ? request_.security_context : whose);
   }
 
@@ -99,19 +118,16 @@ class FhirWriter {
 
   FhirResult<HttpResponse> post_bundle(std::string_view text) {
     const std::vector<BundleEntry> entries = entries_in(text);
+    const bool is_transaction = text_member(text, "type") == "transaction";
     bool writes = false;
     for (const BundleEntry& one : entries) {
-      const bool is_read = one.method == "GET" || one.method == "HEAD";
-      if (!is_read && !one.method.empty() && one.method != "POST" && one.method != "PUT") {
-        return refuse(405, "not-supported", Phrase::fhir_never_changes, {one.method});
-      }
-      writes = writes || (!is_read && !one.resource.empty());
+      if (is_transaction && !one.reads() && !one.writes()) return refuse(405, "not-supported", Phrase::fhir_never_changes, {one.method});
+      writes = writes || (one.writes() && !one.resource.empty());
     }
-    const bool is_transaction = text_member(text, "type") == "transaction";
     std::vector<PostedResource> written(entries.size());
     if (writes) {
       TRY_VOID(may(TokenRight::write));
-      TRY(written, write_entries(session_, request_, entries, is_transaction));
+      TRY(written, write_entries(session_, request_, text, entries, is_transaction));
     }
     FhirJson refused = FhirJson::array();
     for (const PostedResource& one : written) {
@@ -119,17 +135,25 @@ class FhirWriter {
         if (one.status >= 400) refused.push_back(issue_of(Severity::error, issue));
       }
     }
-    if (is_transaction && !refused.empty()) return fhir_response(422, outcome_of(std::move(refused)));
+    const unsigned status = std::ranges::count(written, 412U, &PostedResource::status) > 0 ? 412 : 422;
+    if (is_transaction && !refused.empty()) return fhir_response(status, outcome_of(std::move(refused)));
     std::string answers;
     for (std::size_t i = 0; i < entries.size(); ++i) {
-      const bool is_read = entries[i].method == "GET" || entries[i].method == "HEAD";
-      answers += (answers.empty() ? "" : ",") + (is_read ? answer_of_read(entries[i].url) : answer_of(written[i]));
+      answers += (answers.empty() ? "" : ",") + answer_of_entry(entries[i], written[i]);
     }
     return fhir_response(200, std::string(R"({"resourceType":"Bundle","type":")") + (is_transaction ? "transaction" : "batch") +
                                   "-response\"" + (answers.empty() ? "" : ",\"entry\":[" + answers + "]") + "}");
   }
 
   [[nodiscard]] FhirRefusal done() const { return {200, "informational", say(request_.language, Phrase::fhir_written), {}, {}}; }
+
+  [[nodiscard]] std::string answer_of_entry(const BundleEntry& entry, const PostedResource& written) const {
+    if (entry.reads()) return answer_of_read(entry.url);
+    if (!entry.writes()) return answer_of({405, {}, {refuse(405, "not-supported", Phrase::fhir_never_changes, {entry.method}).value()}});
+    if (entry.resource.empty() && written.status < 400)
+      return answer_of({400, {}, {refuse(400, "required", Phrase::fhir_no_resource, {}).value()}});
+    return answer_of(written);
+  }
 
   [[nodiscard]] std::string answer_of(const PostedResource& one) const {
     FhirJson response{{"status", status_line(one.status)}};
@@ -140,10 +164,9 @@ class FhirWriter {
     FhirJson issues = FhirJson::array();
     for (const FhirRefusal& issue : one.issues)
       issues.push_back(issue_of(one.status >= 400 ? Severity::error : Severity::information, issue));
-    for (const std::string& warning : one.warnings)
-      issues.push_back(issue_of(Severity::warning, {200, "business-rule", warning, "patient_spelling", {}}));
+    for (const FhirRefusal& warning : one.warnings) issues.push_back(issue_of(Severity::warning, warning));
     if (!issues.empty()) response["outcome"] = outcome_of(std::move(issues));
-    const std::string resource = one.made && !request_.wants_no_body ? "\"resource\":" + one.made->text() + "," : "";
+    const std::string resource = one.made && one.may_be_shown && !request_.wants_no_body ? "\"resource\":" + one.made->text() + "," : "";
     return "{" + resource + "\"response\":" + text_of(response) + "}";
   }
 
@@ -242,7 +265,7 @@ FhirResult<Proposal> read_proposal(const DoctorSession& session, const FhirChart
 
 // Finds a question of the same words that waits for her.
 std::optional<std::string> asked_before(const DoctorSession& session, const Proposal& proposal) {
-  for (const auto& [id, asked] : roles::asked_questions(session.step())) {
+  for (const auto& [id, asked] : roles::requests_to(session.step(), {&proposal.patient, 1})) {
     const bool waits = asked.state == roles::AnswerState::waits && session.now() < asked.question.until;
     const bool is_same = asked.patient == proposal.patient && asked.question.hospital.name.value == proposal.hospital &&
                          asked.question.purpose.value == proposal.purpose && asked.question.words.value == proposal.words;
@@ -273,7 +296,7 @@ FhirResult<HttpResponse> write_fhir(DoctorSession& session, const FhirRequest& r
 
 // A Consent that is proposed becomes a question to the patient, by the same operation as `caduceus doctor ask`.
 FhirResult<HttpResponse> ask_by_fhir(DoctorSession& session, const FhirRequest& request, std::string_view consent) {
-  const FhirChart chart(session, request, FhirChart::Asks::nobody);
+  FhirChart chart(session, request, FhirChart::Asks::nobody);
   const json posted = parse_json(consent);
   TRY(const Proposal proposal, read_proposal(session, chart, posted));
   std::string id = asked_before(session, proposal).value_or("");
@@ -282,6 +305,7 @@ FhirResult<HttpResponse> ask_by_fhir(DoctorSession& session, const FhirRequest& 
     if (!asked) return tl::unexpected(refusal_of(asked.error()));
     id = *std::move(asked);
   }
+  chart.look_at(std::set{proposal.patient});
   for (const ServedResource& one : consents(chart.view())) {
     if (one.id != id) continue;
     HttpResponse response = resource_response(request, 202, one);

@@ -28,12 +28,14 @@ struct PostedResource {
   unsigned status = 201;  // 200: it was there already, 202: signed, and waits for the hospital
   std::optional<ServedResource> made;
   std::vector<FhirRefusal> issues;
-  std::vector<std::string> warnings{};  // of what was written all the same
+  std::vector<FhirRefusal> warnings{};  // of what was written all the same
+  bool may_be_shown = true;  // false: a condition found it, and the token may not read
 };
 // Writes the entries that have a resource. Returns one answer an entry, in their order. `is_all_or_nothing`: one that
-// is refused refuses all.
+// is refused refuses all. `bundle` is the text that they are in; empty for a single resource.
 [[nodiscard]] FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, const FhirRequest& request,
-                                                                    const std::vector<BundleEntry>& entries, bool is_all_or_nothing);
+                                                                    std::string_view bundle, const std::vector<BundleEntry>& entries,
+                                                                    bool is_all_or_nothing);
 // Writes a file of this patient's. Returns its record's id, and whether it is new.
 struct PostedFile {
   std::string id;

@@ -5,6 +5,7 @@
 #include "core/base/bounded_json.h"
 #include "core/roles/doctor/patient_names.h"
 #include "fhir_service/agent_resources.h"
+#include "fhir_service/conditional_writes.h"
 #include "fhir_service/fhir_search.h"
 #include "fhir_service/fhir_writer.h"
 #include "fhir_service/record_resources.h"
@@ -21,18 +22,15 @@ FhirRefusal nobody(const FhirChart& chart, Phrase phrase) {
   return {422, "business-rule", say(chart.view().language, phrase, {std::string(uri_system)}), "patient_unclear", {}};
 }
 
-// The import refuses such an entry by name. Its tree could take gigabytes.
-bool is_too_large(const BundleEntry& entry) { return fhir::count_values(entry.resource) > fhir::most_resource_values; }
-
 // Returns everybody whom the entries are about, each once.
 std::vector<clinical::Person> people_in(const std::vector<BundleEntry>& entries) {
   std::vector<clinical::Person> all;
   std::set<std::pair<std::string, std::string>> links;
   for (const BundleEntry& entry : entries) {
-    if (is_too_large(entry)) continue;
-    const auto json = parse_json(entry.resource);
-    if (!json.is_object()) continue;
-    const fhir::Resource resource = fhir::read_resource(json, {});
+    if (!entry.writes() || entry.is_too_large()) continue;
+    const auto tree = parse_json(entry.resource);
+    if (!tree.is_object()) continue;
+    const fhir::Resource resource = fhir::read_resource(tree, {});
     if (resource.type == "Patient") all.push_back(clinical::person_of(clinical::Value::parse(entry.resource)));
     for (const fhir::PatientLink& link : resource.patients) {
       if (link.is_about && links.emplace(link.reference, link.identifier).second)
@@ -90,31 +88,35 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
   // What was signed is known by its bytes now, whether the hospital has it or not.
   const auto planned = plan_records(session, patient, sources->records, Repeats::left_out);
   if (!planned) return tl::unexpected(without_path(refusal_of(planned.error()), file));
+  roles::WriteSet copies = session.step();
   for (const PlannedRecord& one : *planned) {
     if (!one.before)
       return tl::unexpected(refusal_of(written ? Failure{session.say(Phrase::file_changed, {one.source->title})} : written.error()));
     const std::string id = to_hex(one.before->htxm);
-    if (const auto kept = keep_copy(session, id, one.source->file); !kept) return tl::unexpected(refusal_of(kept.error()));
+    if (const auto kept = keep_copy(session, copies, one.before->htxm, one.source->file); !kept)
+      return tl::unexpected(refusal_of(kept.error()));
     done.records.push_back({id, !one.before->record.place ? 202U : before.contains(id) ? 200U : 201U});
   }
+  if (const auto kept = copies.writes().empty() ? Result<void>() : session.write(copies); !kept)
+    return tl::unexpected(refusal_of(kept.error()));
   return done;
 }
 
 // A program that reads a resource here and posts it back changed knows it only by the id under which it is served, which
-// no other reader has. So the update is given a tag that names the stored version. Returns each entry's resource, or
-// nothing if none is an update.
-std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& patient, const std::vector<BundleEntry>& entries) {
+// no other reader has. So the update is given a tag that names the stored version.
+void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan) {
+  const std::string patient = patient_id(whose);
   const auto may_update = [&](const BundleEntry& one) { return one.id.starts_with(id_prefix(patient)); };
-  if (std::ranges::none_of(entries, may_update)) return {};
+  if (std::ranges::none_of(entries, may_update)) return;
+  chart.look_at(std::set{whose});
   std::map<std::string, std::string> stored;
   for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all))
     stored.emplace(one.type + "/" + one.id, std::move(one.stored_as));
-  std::vector<std::string> all;
   for (const BundleEntry& entry : entries) {
-    std::string& text = all.emplace_back(entry.resource);
+    std::string& text = plan[entry.position].resource;
     const auto earlier = stored.find(entry.type + "/" + entry.id);
-    if (earlier == stored.end() || is_too_large(entry)) continue;
-    const std::string others = members_without(entry.resource, {"meta"});
+    if (earlier == stored.end() || entry.is_too_large()) continue;
+    const std::string others = members_without(text, {"meta"});
     if (others.empty()) continue;  // it is no JSON object, and the import refuses it
     constexpr std::string_view name = "meta";
     const auto members = fhir::members_named(entry.resource, {&name, 1});
@@ -131,33 +133,39 @@ std::vector<std::string> with_update_tags(FhirChart& chart, const std::string& p
     meta["tag"] = std::move(tags);
     text = "{" + others.substr(1) + ",\"meta\":" + text_of(meta) + "}";
   }
-  return all;
 }
 
-// Puts these texts in the place of the entries' resources, in the posted file.
-Result<void> rewrite_body(const std::filesystem::path& file, const std::vector<BundleEntry>& entries,
-                          const std::vector<std::string>& texts) {
-  TRY(const SecretBytes bytes, read_whole(file, fhir::most_bundle_size));
-  std::string_view rest = as_text(bytes.expose());
+// Puts what the plan writes into the posted file. Returns the position in the plan of each entry there.
+FhirResult<std::vector<std::size_t>> rewrite_body(const std::filesystem::path& file, std::string_view bundle,
+                                                  const std::vector<BundleEntry>& entries, const std::vector<PlannedEntry>& plan) {
+  std::vector<std::size_t> kept;
   std::string body;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    const std::size_t at = rest.find(entries[i].resource);
-    CHECK(at != std::string_view::npos);
-    body.append(rest.substr(0, at)).append(texts[i]);
-    rest.remove_prefix(at + entries[i].resource.size());
+  const bool is_same =
+      std::ranges::equal(plan, entries, [](const auto& planned, const auto& posted) { return planned.resource == posted.resource; });
+  for (std::size_t i = 0; i < plan.size(); ++i) {
+    if (is_same || !plan[i].resource.empty()) kept.push_back(i);
+    if (is_same || plan[i].resource.empty()) continue;
+    body.append(R"(,{"resource":)")
+        .append(plan[i].resource)
+        .append(i < entries.size() ? members_without(entries[i].text, {"resource"}) : "")
+        .append("}");
   }
-  return write_durably(file, as_bytes(body.append(rest)), IfExists::replace);
+  if (body.empty()) return kept;
+  const std::string others = bundle.empty() ? R"(,"type":"collection")" : members_without(bundle, {"resourceType", "entry"});
+  body = bundle.empty() && plan.size() == 1 ? plan[0].resource
+                                            : R"({"resourceType":"Bundle")" + others + R"(,"entry":[)" + body.substr(1) + "]}";
+  if (const auto done = write_durably(file, as_bytes(body), IfExists::replace); !done) return tl::unexpected(refusal_of(done.error()));
+  return kept;
 }
 
 // Finds what the posted resources became, by where they came from.
 std::map<std::string, PostedResource> made_of(const DoctorSession& session, const FhirRequest& request, const Identity& patient,
                                               const std::vector<PostedFile>& records) {
   std::map<std::string, PostedResource> made;
-  const auto copies = written_copies(written_folder(session));
   for (const PostedFile& record : records) {
-    const auto copy = copies.find(record.id);
-    const auto bytes = copy == copies.end() ? reject(Reject::record_unknown)
-                                            : CopyReader(copy->second, &session.copies_key()).whole(fhir::most_records_size);
+    const auto htxm = decode<TransactionHash>(from_hex(record.id).value_or(Bytes())).value_or(TransactionHash());
+    const auto bytes =
+        CopyReader(written_copy(session.step(), written_folder(session), htxm), &session.copies_key()).whole(fhir::most_records_size);
     if (!bytes) continue;
     const RecordOrigin origin{record.id, patient_id(patient), session.now(), request.base};
     for (ServedResource& one : resources_in(as_text(bytes->expose()), origin)) {
@@ -196,27 +204,34 @@ FhirResult<Identity> whose_file(const FhirChart& chart, const std::string& refer
   return *patient;
 }
 
-FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, const FhirRequest& request,
+FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, const FhirRequest& request, std::string_view bundle,
                                                       const std::vector<BundleEntry>& entries, bool is_all_or_nothing) {
-  ask_register(session, std::nullopt);
+  ask_register_about(session, people_in(entries));
   FhirChart chart(session, request, FhirChart::Asks::nobody);
   TRY(const Identity whose, whose_records(chart, entries));
-  const std::vector<std::string> tagged = with_update_tags(chart, patient_id(whose), entries);
-  if (const auto done = tagged.empty() ? Result<void>() : rewrite_body(request.body, entries, tagged); !done)
-    return tl::unexpected(refusal_of(done.error()));
-  TRY(const PostedSources written, write_posted(session, request.body, whose, is_all_or_nothing));
-  std::map<std::string, PostedResource> made = made_of(session, request, whose, written.records);
+  std::vector<PlannedEntry> plan = plan_entries(chart, whose, entries);
   std::vector<PostedResource> all(entries.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = plan[i].answer.value_or(PostedResource());
+  if (is_all_or_nothing && std::ranges::any_of(all, [](const PostedResource& one) { return one.status >= 400; })) return all;
+  add_update_tags(chart, whose, entries, plan);
+  TRY(const std::vector<std::size_t> kept, rewrite_body(request.body, bundle, entries, plan));
+  if (kept.empty()) return all;
+  TRY(const PostedSources written, write_posted(session, request.body, whose, is_all_or_nothing));
+  const std::map<std::string, PostedResource> made = made_of(session, request, whose, written.records);
   for (const LeftOut& one : written.left_out) {
-    if (!one.entry || *one.entry >= all.size()) continue;
-    PostedResource& refused = all[*one.entry];
-    refused.status = 422;
-    refused.issues.push_back({422, "invalid", one.why, {}, "Bundle.entry[" + std::to_string(*one.entry) + "]"});
+    if (!one.entry || *one.entry >= kept.size()) continue;
+    const std::size_t i = std::min(kept[*one.entry], all.size() - 1);
+    all[i].status = 422;
+    all[i].issues.push_back({422, "invalid", one.why, {}, "Bundle.entry[" + std::to_string(i) + "]"});
   }
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    const auto found = made.find(origin_of(entries[i].full_url, tagged.empty() ? entries[i].resource : tagged[i]));
-    if (all[i].status != 422 && found != made.end()) all[i] = found->second;
-    if (entries[i].type == "Patient") all[i].warnings = written.warnings;
+    const auto found = made.find(origin_of(entries[i].full_url, plan[i].resource));
+    if (all[i].status == 201 && found != made.end()) all[i] = found->second;
+    if (plan[i].same_as) all[i] = all[*plan[i].same_as];
+    if (plan[i].same_as && all[i].status == 201) all[i].status = 200;
+    all[i].warnings = plan[i].warnings;
+    if (entries[i].type != "Patient") continue;
+    for (const std::string& warning : written.warnings) all[i].warnings.push_back({200, "business-rule", warning, "patient_spelling", {}});
   }
   return all;
 }

@@ -6,8 +6,11 @@
 #include "client/doctor/emr_import.h"
 #include "client/operation/chart_report.h"
 #include "core/base/bounded_json.h"
+#include "core/clinical/original.h"
 #include "core/roles/doctor/doctor_cases.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
+#include "core/roles/number_request.h"
 #include "fhir_service/agent_resources.h"
 #include "fhir_service/fhir_answer.h"
 
@@ -16,9 +19,11 @@ namespace {
 
 // Returns hers in this network, and those by which other systems find her.
 std::vector<FhirJson> identifiers_of(const AgentView& view, const Identity& patient) {
-  std::vector<FhirJson> all{identifier_of(patient)};
-  for (const roles::PatientNumber& one : view.tables.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{}).items) {
-    all.push_back({{"system", one.system.value}, {"value", one.value.value}});
+  const ExpectedPatient known = known_patient(view.tables, patient);
+  std::vector<FhirJson> all;
+  all.reserve(known.person.identifiers.size());
+  for (const clinical::Identifier& one : known.person.identifiers) {
+    all.push_back({{"system", clinical::declared_system(one.system, known.systems).value_or(one.system)}, {"value", one.value}});
   }
   return all;
 }
@@ -75,6 +80,22 @@ FhirJson attachment_of(const AgentView& view, const ReadableRecord& record) {
   return attachment;
 }
 
+// A CDA document or an HL7 v2 message comes first, and then the bundle that was derived from it.
+FhirJson contents_of(const AgentView& view, const ReadableRecord& record) {
+  FhirJson attachment = attachment_of(view, record), contents = list_of({{"attachment", attachment}});
+  if (attachment.value("contentType", "") != "application/fhir+json") return contents;
+  const auto first = record.reader().next();
+  if (!first || !as_text(first->expose()).starts_with(clinical::derived_beginning)) return contents;
+  const auto bytes = read_unchanged(record);
+  const auto original = bytes ? clinical::original_in(as_text(bytes->expose())) : std::nullopt;
+  if (!original) return contents;
+  attachment["contentType"] = original->media_type;
+  attachment["url"] = view.base + "/Binary/" + record.id;
+  attachment["size"] = original->bytes.size();
+  contents.insert(contents.begin(), FhirJson{{"attachment", attachment}});
+  return contents;
+}
+
 FhirJson part_of_proof(std::string_view name, std::string_view value_name, FhirJson value) {
   FhirJson part{{"url", name}};
   part[std::string(value_name)] = std::move(value);
@@ -83,12 +104,25 @@ FhirJson part_of_proof(std::string_view name, std::string_view value_name, FhirJ
 
 }  // namespace
 
+bool is_made_by_agent(std::string_view type) {
+  return type == "Patient" || type == "Consent" || type == "AuditEvent" || type == "DocumentReference" || type == "Provenance";
+}
+
 std::set<Identity> known_patients(const AgentView& view) {
+  std::set<Identity> all = emergency_patients(view);
+  std::ranges::move(roles::met_among(view.tables, view.token.patients.items), std::inserter(all, all.end()));
+  return all;
+}
+
+std::optional<Identity> patient_with_id(const AgentView& view, const std::string& id) {
+  const std::vector<Identity> named = roles::identities_named_by({{}, {}, {}, {}, id});
+  if (named.empty() || patient_id(named[0]) != id || !view.token.is_for(named[0])) return std::nullopt;
+  const bool is_known = !roles::met_among(view.tables, named).empty() || emergency_patients(view).contains(named[0]);
+  return is_known ? std::optional(named[0]) : std::nullopt;
+}
+
+std::set<Identity> emergency_patients(const AgentView& view) {
   std::set<Identity> all;
-  view.tables.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
-    all.insert(patient);
-    return true;
-  });
   view.tables.for_each_under(roles::doctor_cases, {}, [&](const TransactionHash& /*htxu*/, const roles::EmergencyCase& one) {
     if (one.committed) all.insert(one.patient);
     return true;
@@ -99,19 +133,19 @@ std::set<Identity> known_patients(const AgentView& view) {
 
 std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found) {
   std::vector<ServedResource> all;
+  std::map<std::string, const ServedResource*> newest;
+  for (const ServedResource& one : found) {
+    if (one.type == "Patient" && (!newest.contains(one.id) || one.since >= newest.at(one.id)->since)) newest[one.id] = &one;
+  }
   for (const Identity& patient : known_patients(view)) {
     const std::string id = patient_id(patient);
-    const ServedResource* newest = nullptr;
-    for (const ServedResource& one : found) {
-      if (one.type == "Patient" && one.id == id && (newest == nullptr || one.since >= newest->since)) newest = &one;
-    }
     const std::vector<FhirJson> identifiers = identifiers_of(view, patient);
-    if (newest != nullptr) {
-      add_identifiers(all.emplace_back(*newest), identifiers);
+    if (newest.contains(id)) {
+      add_identifiers(all.emplace_back(*newest.at(id)), identifiers);
       continue;
     }
     FhirJson made{{"resourceType", "Patient"}, {"id", id}, {"identifier", identifiers}};
-    if (const auto name = view.tables.get(roles::patient_names, patient)) made["name"] = list_of({{"text", name->value}});
+    if (const auto name = roles::shown_name(view.tables, patient); name && !name->empty()) made["name"] = list_of({{"text", *name}});
     all.push_back(served(std::move(made), id, Time(0)));
   }
   return all;
@@ -136,9 +170,9 @@ ServedResource document_reference(const AgentView& view, const ReadableRecord& r
     made["relatesTo"] = list_of({{"code", "replaces"}, {"target", reference_to("DocumentReference", record.replaces)}});
   }
   if (!record.title.empty()) made["description"] = record.title;
-  made["content"] = list_of({{"attachment", attachment_of(view, record)}});
+  made["content"] = contents_of(view, record);
   const std::string first = record.title.substr(0, record.title.find(' '));
-  if (is_date(first)) made["context"] = {{"period", {{"start", first}}}};
+  if (is_date(first)) made["context"] = {{"period", {{"start", first}, {"end", first}}}};
   return served(std::move(made), patient, record.since);
 }
 

@@ -17,43 +17,12 @@
 namespace caduceus {
 namespace {
 
-// Returns a member's JSON; empty when there is none.
-std::string_view member_json(std::string_view object, std::string_view name) {
-  const auto members = fhir::members_named(object, {&name, 1});
-  return members && !members->empty() ? members->front().value : std::string_view();
-}
-
+using fhir::member_json;
 using nlohmann::json;
 
 // Whether a reference that nothing in the bundle answers to is one to a patient.
 bool names_patient(std::string_view reference) {
   return reference.starts_with("Patient/") || reference.starts_with("Patient?") || reference.find("/Patient/") != std::string_view::npos;
-}
-
-// Calls `renamed` with each text that refers to something, and whether it is an address; what it returns takes the
-// text's place. A name is followed by a colon, and a text of the same letters is not. REQUIRES: there is no white space
-// between values.
-template <class Renamed>
-std::string with_references(std::string_view text, const Renamed& renamed) {
-  std::string out;
-  std::string_view name;
-  for (std::size_t at = 0; at < text.size();) {
-    const bool is_text = text[at] == '"';
-    const std::size_t end = is_text ? std::min(fhir::end_of_scalar(text, at), text.size()) : at + 1;
-    const std::string_view token = text.substr(at, end - at);
-    const bool is_name = is_text && end < text.size() && text[end] == ':', is_address = name == R"("url")";
-    const bool refers = is_text && !is_name && (is_address || name == R"("reference")");
-    const json said = refers ? parse_json(token) : json();
-    const std::optional<std::string> other = said.is_string() ? renamed(said.get<std::string>(), is_address) : std::nullopt;
-    if (other) {
-      out += json(*other).dump();
-    } else {
-      out += token;
-    }
-    if (text[at] != ':') name = is_name ? token : std::string_view();
-    at = end;
-  }
-  return out;
 }
 
 class RecordBundle {
@@ -95,11 +64,12 @@ class RecordBundle {
   [[nodiscard]] ServedResource resource(std::size_t i) const {
     const BundleEntry& entry = entries_[i];
     const std::set<std::string> hers = about(entry);
-    const std::string text = with_references(fhir::without_white_space(entry.resource), [&](const std::string& said, bool is_address) {
-      const auto found = references_.find(said, entry.full_url);
-      if (!found) return hers.contains(said) ? std::optional("Patient/" + origin_.patient) : std::nullopt;
-      return std::optional((is_address ? origin_.base + "/" : "") + entries_[*found].type + "/" + ids_[*found]);
-    });
+    const std::string text =
+        fhir::with_references(fhir::without_white_space(entry.resource), [&](const std::string& said, bool is_address) {
+          const auto found = references_.find(said, entry.full_url);
+          if (!found) return hers.contains(said) ? std::optional("Patient/" + origin_.patient) : std::nullopt;
+          return std::optional((is_address ? origin_.base + "/" : "") + entries_[*found].type + "/" + ids_[*found]);
+        });
     ServedResource made{entry.type,    ids_[i], origin_.patient, origin_.since, {}, {}, origin_of(entry.full_url, entry.resource),
                         entry.position};
     constexpr std::string_view meta = "meta";
@@ -139,26 +109,12 @@ ServedResource served(FhirJson resource, const std::string& patient, Time since)
   return made;
 }
 
-std::string members_without(std::string_view object, std::initializer_list<std::string_view> names) {
-  std::string kept;
-  const auto members = fhir::members_of(object, fhir::most_resource_values);
-  for (const fhir::Member& one : members ? *members : std::vector<fhir::Member>()) {
-    if (std::ranges::find(names, one.name) == names.end()) kept.append(",\"").append(one.name).append("\":").append(one.value);
-  }
-  return kept;
-}
-
 std::string origin_of(std::string_view full_url, std::string_view text) {
   const std::string bare = fhir::without_white_space(text);
   return to_hex(hash({as_bytes("FHIR origin"), as_bytes(full_url), as_bytes(bare)}));
 }
 
-std::string text_member(std::string_view object, std::string_view name) {
-  const std::string_view value = member_json(object, name);
-  if (!value.starts_with('"')) return {};
-  const auto text = parse_json(value);
-  return text.is_string() ? text.get<std::string>() : std::string();
-}
+bool BundleEntry::is_too_large() const { return fhir::count_values(resource) > fhir::most_resource_values; }
 
 std::vector<BundleEntry> entries_in(std::string_view bundle) {
   if (text_member(bundle, "resourceType") != "Bundle") return {};
@@ -174,6 +130,8 @@ std::vector<BundleEntry> entries_in(std::string_view bundle) {
     const std::string_view request = member_json(text, "request");
     entry.method = text_member(request, "method");
     entry.url = text_member(request, "url");
+    entry.if_none_exist = text_member(request, "ifNoneExist");
+    entry.text = text;
   }
   return all;
 }

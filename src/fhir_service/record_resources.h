@@ -7,6 +7,7 @@
 
 #include "core/base/number.h"
 #include "fhir_service/fhir_answer.h"
+#include "host/fhir/json_edit.h"
 
 namespace caduceus {
 
@@ -22,7 +23,10 @@ struct ServedResource {
   std::string origin;  // of what came in a record: origin_of() it
   std::size_t position = 0;  // of its entry in that record
   std::string stored_as{};  // names record and position for every reader, as clinical::update_tag does
+  std::string newest{};  // the id of its newest version
+  bool is_own = false;  // this doctor wrote its record
 
+  [[nodiscard]] std::string address() const { return type + "/" + id; }
   // Returns what changes whenever the resource does.
   [[nodiscard]] std::string version() const;
   [[nodiscard]] std::string text() const;
@@ -31,8 +35,8 @@ struct ServedResource {
 // Takes a resource apart that was made here. It has resourceType and id.
 [[nodiscard]] ServedResource served(FhirJson resource, const std::string& patient, Time since);
 
-// Returns JSON's members in their order, with a comma before each.
-[[nodiscard]] std::string members_without(std::string_view object, std::initializer_list<std::string_view> names);
+using fhir::members_without;
+using fhir::text_member;
 
 // Tells a resource of a bundle again: by its address and its text.
 [[nodiscard]] std::string origin_of(std::string_view full_url, std::string_view text);
@@ -44,10 +48,15 @@ struct BundleEntry {
   std::string type, id;  // the resource's
   std::string method, url;  // what it asks for, in a batch
   std::size_t position = 0;
+  std::string if_none_exist{};
+  std::string_view text{};  // of the whole entry
+
+  [[nodiscard]] bool reads() const { return method == "GET" || method == "HEAD"; }
+  [[nodiscard]] bool writes() const { return method.empty() || method == "POST" || method == "PUT"; }
+  // The import refuses such an entry by name. Its tree could take gigabytes.
+  [[nodiscard]] bool is_too_large() const;
 };
 
-// Returns what an object has under this name, if that is a text.
-[[nodiscard]] std::string text_member(std::string_view object, std::string_view name);
 // A text that is no bundle has no entries. REQUIRES: the bundle outlives them.
 [[nodiscard]] std::vector<BundleEntry> entries_in(std::string_view bundle);
 

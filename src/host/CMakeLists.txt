@@ -10,7 +10,7 @@ endif()
 add_custom_command(OUTPUT ${schema} ${tables}
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs ${r4} ${CMAKE_CURRENT_SOURCE_DIR}/fhir/versions.json ${schema} ${tables}
   DEPENDS ${CMAKE_SOURCE_DIR}/tools/fhir_schema.mjs fhir/versions.json ${r4}/fhir.schema.json ${r4}/profiles-resources.json
-          ${r4}/compartmentdefinition-patient.json ${r4}/search-parameters.json
+          ${r4}/compartmentdefinition-patient.json ${r4}/search-parameters.json ${r4}/valuesets.json ${r4}/v3-codesystems.json
   VERBATIM)
 set_source_files_properties(fhir/schema.S PROPERTIES OBJECT_DEPENDS "${schema};${tables}"
   COMPILE_DEFINITIONS "CADUCEUS_FHIR_SCHEMA=\"${schema}\";CADUCEUS_FHIR_TABLES=\"${tables}\"")

@@ -110,7 +110,7 @@ Result<std::unique_ptr<HouseServer>> HouseServer::open(HouseSettings settings) {
     return failure(say(with.language, Phrase::house_place_taken, {where, server.error().message}));
   }
   made->server_ = *std::move(server);
-  made->signed_in_ = std::make_unique<SignedIn>(made->address_->is_secure(), with.unused, with.now, made->random_);
+  made->signed_in_ = std::make_unique<SignedIn>(made->address_->is_secure(), with.unused, with.now, made->random_, with.on_signed_out);
   made->sign_in_ = std::make_unique<HouseSignIn>(with, *made->server_, *made->signed_in_);
   return made;
 }
@@ -124,6 +124,7 @@ void HouseServer::start() { server_->start(); }
 std::string HouseServer::link() const { return address_->link(server_->port()); }
 
 tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& request) {
+  if (is_for_fhir(request)) return settings_.fhir->admit(request);
   const Language language = asked_language(request, settings_.language);
   const auto refused = [&](unsigned status, Phrase phrase, std::initializer_list<std::string> with = {}) {
     return tl::unexpected(secured(problem(status, say(language, phrase, with))));
@@ -145,6 +146,7 @@ tl::expected<std::uint64_t, HttpResponse> HouseServer::admit(HttpRequest& reques
 }
 
 void HouseServer::serve(HttpRequest request, Answer answer) {
+  if (is_for_fhir(request)) return settings_.fhir->serve(std::move(request), std::move(answer));
   const Language language = asked_language(request, settings_.language);
   const Answer send = [answer = std::move(answer)](HttpResponse response) { answer(secured(std::move(response))); };
   if (HouseSignIn::is_for(request)) {
@@ -165,6 +167,7 @@ void HouseServer::serve(HttpRequest request, Answer answer) {
 }
 
 HttpResponse HouseServer::refuse(const HttpRequest& request, unsigned status) {
+  if (is_for_fhir(request)) return settings_.fhir->refuse(request, status);
   const Language language = asked_language(request, settings_.language);
   std::optional<HttpResponse> refused;
   if (!HouseSignIn::is_for(request)) {

@@ -73,6 +73,10 @@ struct HouseSettings {
   std::chrono::milliseconds between_looks = std::chrono::seconds(2);  // at who is to be signed out
   std::function<std::chrono::steady_clock::time_point()> now = std::chrono::steady_clock::now;
   Argon2Cost keystore_cost;  // of the people's keystores: for a name that is nobody's it takes as long to say so
+  // Hears that a person's last browser is signed out, before the session closes. It waits for nothing.
+  std::function<void(const std::string& name)> on_signed_out;
+  // Answers everything under /fhir/, where cookies do not count. None: there is nothing. It outlives the server.
+  HttpService* fhir = nullptr;
   HttpLimits limits{2'000, 500, 100};
 };
 
@@ -92,6 +96,9 @@ class HouseServer final : private HttpService {
  private:
   using Answer = std::function<void(HttpResponse)>;
   explicit HouseServer(HouseSettings settings);
+  [[nodiscard]] bool is_for_fhir(const HttpRequest& request) const {
+    return settings_.fhir != nullptr && request.path.starts_with("/fhir/");
+  }
 
   [[nodiscard]] tl::expected<std::uint64_t, HttpResponse> admit(HttpRequest& request) override;
   void serve(HttpRequest request, Answer answer) override;

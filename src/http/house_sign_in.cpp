@@ -53,12 +53,14 @@ HttpResponse refused_key(Language language, KeyFault fault) {
 }  // namespace
 
 // A browser takes a cookie whose name begins with __Host- from this very server alone, and over TLS.
-SignedIn::SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng)
+SignedIn::SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng,
+                   std::function<void(const std::string&)> on_signed_out)
     : cookie_(is_secure ? "__Host-caduceus" : "caduceus-house"),
       ending_(std::string("; Path=/; HttpOnly; SameSite=Strict") + (is_secure ? "; Secure" : "")),
       unused_(unused),
       now_(std::move(now)),
-      rng_(rng) {}
+      rng_(rng),
+      on_signed_out_(std::move(on_signed_out)) {}
 
 Result<std::string> SignedIn::add(const std::string& person, const StaffCredentials& credentials, const Open& open) {
   const auto has_session = [&] {
@@ -119,7 +121,9 @@ void SignedIn::use(std::string_view cookies) {
 SignedIn::Browsers::iterator SignedIn::sign_out(Browsers::iterator browser) {
   const std::string person = browser->second.person;
   const auto next = browsers_.erase(browser);
-  if (!has_browser(person)) sessions_.at(person)->drop_waiting();
+  if (has_browser(person)) return next;
+  if (on_signed_out_) on_signed_out_(person);
+  sessions_.at(person)->drop_waiting();
   return next;
 }
 

@@ -32,7 +32,8 @@ class SignedIn {
   using Clock = std::chrono::steady_clock;
 
   // Cookies are for TLS alone if the house `is_secure`. REQUIRES: the rng outlives this.
-  SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng);
+  SignedIn(bool is_secure, std::chrono::milliseconds unused, std::function<Clock::time_point()> now, Rng& rng,
+           std::function<void(const std::string&)> on_signed_out = {});
 
   // Lets a browser in, and opens the person's session if he has none. Returns the value of Set-Cookie. Errors: as open().
   // REQUIRES: of the calls of add() and close() for one person, none begins before the last one has ended.
@@ -85,6 +86,7 @@ class SignedIn {
   const std::chrono::milliseconds unused_;
   const std::function<Clock::time_point()> now_;
   Rng& rng_;
+  const std::function<void(const std::string&)> on_signed_out_;
   std::mutex mutex_;
   Browsers browsers_;
   std::map<Bytes32, Ended> ended_;  // by SHA-256 of the cookie

@@ -92,13 +92,17 @@ Result<void> replace_expired_licence(const fs::path& doctor, const fs::path& hos
   return last.licence.expires > wall_clock() ? write_durably(doctor / "licence", encode(last), IfExists::replace) : Result<void>();
 }
 
-HousePerson doctor(const MemberFolder& own, const fs::path& hospital, const IsDismissed& is_dismissed) {
-  const auto open = [own](const SecretBytes& passphrase, HttpServer& server, Language language) -> Result<std::shared_ptr<PageService>> {
+HousePerson doctor(const MemberFolder& own, const fs::path& hospital, const IsDismissed& is_dismissed, PortalFhir& portal) {
+  const auto open = [own, &portal](const SecretBytes& passphrase, HttpServer& server,
+                                   Language language) -> Result<std::shared_ptr<PageService>> {
     TRY(auto session, DoctorSession::open(own.path(), passphrase, language));
     PageSettings settings;
     settings.folder = own.path();
     settings.who = session->chains().member().known.identity;
-    return serve_session(std::move(session), doctor_pages(), std::move(settings), server);
+    DoctorSession& opened = *session;
+    auto pages = serve_session(std::move(session), doctor_pages(), std::move(settings), server);
+    portal.sign_in(own.path().filename().string(), opened, *pages);
+    return pages;
   };
   const auto change_passphrase = [own](const SecretBytes& before, const SecretBytes& words) -> Result<void> {
     TRY_VOID(change_passphrase_and_end_tokens(own.path(), before, words));
@@ -261,13 +265,16 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
     const ClerkFolder own(hospital, name);
     if (fs::exists(own.keystore)) return clerk(own, hospital, words);
     const MemberFolder his(doctors / name);
-    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, hospital, pages->is_dismissed_);
+    if (!doctors.empty() && fs::exists(his.keystore())) return doctor(his, hospital, pages->is_dismissed_, *pages->fhir_);
     return std::nullopt;
   };
   settings.on_passphrase = [](const std::string& name, const std::string& address, bool is_right) {
     std::cerr << (is_right ? "pages: " : "pages: WRONG passphrase of ") + name + " from " + address + "\n";
   };
   if (!options.doctors.empty()) {
+    made->fhir_ = std::make_unique<PortalFhir>(options.doctors, settings.place, language);
+    settings.fhir = made->fhir_.get();
+    settings.on_signed_out = [portal = made->fhir_.get()](const std::string& name) { portal->sign_out(name); };
     settings.begin = [hospital, doctors = options.doctors](const std::string& invitation, const SecretBytes& new_passphrase, Language his) {
       return begin_doctor(hospital, doctors, invitation, new_passphrase, his);
     };
@@ -287,6 +294,7 @@ void HospitalPages::start(std::shared_ptr<const store::Store> sup, std::shared_p
     return view.newest() && view.state()->is_revoked(licence.hospital, licence.doctor);
   };
   if (server_) server_->start();
+  if (fhir_) fhir_->start(is_dismissed_);
   if (house_) house_->start();
 }
 

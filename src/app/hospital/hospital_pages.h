@@ -8,6 +8,7 @@
 #include "client/hospital/desk.h"
 #include "core/base/result.h"
 #include "core/base/secret.h"
+#include "fhir_service/portal_fhir.h"
 #include "host/store/store.h"
 #include "http/house_server.h"
 #include "http/page_server.h"
@@ -40,6 +41,7 @@ class HospitalPages {
   std::unique_ptr<PageServer> server_;
   // In the house:
   IsDismissed is_dismissed_;
+  std::unique_ptr<PortalFhir> fhir_;
   std::unique_ptr<HouseServer> house_;
 };
 

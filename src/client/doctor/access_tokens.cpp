@@ -26,8 +26,6 @@ constexpr std::string_view prefix = "caduceus_";  // by which a search for leake
 // A file's time is when its token was used last. 1970: never.
 fs::file_time_type never() { return FileClock::from_sys(std::chrono::sys_seconds{}); }
 
-Bytes32 hash_of_token(std::string_view token) { return hash({as_bytes("access token"), as_bytes(token)}); }
-
 fs::path ended_token(fs::path file, TokenEnd reason) { return file += reason == TokenEnd::dismissal ? ".dismissal" : ".passphrase"; }
 
 using TokenRightName = OneOf<"read", "write", "ask">;
@@ -217,8 +215,21 @@ std::optional<AccessToken> AccessTokens::find(std::string_view token) const {
   return token.starts_with(prefix) ? read(hash_of_token(token)) : std::nullopt;
 }
 
-Result<void> AccessTokens::check_not_ended(std::string_view token) const {
-  const fs::path file = path_of(hash_of_token(token));
+Bytes32 hash_of_token(std::string_view token) { return hash({as_bytes("access token"), as_bytes(token)}); }
+
+std::vector<Bytes32> token_ids_in(const fs::path& folder) {
+  std::vector<Bytes32> all;
+  std::error_code error;
+  for (fs::directory_iterator file(folder / "tokens", error), end; !error && file != end; file.increment(error)) {
+    if (const auto id = decode<Bytes32>(from_hex(file->path().stem().string()).value_or(Bytes()))) all.push_back(*id);
+  }
+  return all;
+}
+
+Result<void> AccessTokens::check_not_ended(std::string_view token) const { return check_token_not_ended(folder_.parent_path(), token); }
+
+Result<void> check_token_not_ended(const fs::path& folder, std::string_view token) {
+  const fs::path file = folder / "tokens" / to_hex(hash_of_token(token));
   std::error_code unknown;
   if (fs::exists(ended_token(file, TokenEnd::dismissal), unknown)) return failure("this token ended when the doctor left the hospital");
   if (fs::exists(ended_token(file, TokenEnd::passphrase), unknown)) {

@@ -59,6 +59,11 @@ class AccessTokens {
   SecretKey key_;
 };
 
+// These need none of the doctor's keys. The ids include those of tokens that end_tokens() has ended.
+[[nodiscard]] Bytes32 hash_of_token(std::string_view token);
+[[nodiscard]] std::vector<Bytes32> token_ids_in(const std::filesystem::path& folder);
+[[nodiscard]] Result<void> check_token_not_ended(const std::filesystem::path& folder, std::string_view token);
+
 // Ends all tokens in a doctor's folder for good. Returns how many there were.
 [[nodiscard]] Result<std::size_t> end_tokens(const std::filesystem::path& folder, TokenEnd reason);
 

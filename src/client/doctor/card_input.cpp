@@ -15,9 +15,25 @@ namespace {
 
 constexpr std::string_view role = "patient:";
 
+// Reads "patient:4f…#1", or "4f…" alone.
+Result<Identity> parse_identity(const DoctorSession& session, const std::string& given) {
+  const std::string text = trimmed_id(given);
+  const std::size_t begin = text.starts_with(role) ? role.size() : 0, hash = std::min(text.find('#'), text.size());
+  Identity named{Role::patient, {text.substr(begin, hash - begin)}, 1};
+  const char* const end = text.data() + text.size();
+  const bool has_version = hash < text.size();
+  const auto read = has_version ? std::from_chars(text.data() + hash + 1, end, named.version) : std::from_chars_result{end, std::errc()};
+  const auto good = read.ec == std::errc() && read.ptr == end ? decode<Identity>(encode(named)) : reject(Reject::identity_version);
+  if (!good) return failure(session.say(Phrase::patient_not_found, {one_line(given)}) + " (" + std::string(name(good.error())) + ")");
+  return *good;
+}
+
 // Returns the cards of the patients who may be meant: by "Ann Lee", else by "patient:4f…#1" or how it begins.
 std::vector<roles::Card> cards_of(const DoctorSession& session, const std::string& text) {
   const roles::WriteSet view = session.step();
+  if (const auto named = parse_identity(session, text); named && to_string(*named) == text) {
+    if (const auto card = view.get(roles::doctor_patients, *named)) return {*card};
+  }
   std::vector<roles::Card> all;
   view.for_each_under(roles::doctor_patients, {}, [&](const Identity& /*patient*/, const roles::Card& card) {
     all.push_back(card);
@@ -35,19 +51,6 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
     return id.size() > role.size() && to_string(card.patient.identity).starts_with(id);
   });
   return found;
-}
-
-// Reads "patient:4f…#1", or "4f…" alone.
-Result<Identity> parse_identity(const DoctorSession& session, const std::string& given) {
-  const std::string text = trimmed_id(given);
-  const std::size_t begin = text.starts_with(role) ? role.size() : 0, hash = std::min(text.find('#'), text.size());
-  Identity named{Role::patient, {text.substr(begin, hash - begin)}, 1};
-  const char* const end = text.data() + text.size();
-  const bool has_version = hash < text.size();
-  const auto read = has_version ? std::from_chars(text.data() + hash + 1, end, named.version) : std::from_chars_result{end, std::errc()};
-  const auto good = read.ec == std::errc() && read.ptr == end ? decode<Identity>(encode(named)) : reject(Reject::identity_version);
-  if (!good) return failure(session.say(Phrase::patient_not_found, {one_line(given)}) + " (" + std::string(name(good.error())) + ")");
-  return *good;
 }
 
 }  // namespace

@@ -2,10 +2,12 @@
 
 #include <charconv>
 
+#include "client/doctor/readable_records.h"
 #include "client/doctor/referrals.h"
 #include "client/words/refusals.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_grants.h"
+#include "core/roles/doctor/patient_index.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -67,6 +69,7 @@ Result<void> DoctorSession::enter() {
   roles::WriteSet old = step();
   roles::expire_fetches(old, now());
   roles::expire_cases(old, now());
+  if (!roles::has_patient_index(old)) index_by_patient(old, written_folder(*this), random_);
   if (old.writes().empty()) return {};
   return write(old);
 }

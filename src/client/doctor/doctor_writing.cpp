@@ -105,7 +105,7 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     const auto facts = chart.judged.refusal.empty() ? facts_in(source.subjects) : std::nullopt;
     if (facts) roles::learn_facts(change, chart.patient(), hashes[i], *facts);
     // Authors read their own records without a grant.
-    if (pending.drafts.items[i].size <= longest_copy_shown) TRY_VOID(keep_copy(session, to_hex(hashes[i]), source.file));
+    if (pending.drafts.items[i].size <= longest_copy_shown) TRY_VOID(keep_copy(session, change, hashes[i], source.file));
   }
   TRY_VOID(session.write(change));
   return pending;

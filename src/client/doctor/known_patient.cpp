@@ -3,6 +3,7 @@
 #include <set>
 
 #include "client/operation/report.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/number_request.h"
 #include "host/formats/any_file.h"
 #include "host/net/certificate.h"
@@ -25,6 +26,7 @@ void keep_registered_numbers(roles::WriteSet& step, const Identity& patient, con
   const auto before = step.get(roles::registered_numbers, patient).value_or(roles::MedicalRecordNumbers{});
   if (before == bound) return;
   step.put(roles::registered_numbers, patient, bound);
+  for (const roles::MedicalRecordNumber& one : bound.items) roles::index_number(step, one.value.value, patient);
   auto learnt = step.get(roles::patient_numbers, patient).value_or(roles::PatientNumbers{});
   const std::vector<std::string> systems = named_systems_in(step);
   std::erase_if(learnt.items, [&](const roles::PatientNumber& one) {
@@ -35,10 +37,9 @@ void keep_registered_numbers(roles::WriteSet& step, const Identity& patient, con
 }
 
 std::vector<Identity> registered_holders(const roles::WriteSet& view, const roles::MedicalRecordNumber& number) {
-  std::vector<Identity> holders;
-  view.for_each_under(roles::registered_numbers, {}, [&](const Identity& patient, const roles::MedicalRecordNumbers& bound) {
-    if (std::ranges::count(bound.items, number) > 0) holders.push_back(patient);
-    return true;
+  std::vector<Identity> holders = roles::possible_holders(view, number.value.value);
+  std::erase_if(holders, [&](const Identity& patient) {
+    return std::ranges::count(view.get(roles::registered_numbers, patient).value_or(roles::MedicalRecordNumbers{}).items, number) == 0;
   });
   return holders;
 }
@@ -74,9 +75,10 @@ std::string patient_id(const Identity& patient) {
   return patient.name.value + (patient.version == 1 ? "" : "." + std::to_string(patient.version));
 }
 
-void ask_register(DoctorSession& session, const std::optional<Identity>& patient) {
-  const auto known = session.hospitals().ask<roles::Register>(session.self().hospital(), roles::AskRegister{patient});
-  if (!known) return;
+bool ask_register(DoctorSession& session, const std::optional<Identity>& patient) {
+  const auto answer = session.hospitals().exchange(session.self().hospital(), roles::AskRegister{patient});
+  const auto* const known = answer ? std::get_if<roles::Register>(&*answer) : nullptr;
+  if (known == nullptr) return answer.has_value();
   roles::WriteSet step = session.step();
   if (step.get(roles::named_systems, Byte{0}).value_or(roles::IdentifierSystems{}) != known->systems)
     step.put(roles::named_systems, Byte{0}, known->systems);
@@ -87,6 +89,7 @@ void ask_register(DoctorSession& session, const std::optional<Identity>& patient
   if (patient) keep_registered_numbers(step, *patient, known->numbers);
   // A disk that fails is noticed by whatever is written next.
   if (!step.writes().empty()) static_cast<void>(session.write(step));
+  return true;
 }
 
 std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type) {

@@ -12,6 +12,7 @@
 #include "core/roles/doctor/doctor_grants.h"
 #include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/patient_index.h"
 #include "host/fhir/file.h"
 #include "host/store/durable_file.h"
 
@@ -32,19 +33,28 @@ bool is_as_fetched(const roles::FetchedFile& file, ByteView bytes) {
   return hasher.finish() == file.record;
 }
 
+std::string copy_ending(const roles::WriteSet& view, const TransactionHash& htxm) {
+  const auto ending = view.get(roles::copy_endings, htxm);
+  return ending ? std::string(as_text(ending->value)) : ".json";
+}
+
+void index_copy(roles::WriteSet& step, const TransactionHash& htxm, const std::filesystem::path& file) {
+  const std::string ending = file.extension().string();
+  if (ending != copy_ending(step, htxm)) step.put(roles::copy_endings, htxm, {Bytes(ending.begin(), ending.end())});
+}
+
 class Shelf {
  public:
-  Shelf(const roles::WriteSet& view, const ReaderTerms& terms) : view_(view), terms_(terms), copies_(written_copies(terms.written)) {}
+  Shelf(const roles::WriteSet& view, const ReaderTerms& terms) : view_(view), terms_(terms) {
+    if (patients().empty() || !roles::has_patient_index(view)) copies_ = written_copies(terms.written);
+  }
 
   void add_written() {
-    view_.for_each_under(roles::doctor_patients, {}, [&](const Identity& patient, const roles::Card& /*card*/) {
-      if (terms_.token.is_for(patient)) add_written(patient);
-      return true;
-    });
+    for (const Identity& patient : roles::met_among(view_, patients())) add_written(patient);
   }
 
   void add_granted() {
-    std::vector<roles::ReceivedGrant> grants = roles::received_grants(view_);
+    std::vector<roles::ReceivedGrant> grants = roles::grants_from(view_, patients());
     for (const roles::ReceivedGrant& one : grants) {
       if (!is_in_force(one.content.grant.policy)) ended_.push_back(one.content.grant.policy);
     }
@@ -52,7 +62,7 @@ class Shelf {
     if (grants.empty()) return;
     const Time first = std::ranges::min(grants, {}, &roles::ReceivedGrant::received).received;
     std::set<std::pair<std::string, RecordPlace>> asked;  // by which grant for which record
-    for (const auto& [when, access] : roles::accesses_since(view_, first)) {
+    for (const auto& [when, access] : roles::accesses_to(view_, patients(), first)) {
       for (const RecordPlace& place : access.records.items) asked.emplace(access.right.value, place);
     }
     for (const roles::ReceivedGrant& grant : grants) add_granted(grant, asked);
@@ -61,7 +71,7 @@ class Shelf {
   void add_emergencies() {
     const Time first(terms_.now.value() - std::min(terms_.now.value(), roles::case_life));
     std::map<Key, std::string> titles = titles_in_cases();
-    for (const auto& [when, access] : roles::accesses_since(view_, first)) {
+    for (const auto& [when, access] : roles::accesses_to(view_, patients(), first)) {
       if (access.kind != roles::AccessKind::emergency || !terms_.token.is_for(access.patient)) continue;
       for (const auto& [key, title] : titles) {
         if (std::get<0>(key) == access.patient && std::get<1>(key) == access.hospital) in_use_.emplace(key, title);
@@ -101,6 +111,8 @@ class Shelf {
   }
 
  private:
+  [[nodiscard]] std::span<const Identity> patients() const { return terms_.token.patients.items; }
+
   [[nodiscard]] bool is_in_force(const Policy& policy) const {
     const bool is_time = policy.not_before <= terms_.now && terms_.now < policy.expires;
     return is_time && terms_.token.is_for(policy.patient) &&
@@ -132,7 +144,8 @@ class Shelf {
       record.since = one.record.written;
       record.htxm = one.htxm;
       record.is_own = true;
-      if (const auto copy = copies_.find(record.id); copy != copies_.end()) record.file = record.files.emplace_back(copy->second);
+      record.file = copies_ ? (*copies_)[record.id] : written_copy(view_, terms_.written, one.htxm);
+      if (!record.file.empty()) record.files.push_back(record.file);
       record.written = one.record.written;
       record.is_withdrawal = one.record.withdraws;
       record.status = clinical::RecordStatus::current;
@@ -205,7 +218,7 @@ class Shelf {
 
   const roles::WriteSet& view_;
   const ReaderTerms& terms_;
-  std::map<std::string, std::filesystem::path> copies_;
+  std::optional<std::map<std::string, std::filesystem::path>> copies_;  // nothing: each is looked up
   std::vector<ReadableRecord> all_;
   std::map<Key, std::size_t> places_;
   std::set<std::string> erased_;  // ids
@@ -225,13 +238,26 @@ std::map<std::string, std::filesystem::path> written_copies(const std::filesyste
   return all;
 }
 
-Result<void> keep_copy(const DoctorSession& session, const std::string& htxm, const std::filesystem::path& file) {
-  const std::filesystem::path folder = written_folder(session);
-  TRY_VOID(make_folder(folder));
-  const std::filesystem::path to = folder / (htxm + file.extension().string());
+std::filesystem::path written_copy(const roles::WriteSet& view, const std::filesystem::path& folder, const TransactionHash& htxm) {
+  const std::filesystem::path file = folder / (to_hex(htxm) + copy_ending(view, htxm));
   std::error_code error;
-  if (std::filesystem::exists(to, error)) return {};
-  return encrypt_copy(file, to, session.copies_key());
+  return std::filesystem::exists(file, error) ? file : std::filesystem::path();
+}
+
+Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
+                       const std::filesystem::path& file) {
+  const std::filesystem::path folder = written_folder(session);
+  if (!written_copy(step, folder, htxm).empty()) return {};
+  TRY_VOID(make_folder(folder));
+  index_copy(step, htxm, file);
+  return encrypt_copy(file, folder / (to_hex(htxm) + file.extension().string()), session.copies_key());
+}
+
+void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng) {
+  roles::complete_patient_index(step, rng);
+  for (const auto& [id, file] : written_copies(written)) {
+    if (const auto htxm = decode<TransactionHash>(from_hex(id).value_or(Bytes()))) index_copy(step, *htxm, file);
+  }
 }
 
 std::string record_id(const std::vector<ReadableRecord>& readable, const Identity& patient, const Identity& hospital,

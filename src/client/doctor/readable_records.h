@@ -19,8 +19,14 @@ namespace caduceus {
 // Copies of what other programs had written: whoever POSTs a resource may read it again. Each is named by its htxM.
 // Returns the files by their htxM, in hexadecimal.
 [[nodiscard]] std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder);
-// Keeps a copy of a record, unless there is one.
-[[nodiscard]] Result<void> keep_copy(const DoctorSession& session, const std::string& htxm, const std::filesystem::path& file);
+// Returns one of them without listing the folder; empty if there is none. REQUIRES: roles::has_patient_index().
+[[nodiscard]] std::filesystem::path written_copy(const roles::WriteSet& view, const std::filesystem::path& folder,
+                                                 const TransactionHash& htxm);
+// Keeps a copy of a record, unless there is one. written_copy() finds it once the step is written.
+[[nodiscard]] Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
+                                     const std::filesystem::path& file);
+// Indexes the rows and the copies that a backup or an earlier release has brought (core/roles/doctor/patient_index.h).
+void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng);
 
 // What a doctor may read now, record by record: what patients grant him, what an emergency of the last day brought, and
 // what he wrote himself. A grant that ended or was taken back gives nothing, nor does an erased record, and a

@@ -37,8 +37,10 @@ caduceus_library(hospital_roles
 
 caduceus_library(doctor_roles
   HEADERS doctor/doctor.h doctor/doctor_cases.h doctor/doctor_deliveries.h doctor/doctor_grants.h doctor/patient_names.h
+          doctor/patient_index.h
           doctor/doctor_statuses.h doctor/vault_opening.h doctor/doctor_rights.h doctor/doctor_referrals.h
   SOURCES doctor/doctor.cpp doctor/doctor_cases.cpp doctor/doctor_deliveries.cpp doctor/doctor_grants.cpp doctor/patient_names.cpp
+          doctor/patient_index.cpp
           doctor/doctor_statuses.cpp doctor/vault_opening.cpp doctor/doctor_rights.cpp doctor/doctor_referrals.cpp
   USES roles)
 

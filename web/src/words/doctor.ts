@@ -212,8 +212,8 @@ export const { say, tell, table } = wordsOf({
   // Other programs that ask his agent.
   programs: ["Other programs", "其他系统"],
   programs_why: [
-    "Your hospital's own software can read what you may read here, write records and ask patients, in your name (FHIR).",
-    "您医院的系统可以您的名义读取您有权读取的病历、写入病历并向患者请求授权（FHIR）。",
+    "Your hospital's own software can read what you may read here, write records and ask patients, in your name (FHIR). At the staff portal it can only read, and only while you are signed in.",
+    "您医院的系统可以您的名义读取您有权读取的病历、写入病历并向患者请求授权（FHIR）。通过员工门户时只能读取，且仅限您登录期间。",
   ],
   may_do: ["May {what}", "可{what}"],
   right_read: ["read records", "读取病历"],

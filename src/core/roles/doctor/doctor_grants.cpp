@@ -5,6 +5,7 @@
 #include "core/roles/consent_request.h"
 #include "core/roles/doctor/doctor_referrals.h"
 #include "core/roles/doctor/doctor_statuses.h"
+#include "core/roles/doctor/patient_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -49,6 +50,7 @@ struct Reading {
     const auto known = step.get(doctor_grants, policy.id);
     if (known && known->content.grant.policy.patient != patient()) return reject(Reject::request_unknown);
     static_cast<void>(answer(content.question, AnswerState::granted, {}));  // she may give unasked
+    index_row(step, doctor_grants, policy.id, policy.patient);
     step.put(doctor_grants, policy.id, ReceivedGrant{std::move(content), now});
     return known ? Received::repeat : Received::grant;
   }
@@ -98,6 +100,7 @@ Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Ca
   TRY_VOID(greet(step, self, card, now, rng));
   question.id = rng.bytes<16>();
   step.put(announced_requests, send_letter(step, self, card.party(), question, now, rng), {question.id, card.relay});
+  index_row(step, doctor_questions, question.id, card.patient.identity);
   step.put(doctor_questions, question.id, AskedQuestion{card.patient.identity, question, now, AnswerState::waits, {}});
   return question.id;
 }
@@ -113,6 +116,7 @@ Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& ca
   step.put(announced_requests, send_letter(step, self, card.party(), copy, now, rng), {copy.id, card.relay});
   AskedScope scoped{request.scope, {}, 0};
   if (request.referrer) scoped.passed_by = request.referrer->doctor;
+  index_row(step, doctor_questions, copy.id, card.patient.identity);
   step.put(doctor_questions, copy.id, AskedQuestion{card.patient.identity, request.question, now, AnswerState::waits, {}, {scoped}});
   return {};
 }
@@ -246,6 +250,7 @@ Checked<void> check_record(const Bytes32& record, const Identity& hospital, cons
 
 void note_access(WriteSet& step, Time when, const DoctorAccess& access) {
   while (step.get(doctor_accesses, when)) ++when;
+  index_row(step, doctor_accesses, when, access.patient);
   step.put(doctor_accesses, when, access);
 }
 

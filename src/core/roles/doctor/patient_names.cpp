@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
+#include "core/roles/doctor/patient_index.h"
+
 namespace caduceus::roles {
 
 std::optional<Identity> patient_of(const WriteSet& step, const PatientNumber& number) {
-  std::optional<Identity> found;
-  step.for_each_under(patient_numbers, {}, [&](const Identity& patient, const PatientNumbers& hers) {
-    if (std::ranges::find(hers.items, number) != hers.items.end()) found = patient;
-    return !found;
-  });
-  return found;
+  for (const Identity& patient : possible_holders(step, number.value.value)) {
+    if (std::ranges::count(step.get(patient_numbers, patient).value_or(PatientNumbers{}).items, number) > 0) return patient;
+  }
+  return std::nullopt;
 }
 
 void learn_numbers(WriteSet& step, const Identity& patient, const std::vector<PatientNumber>& numbers) {
@@ -18,7 +18,9 @@ void learn_numbers(WriteSet& step, const Identity& patient, const std::vector<Pa
   const std::size_t before = hers.items.size();
   for (const PatientNumber& number : numbers) {
     const bool is_new = std::ranges::find(hers.items, number) == hers.items.end() && !patient_of(step, number);
-    if (is_new && hers.items.size() < most_numbers) hers.items.push_back(number);
+    if (!is_new || hers.items.size() >= most_numbers) continue;
+    hers.items.push_back(number);
+    index_number(step, number.value.value, patient);
   }
   if (hers.items.size() > before) step.put(patient_numbers, patient, hers);
 }

@@ -1,0 +1,40 @@
+// Finds one patient's rows in a doctor's tables without reading those of other patients. The index is derived data: it
+// is in no backup, and tables that have none yet are scanned.
+#pragma once
+
+#include "core/roles/doctor/doctor_grants.h"
+
+namespace caduceus::roles {
+
+// Keys are not encrypted, so patient numbers appear in them only as hashes with this salt. There is one, under 0.
+inline constexpr Table<Byte, Bytes32> patient_index_salt{246};
+// By the patient and the id of a table, followed by a key in that table.
+template <class K>
+inline constexpr Table<std::pair<std::pair<Identity, TableId>, K>, Byte> rows_by_patient{247};
+inline constexpr Table<std::pair<Bytes32, Identity>, Byte> patients_by_number{248};
+// The ending of the file with the doctor's copy of a record, unless it is ".json".
+inline constexpr Table<TransactionHash, Blob<0, 255>> copy_endings{249};
+
+[[nodiscard]] bool has_patient_index(const WriteSet& view);
+// Adds whatever the index lacks of the grants, requests, accesses and numbers.
+void complete_patient_index(WriteSet& step, Rng& rng);
+
+// Both belong in the step that adds the row or the number.
+template <class K, class V>
+void index_row(WriteSet& step, const Table<K, V>& table, const K& key, const Identity& patient) {
+  const std::pair entry{std::pair{patient, table.id}, key};
+  if (has_patient_index(step) && !step.get(rows_by_patient<K>, entry)) step.put(rows_by_patient<K>, entry, Byte{0});
+}
+void index_number(WriteSet& step, std::string_view value, const Identity& patient);
+
+// Returns everybody who may have a number with this value, in any system. The caller checks their numbers.
+[[nodiscard]] std::vector<Identity> possible_holders(const WriteSet& view, std::string_view value);
+
+// These return the patients' rows in the order of their keys. No patient means all.
+[[nodiscard]] std::vector<ReceivedGrant> grants_from(const WriteSet& view, std::span<const Identity> patients);
+[[nodiscard]] std::map<QuestionId, AskedQuestion> requests_to(const WriteSet& view, std::span<const Identity> patients);
+[[nodiscard]] std::map<Time, DoctorAccess> accesses_to(const WriteSet& view, std::span<const Identity> patients, Time first);
+// Returns those of the patients whose card the doctor was shown.
+[[nodiscard]] std::vector<Identity> met_among(const WriteSet& view, std::span<const Identity> patients);
+
+}  // namespace caduceus::roles
