@@ -3,15 +3,17 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomBytes, randomInt, randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { kitClient, medplumClient, smartClient } from '../../tools/fhir_clients.mjs';
+import { openBrowser } from '../../web/test/browser.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { until } from './newcomers.mjs';
 import { untilPublished } from './notes.mjs';
+import { Person } from './pages/person.mjs';
 
 const net = new Devnet(forTest('hospital-fhir'));
 const port = net.port + 44;
@@ -420,11 +422,51 @@ async function racesAndKills() {
   assert.doesNotMatch(net.daemon('h2').errors, /Vik|Dahl|caduceus_/);
 }
 
+async function newKeys() {
+  await batch([201, 201, 201], person(wang, 'w'), allergy('Patient/w', 'Birch', 'birch'), allergy('Patient/w', 'Hazel', 'hazel'));
+  wang.wallet = 'wang-new';
+  await net.of(wang.wallet, 'patient', 'replace-keys', '--old', net.path('wang'));
+  await put(200, allergy('Patient/w', 'Alder', 'birch'));
+  assert.equal((await put(200, allergy(wang, 'Hazel', 'hazel'))).headers.get('x-outcome'), 'repeat');
+  await chartHas(wang, ['Alder', 'Hazel'], ['Birch']);
+}
+
+async function atTheConsole() {
+  const [passphrase, wrong] = ['a clerk looks at the feeds', []];
+  writeFileSync(net.path('kim'), passphrase, { mode: 0o600 });
+  await net.call('hospital', 'clerk', '--dir', net.path('h2'), '--name', 'kim', '--new-passphrase-file', net.path('kim'));
+  const browser = await openBrowser();
+  try {
+    const kim = await Person.open(browser, `http://127.0.0.1:${port + 1}`, wrong, { width: 1280 });
+    await kim.page.locator('input').first().fill('kim');
+    await kim.page.locator('input[type=password]').fill(passphrase);
+    await kim.page.keyboard.press('Enter');
+    const ehr = (await hospital('feeds')).feeds.find((one) => one.source === 'ehr');
+    const row = await kim.page.locator('tr', { hasText: 'ehr' }).innerText();
+    assert.deepEqual(row.match(/\d+/g).slice(0, 4).map(Number), [ehr.written, ehr.repeated, ehr.not_member, ehr.refused]);
+    await kim.look();
+    assert.deepEqual(wrong, []);
+  } finally {
+    await browser.close();
+  }
+}
+
 async function largeBundles() {
   const folder = new URL('../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/', import.meta.url);
-  const synthea = JSON.parse(readFileSync(new URL(readdirSync(folder)[0], folder)));
+  const synthea = JSON.parse(
+    readFileSync(
+      new URL(
+        readdirSync(folder).find((one) => one.startsWith('Luna60')),
+        folder,
+      ),
+    ),
+  );
   const patient = synthea.entry[0].resource;
   Object.assign(patient, person(jose, patient.id));
+  // Two of its resources are no valid R4, and fail the transaction.
+  const invalid = (await send(422, 'POST', '', synthea)).body.issue.map((one) => one.expression[0]);
+  assert.equal(invalid.length, 2);
+  synthea.entry = synthea.entry.filter((_, i) => !invalid.includes(`Bundle.entry[${i}]`));
   const visit = (i) => posted(result([nora, wang][i % 2], 'Pulse', i, { encounter: { reference: `Encounter/${i}` } }));
   for (const body of [synthea, bundle('transaction', ...Array.from({ length: 1500 }, (_, i) => visit(i)))]) {
     for (const status of [201, 200]) {
@@ -453,7 +495,7 @@ async function certificates() {
 }
 
 await runAndReset(net, async () => {
-  net.serveOptions.h2 = ['--fhir', String(port)];
+  net.serveOptions.h2 = ['--fhir', String(port), '--pages', `127.0.0.1:${port + 1}`];
   await net.up();
   await enrol();
   const steps = [
@@ -466,6 +508,8 @@ await runAndReset(net, async () => {
     foreignClients,
     doctorsAndErasure,
     racesAndKills,
+    newKeys,
+    atTheConsole,
     largeBundles,
     certificates,
   ];

@@ -64,7 +64,8 @@ void read_labels(std::string_view json, SentEntry& entry) {
 }
 
 Failure failure_of(const fhir::Issue& issue) {
-  return issue.expression.empty() ? Failure("{0}", {issue.diagnostics}) : Failure("{0}: {1}", {issue.expression, issue.diagnostics});
+  return issue.diagnostics.starts_with(issue.expression) ? Failure("{0}", {issue.diagnostics})
+                                                         : Failure("{0}: {1}", {issue.expression, issue.diagnostics});
 }
 
 Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
