@@ -174,8 +174,7 @@ class FeedServer::Service final : public HttpService {
       return feed_refusal(403, "forbidden", in_words(language, why));
     }
     request.token = *std::move(token);
-    const bool is_form = http.header("content-type").starts_with("multipart/") || http.header("content-type").ends_with("urlencoded");
-    request.is_file = !request.path.empty() && request.path.front() == "Binary" && !is_form && !has_json_body(http);
+    request.is_file = !request.path.empty() && what_is_posted(http, request.path.front(), language) == Posted::file;
     return request;
   }
 
