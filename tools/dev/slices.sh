@@ -17,10 +17,10 @@ devnet_paths='tools/devnet/|test/e2e/'
 simulated_paths='src/core/|src/host/(records|runtime)/|src/app/lab/|test/sim/|bench/selfish/'
 server_paths='src/(host|http|explorer|fhir_service|hospital_fhir)/|test/(node|store|threads)/|test/tsan.supp'
 define_slice compat processes 'src/|web/src/wallet/|tools/devnet/|test/compat/'
-define_slice web processes "src/(app|browser|client|explorer|http)/|po/|web/|README.md|docs/tour.md|tools/screenshots.mjs|$devnet_paths"
+define_slice web processes "src/(app|browser|client|explorer|http)/|po/|web/|README.md|docs/(integration|tour).md|tools/screenshots.mjs|$devnet_paths"
 define_slice commands processes "src/(app|client|core/roles|host/fhir|host/records|http|reader)/|$devnet_paths"
 define_slice custody processes "src/(app/consortium|client/consortium|core/roles|core/sup|core/threshold|host/records|host/sup)/|$devnet_paths"
-define_slice faults processes "src/(app/hospital|core/roles|core/sup|host|mllp)/|$devnet_paths"
+define_slice faults processes "src/(app/hospital|client/import|core/roles|core/sup|host|mllp)/|$devnet_paths"
 define_slice chains processes 'src/(app/node|core/(chain|med|sup|trie)|host/(hospital|med|net|runtime|sup))/|test/(e2e/).*\.(cpp|h)$'
 define_slice package processes 'src/app/|packaging/|cmake/|(src.*)?CMakeLists.txt|(tools|web)/package-lock.json|tools/dev/setup.sh|docs/operations.md|test/e2e/(machines/|operations|package)'
 define_slice benchmarks processes 'bench/|src/app/lab/'

@@ -8,6 +8,13 @@ namespace {
 
 constexpr std::string_view document_owners = "document owners";
 
+bool is_replacement(const formats::Heading& heading) { return heading.replaces != clinical::Identifier(); }
+
+// Only the MLLP listener knows which documents were cancelled or replaced, and it keeps training messages out of charts.
+bool needs_listener(const formats::Heading& message) {
+  return !message.identity.value.empty() || is_replacement(message) || message.title.find("[TEST]") != std::string::npos;
+}
+
 Result<formats::Reading> read_files(const formats::FileGroup& files, const formats::ReadOptions& options = {}) {
   TRY(InputFile first, InputFile::open(files.front()));
   if (!first.is_gzipped()) return formats::read_any(files, options);
@@ -48,12 +55,16 @@ Result<bool> DocumentImport::add(const std::string& name) {
     for (std::size_t i = 0; i < people.size(); ++i) run_.tally.skip(matches[i].verdict, people[i], name);
     return true;
   }
+  if (reading->format == formats::Format::hl7v2 && std::ranges::any_of(reading->headings, needs_listener)) {
+    run_.tally.skip(Skip::refused, name, Failure("it has MDM or training messages, which an import cannot apply: send the file over MLLP"));
+    return true;
+  }
   TRY(const bool is_first, run_.index.mark("owner " + member));
   if (is_first) TRY_VOID(run_.lists.add(document_owners, 0, {member}));
   const formats::Heading& heading = reading->headings.front();
   const auto time = static_cast<std::uint64_t>(std::max(clinical::seconds_of(heading.date).value_or(0), clinical::Seconds{0}));
   ++run_.queued;
-  TRY_VOID(run_.lists.add(member, (2 * time) + (heading.replaces.value.empty() ? 0 : 1), {name}));
+  TRY_VOID(run_.lists.add(member, (2 * time) + (is_replacement(heading) ? 1 : 0), {name}));
   return true;
 }
 
@@ -108,6 +119,8 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
   if (reading->unread > 0) {
     run_.tally.warn(name, Failure("parts that the chart marks as unread: {0}", {std::to_string(reading->unread)}));
   }
+  // Within one call, a replaced document would never become a record of the patient's history.
+  if (std::ranges::any_of(reading->headings, is_replacement)) TRY_VOID(batch_.send());
   for (IntakeDocument& document : documents_of(*std::move(reading))) {
     const auto* const content = std::get_if<Bytes>(&document.record.content);
     const std::size_t size = content != nullptr ? content->size() : bytes;

@@ -235,5 +235,17 @@ TEST_F(folder_import, sends_a_members_documents_from_the_oldest_on) {
   EXPECT_EQ(skipped(), (Counts{{"not_member", 1}}));
 }
 
+TEST_F(folder_import, leaves_document_and_training_messages_to_the_listener) {
+  const auto message = [](const std::string& header, const std::string& segment) {
+    return "MSH|^~\\&|LAB|H1|||20250611||" + header + "|2.5\rPID|1||m1\r" + segment + "\rOBX|1|TX|N^Note||Well||||||F\r";
+  };
+  put("result.hl7", message("ORU^R01|1|P", "OBR|1||7|N^Note"));
+  put("training.hl7", message("ORU^R01|2|T", "OBR|1||8|N^Note"));
+  put("letter.hl7", message("MDM^T02|3|P", "TXA|1|DS||||||||||9"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.dates.size(), 1U);
+  EXPECT_EQ(skipped(), (Counts{{"refused", 2}}));
+}
+
 }  // namespace
 }  // namespace caduceus::importing

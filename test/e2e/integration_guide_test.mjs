@@ -1,0 +1,63 @@
+// Runs the commands of docs/integration.md, and looks at the patient's phone. Only ports and paths are replaced.
+//   node integration_guide_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { ndjson, patientOf, writeFiles } from './import/exports.mjs';
+import { openPhone, Tab } from './wallet/town.mjs';
+
+const net = new Devnet(forTest('integration'));
+net.origin = `http://127.0.0.1:${net.port + 48}`;
+const guide = readFileSync(new URL('../../docs/integration.md', import.meta.url), 'utf8')
+  .replace(/\b(7090|2575|8080)\b/g, (port) => net.port + { 7090: 46, 2575: 47, 8080: 48 }[port])
+  .replace('--door-url https://h1.example', `--door-url ${net.origin}`)
+  .replace('/srv/export', 'export');
+const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]);
+
+async function runNextBlock() {
+  const setUp = 'cd "$1"; DIR=h1; as() { "$0" "$@" --passphrase-fd 3 3<passphrase; }; export no_proxy=127.0.0.1';
+  const { status, out, err } = await run('bash', ['-eo', 'pipefail', '-c', `${setUp}\n${blocks.shift()}`, net.program, net.dir]);
+  assert.equal(status, 0, out + err);
+  return out;
+}
+
+async function seeOnThePhone(tab, title, value) {
+  await tab.to('Home');
+  await tab.follow(title);
+  await tab.heading(title).waitFor();
+  await tab.sees(value);
+  await tab.sees("Sent by the hospital's system");
+}
+
+await runAndReset(net, async () => {
+  net.serveOptions.h1 = /^OPTIONS=(.*)$/m.exec(guide)[1].split(' ');
+  await net.up();
+  await runNextBlock();
+  const [link] = /http:\S+\/wallet\S+/.exec(await runNextBlock());
+  const phone = await openPhone(net);
+  const wrong = [];
+  const tab = await Tab.open(net, phone, wrong, link);
+  try {
+    await tab.choosePassword();
+    await tab.writeCodeDown();
+    assert.match(await runNextBlock(), /^HTTP\/1.1 201 Created/);
+    await seeOnThePhone(tab, 'Haemoglobin', '13.2 g/dL');
+    assert.match(await runNextBlock(), /MSA\|AA\|1001/);
+    await seeOnThePhone(tab, 'Creatinine', '0.92 mg/dL');
+
+    const nora = patientOf({ id: 'a', number: '7007', name: 'Nora Vik', born: '1961-05-14' });
+    const subject = { reference: 'Patient/a' };
+    const migraine = { resourceType: 'Condition', id: '1', subject, code: { text: 'Migraine' }, recordedDate: '2019-05-04' };
+    writeFiles(net.path('export'), { 'Patient.ndjson': ndjson([nora]), 'Condition.ndjson': ndjson([migraine]) });
+    assert.match(await runNextBlock(), /patients who have joined: 1/);
+    await seeOnThePhone(tab, 'Migraine', '2019');
+    assert.match(await runNextBlock(), /ehr/);
+    assert.deepEqual([blocks, wrong], [[], []]);
+  } catch (error) {
+    console.error(await tab.page.innerText('body'));
+    throw error;
+  } finally {
+    await phone.close();
+  }
+});
