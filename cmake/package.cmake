@@ -10,7 +10,7 @@ install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus
 file(GLOB documents LIST_DIRECTORIES false CONFIGURE_DEPENDS README*.md CHANGELOG.md docs/*)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
   COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs
-  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${documents} VERBATIM)
+  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${packaging}/nginx.conf ${documents} VERBATIM)
 install(DIRECTORY ${CMAKE_BINARY_DIR}/installed_docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 find_program(GZIP gzip REQUIRED)
 set(texts caduceus.1.gz changelog.gz installed_docs/copyright)

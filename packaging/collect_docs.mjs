@@ -7,8 +7,9 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("..", import.meta.url));
 const out = process.argv[2];
 const docs = readdirSync(join(root, "docs"), { withFileTypes: true }).filter((one) => one.isFile());
+const fromPackaging = ["packaging/debian/copyright", "packaging/nginx.conf"];
 // SECURITY.md is left out: in one folder it would differ from security.md by case alone.
-const sources = ["README.md", "README.zh-CN.md", "CHANGELOG.md", ...docs.map((one) => `docs/${one.name}`), "packaging/debian/copyright"];
+const sources = ["README.md", "README.zh-CN.md", "CHANGELOG.md", ...docs.map((one) => `docs/${one.name}`), ...fromPackaging];
 const installedAs = new Map([...sources.map((path) => [path, basename(path)]), ["LICENSE", "copyright"]]);
 
 // A link to a file that only the source tree has becomes plain text.

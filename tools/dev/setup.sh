@@ -12,8 +12,8 @@ base_packages=(
 clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.
 ceph_packages=(ceph-mon ceph-mgr ceph-osd radosgw curl openssl)
-# Browsers for the tests of the pages, with Chinese letters.
-page_packages=(chromium firefox-esr fonts-noto-cjk)
+# Browsers for the tests of the pages, with Chinese letters, and a reverse proxy.
+page_packages=(chromium firefox-esr fonts-noto-cjk nginx-light)
 oldest_node=18
 
 # install_missing PACKAGE…: with apt-get, and only if one is missing.

@@ -17,7 +17,7 @@ devnet_paths='tools/devnet/|test/e2e/'
 simulated_paths='src/core/|src/host/(records|runtime)/|src/app/lab/|test/sim/|bench/selfish/'
 server_paths='src/(host|http|explorer|fhir_service|hospital_fhir)/|test/(node|store|threads)/|test/tsan.supp'
 define_slice compat processes 'src/|web/src/wallet/|tools/devnet/|test/compat/'
-define_slice web processes "src/(app|browser|client|explorer|http)/|po/|web/|README.md|docs/(integration|tour).md|tools/screenshots.mjs|$devnet_paths"
+define_slice web processes "src/(app|browser|client|explorer|http)/|po/|web/|packaging/nginx.conf|README.md|docs/(integration|tour).md|tools/screenshots.mjs|$devnet_paths"
 define_slice commands processes "src/(app|client|core/roles|host/fhir|host/records|http|reader)/|$devnet_paths"
 define_slice custody processes "src/(app/consortium|client/consortium|core/roles|core/sup|core/threshold|host/records|host/sup)/|$devnet_paths"
 define_slice faults processes "src/(app/hospital|client/import|core/roles|core/sup|host|mllp)/|$devnet_paths"

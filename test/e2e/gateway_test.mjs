@@ -1,0 +1,178 @@
+// The public gateway behind packaging/nginx.conf, and a waiting room of 200 phones at one address. Each party has its own
+// address on loopback.
+//   node gateway_test.mjs BUILD [WALLETS]   WALLETS: how many real wallets enrol at once; each takes about 100 MB
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { userInfo } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createSecureContext } from 'node:tls';
+import { Devnet, forTest } from '../../tools/devnet/world.mjs';
+import { Phone } from './gateway/phone.mjs';
+import { loadWalletCode, Wallet } from './gateway/wallet.mjs';
+
+const addresses = { proxy: '127.0.0.2', room: '127.0.0.3', greedy: '127.0.0.4', home: '127.0.0.5', liar: '127.0.0.6' };
+const walletCount = Number(process.argv[3] ?? 20);
+const net = new Devnet(forTest('gateway'));
+const [certificate, key] = [net.path('tls', 'h1.pem'), net.path('tls', 'h1.key')];
+const portal = { host: '127.0.0.1', port: net.port + 47 };
+const gateway = { host: '127.0.0.1', port: net.port + 48 };
+const proxy = { host: addresses.proxy, port: net.port + 49 };
+const { records } = net.network.hospitals.h1;
+const wallets = [];
+let nginx;
+
+const at = ({ host, port }) => `${host}:${port}`;
+const many = (count, work) => Promise.all(Array.from({ length: count }, (_, i) => work(i)));
+
+async function step(title, work) {
+  const began = Date.now();
+  await work();
+  console.log(`ok      ${title} (${((Date.now() - began) / 1000).toFixed(1)} s)`);
+}
+
+// The hospital starts with the limit on open files that a login shell has.
+async function startGateway() {
+  mkdirSync(net.path('tls'));
+  const kind = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=h1.example'.split(' ');
+  execFileSync('openssl', [...kind, '-addext', 'subjectAltName=DNS:h1.example', '-keyout', key, '-out', certificate], { stdio: 'ignore' });
+  const secureContext = createSecureContext({ ca: readFileSync(certificate) });
+  for (const server of [portal, gateway, proxy]) server.secureContext = secureContext;
+  await net.daemon('h1').stop();
+  const serve = ['hospital', 'serve', '--dir', net.path('h1'), ...net.words];
+  const refused = await net.attempt(...serve, '--trusted-proxy', 'proxy.example');
+  assert.match(refused.err + refused.out, /proxy.example is not an IP address/);
+  serve.push('--gateway', at(gateway), '--gateway-certificate', certificate, '--gateway-key', key, '--gateway-url', 'https://h1.example');
+  serve.push('--pages', at(portal), '--pages-certificate', certificate, '--pages-key', key);
+  serve.push('--trusted-proxy', `2001:db8::/48,${addresses.proxy}`, '--json');
+  await net.daemon('h1').start('prlimit', ['--nofile=1024:', net.program, ...serve]);
+  await net.waitForSup(Date.now());
+}
+
+// Changes only the example's user, addresses and paths, and the number of its processes.
+async function startNginx() {
+  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${net.path(kind)};`);
+  const changes = [
+    ['www-data', userInfo().username],
+    ['worker_processes auto', 'worker_processes 1'],
+    ['/run/nginx.pid', net.path('nginx-process')],
+    ['/var/log/nginx/error.log', 'stderr'],
+    ['http {', `http { access_log off; proxy_bind ${addresses.proxy}; ${folders.join(' ')}`],
+    ['10.0.0.11:8443', at(gateway)],
+    ['listen 443', `listen ${at(proxy)}`],
+    ['listen [::]', '# listen [::]'],
+    ['gateway-ca.pem', 'h1.pem'],
+    ['/etc/nginx', net.dir],
+  ];
+  let config = readFileSync(new URL('../../packaging/nginx.conf', import.meta.url), 'utf8');
+  for (const [from, to] of changes) {
+    assert.ok(config.includes(from), `the example lacks ${from}`);
+    config = config.replaceAll(from, to);
+  }
+  writeFileSync(net.path('nginx.conf'), config);
+  nginx = spawn('/usr/sbin/nginx', ['-c', net.path('nginx.conf'), '-g', 'daemon off;'], { stdio: ['ignore', 'inherit', 'inherit'] });
+  await once(nginx, 'spawn');
+  for (let tries = 0; !(await new Phone(proxy, addresses.home).ask('/').catch(() => false)); ++tries) {
+    assert.ok(nginx.exitCode === null && tries < 600, 'nginx did not start');
+    await sleep(100);
+  }
+}
+
+// Returns the files that the service worker keeps.
+async function walletFiles() {
+  const { body } = await new Phone(proxy, addresses.home).ask('/wallet/offline.js');
+  const names = [...String(body).matchAll(/"([\w./-]+\.(?:js|css|json|svg|txt|wasm))"/g)].map(([, name]) => name);
+  assert.ok(names.length > 6);
+  return ['/wallet/', ...names.map((name) => (name.startsWith('/') ? name : `/wallet/${name}`))];
+}
+
+async function resumeDownloads() {
+  const phone = new Phone(proxy, addresses.home);
+  const module = (await walletFiles()).find((name) => name.endsWith('.wasm'));
+  for (const path of [module, '/chain', '/chain/genesis']) {
+    for (const coding of ['identity', 'gzip']) {
+      const whole = await phone.ask(path, { 'accept-encoding': coding });
+      const rest = await phone.ask(path, { 'accept-encoding': coding, range: 'bytes=100-', 'if-range': whole.headers.etag });
+      assert.deepEqual([whole.status, rest.status], [200, 206]);
+      assert.ok(rest.body.equals(whole.body.subarray(100)));
+    }
+    assert.equal((await phone.ask(path, { range: 'bytes=99999999-' })).status, 416);
+  }
+  const { headers } = await phone.ask(module, { 'accept-encoding': 'br' });
+  const plain = await phone.ask(module, { 'accept-encoding': 'identity', range: 'bytes=100-', 'if-range': headers.etag });
+  assert.ok(WebAssembly.validate(plain.body), 'a part of another coding was sent');
+  assert.ok(headers['strict-transport-security']);
+}
+
+async function limitEachClient() {
+  const search = async (phone, i) => (await phone.ask('/chain/search.json?q=1', { 'x-forwarded-for': `192.0.2.${i % 250}` })).status;
+  for (const phone of [new Phone(proxy, addresses.greedy), new Phone(gateway, addresses.liar)]) {
+    assert.ok((await many(300, (i) => search(phone, i))).includes(429), 'a client chose its own address');
+  }
+  const visitors = await many(40, (i) => new Phone(proxy, `127.0.1.${i + 1}`));
+  assert.deepEqual(new Set(await many(200, (i) => search(visitors[i % 40], 0))), new Set([200]));
+}
+
+async function signInByProxy() {
+  await net.of('h1', 'hospital', 'clerk', '--name', 'ann');
+  for (const from of [addresses.proxy, addresses.liar]) {
+    const headers = { origin: 'https://h1.example', 'x-forwarded-for': '192.0.2.7, 2001:db8::1' };
+    await new Phone(portal, from).ask('/api/v1/house/sign-in?name=ann', headers, 'not the passphrase');
+  }
+  assert.deepEqual(net.daemon('h1').errors.match(/(?<=WRONG passphrase of ann from ).*/g), ['192.0.2.7', addresses.liar]);
+}
+
+// All phones load the wallet at once. Their sessions then outlast those of an address that opens too many.
+async function fillWaitingRoom(server) {
+  const files = [...(await walletFiles()), '/chain.json'];
+  const phones = await many(200, () => new Phone(server, addresses.room));
+  const load = async (phone, path) => assert.equal((await phone.ask(path, { 'accept-encoding': 'br, gzip' })).status, 200, path);
+  await Promise.all(phones.flatMap((phone) => files.map((path) => load(phone, path))));
+  const sessions = await Promise.all(phones.map((phone) => phone.openSession(records)));
+  const greedy = new Phone(server, addresses.greedy);
+  await many(600, () => greedy.openSession(records));
+  sessions.push(await new Phone(server, addresses.home).openSession(records));
+  const [askBackup, foundBackup] = [0, 2];
+  await many(sessions.length, async (i) => {
+    assert.equal((await sessions[i](Buffer.of(askBackup, ...randomBytes(32))))[0], foundBackup);
+    await sessions[i](Buffer.alloc(0));
+  });
+  for (const phone of phones) phone.agent.destroy();
+}
+
+async function enrolWallets() {
+  const code = await loadWalletCode(net.build);
+  const links = [];
+  while (links.length < walletCount) links.push((await net.of('h1', 'hospital', 'invite', '--role', 'patient')).link);
+  wallets.push(...links.map(() => new Wallet(code, new Phone(proxy, addresses.room))));
+  const requests = () => wallets.reduce((sum, one) => sum + one.phone.requests, 0) / walletCount;
+  await many(walletCount, (i) => wallets[i].call('start', links[i], 'seven herons by the river'));
+  const kept = await many(walletCount, (i) => wallets[i].call('recovery'));
+  console.log(kept[0]);
+  for (const name of ['catch-up', 'sync', 'sync']) await many(walletCount, (i) => wallets[i].call(name));
+  const atFirst = requests();
+  await many(walletCount, (i) => wallets[i].call('sync'));
+  const aRound = requests() - atFirst;
+  console.log(`        a wallet sent ${atFirst.toFixed(0)} requests in its first run, and ${aRound.toFixed(1)} in a later round`);
+  assert.ok((200 * aRound) / 5 < 500, '200 wallets with a round every 5 s take more than half of the rate limit');
+}
+
+try {
+  await net.up();
+  await startGateway();
+  await startNginx();
+  await step('downloads resume, with and without compression', resumeDownloads);
+  await step('limits apply to the client that the trusted proxy names', limitEachClient);
+  await step('the staff portal believes only the trusted proxy', signInByProxy);
+  await step('200 phones at one address, directly', () => fillWaitingRoom(gateway));
+  await step('200 phones at one address, through nginx', () => fillWaitingRoom(proxy));
+  await step(`${walletCount} wallets at that address enrol and store their backups at once`, enrolWallets);
+  await net.down();
+  console.log('ok');
+} finally {
+  await Promise.all(wallets.map((one) => one.thread.terminate()));
+  if (nginx?.kill()) await once(nginx, 'exit');
+  await net.reset();
+}
