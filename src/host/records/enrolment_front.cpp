@@ -188,7 +188,9 @@ struct EnrolmentFront::Enrolling {
 
 namespace {
 
-constexpr std::chrono::milliseconds look_for_admission_every{20};
+constexpr std::chrono::milliseconds look_for_admission_every{20}, look_for_turn_every{100};
+// A holder runs Argon2 for each patient. Many at once would all miss their round, and hold up the holder's doctors.
+constexpr std::ptrdiff_t most_at_holders = 4;
 
 // Runs on a worker.
 Checked<roles::NewcomerRequest> read_newcomers(Bytes& frame, const G1& ppub) {
@@ -289,6 +291,10 @@ void EnrolmentFront::admit(const Shared& enrolling) {
   const auto is_admitted = roles::is_admitted_by(context_.chains().sup(), context_.self(), admission);
   if (!is_admitted) return end(enrolling, Refusal::of(is_admitted.error()));
   if (*is_admitted) {
+    if (std::ranges::count_if(under_way_, [](const auto& other) { return other.second->is_past_sup; }) >= most_at_holders) {
+      if (context_.now() >= one.until) return end(enrolling, Refusal::of(Reject::hospital_busy));
+      return context_.after(look_for_turn_every, [this, enrolling] { admit(enrolling); });
+    }
     one.is_past_sup = true;
     return collector_.collect(one.ask, one.liars, one.until,
                               [this, enrolling](const roles::NewcomerAnswer& said) { end(enrolling, said); });

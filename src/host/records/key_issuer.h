@@ -14,7 +14,7 @@ class KeyIssuer {
   // Then gets the message of a HolderAnswer, once, and never within the call.
   using Then = std::function<void(Checked<Bytes>)>;
 
-  static constexpr std::size_t most_sessions = 256;  // of one front; one more ends its oldest
+  static constexpr std::size_t most_sessions = 64;  // of one front; one more ends its oldest
   static constexpr std::uint64_t session_life = 60'000;
   static constexpr std::uint64_t block_patience = 5'000;  // ms for which a block that the front has seen is waited for
 
