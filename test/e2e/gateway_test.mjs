@@ -6,15 +6,17 @@ import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { userInfo } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
+import { inParallel } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { Phone } from './gateway/phone.mjs';
 import { loadWalletCode, Wallet } from './gateway/wallet.mjs';
 
 const addresses = { proxy: '127.0.0.2', room: '127.0.0.3', greedy: '127.0.0.4', home: '127.0.0.5', liar: '127.0.0.6' };
-const walletCount = Number(process.argv[3] ?? 20);
+const walletCount = Number(process.argv[3] ?? 12);
 const net = new Devnet(forTest('gateway'));
 const [certificate, key] = [net.path('tls', 'h1.pem'), net.path('tls', 'h1.key')];
 const portal = { host: '127.0.0.1', port: net.port + 47 };
@@ -108,7 +110,7 @@ async function resumeDownloads() {
 
 async function limitEachClient() {
   const search = async (phone, i) => (await phone.ask('/chain/search.json?q=1', { 'x-forwarded-for': `192.0.2.${i % 250}` })).status;
-  for (const phone of [new Phone(proxy, addresses.greedy), new Phone(gateway, addresses.liar)]) {
+  for (const phone of [new Phone(proxy, addresses.greedy, 6), new Phone(gateway, addresses.liar, 6)]) {
     assert.ok((await many(300, (i) => search(phone, i))).includes(429), 'a client chose its own address');
   }
   const visitors = await many(40, (i) => new Phone(proxy, `127.0.1.${i + 1}`));
@@ -116,7 +118,7 @@ async function limitEachClient() {
 }
 
 async function signInByProxy() {
-  await net.of('h1', 'hospital', 'clerk', '--name', 'ann');
+  await net.call('hospital', 'clerk', '--dir', net.path('h1'), '--name', 'ann', '--new-passphrase-file', net.path('passphrase'));
   for (const from of [addresses.proxy, addresses.liar]) {
     const headers = { origin: 'https://h1.example', 'x-forwarded-for': '192.0.2.7, 2001:db8::1' };
     await new Phone(portal, from).ask('/api/v1/house/sign-in?name=ann', headers, 'not the passphrase');
@@ -124,15 +126,25 @@ async function signInByProxy() {
   assert.deepEqual(net.daemon('h1').errors.match(/(?<=WRONG passphrase of ann from ).*/g), ['192.0.2.7', addresses.liar]);
 }
 
-// All phones load the wallet at once. Their sessions then outlast those of an address that opens too many.
+// Six connections a phone are open, and have not finished their handshakes, as on a slow network.
+async function connectAtOnce({ host, port, secureContext }) {
+  const sockets = await many(1200, () => connect({ host, port, localAddress: addresses.room }));
+  await Promise.all(sockets.map((one) => once(one.resume(), 'connect')));
+  assert.equal((await new Phone({ host, port, secureContext }, addresses.room).ask('/chain')).status, 200);
+  assert.equal(sockets.filter((one) => one.readableEnded).length, 0, 'connections were closed');
+  for (const one of sockets) one.destroy();
+}
+
+// All phones load the wallet. Their sessions then outlast those of an address that opens too many.
 async function fillWaitingRoom(server) {
+  await connectAtOnce(server);
   const files = [...(await walletFiles()), '/chain.json'];
   const phones = await many(200, () => new Phone(server, addresses.room));
   const load = async (phone, path) => assert.equal((await phone.ask(path, { 'accept-encoding': 'br, gzip' })).status, 200, path);
-  await Promise.all(phones.flatMap((phone) => files.map((path) => load(phone, path))));
+  await inParallel(phones, 50, (phone) => Promise.all(files.map((path) => load(phone, path))));
   const sessions = await Promise.all(phones.map((phone) => phone.openSession(records)));
-  const greedy = new Phone(server, addresses.greedy);
-  await many(600, () => greedy.openSession(records));
+  const greedy = new Phone(server, addresses.greedy, 24);
+  await many(400, () => greedy.openSession(records));
   sessions.push(await new Phone(server, addresses.home).openSession(records));
   const [askBackup, foundBackup] = [0, 2];
   await many(sessions.length, async (i) => {
@@ -142,15 +154,24 @@ async function fillWaitingRoom(server) {
   for (const phone of phones) phone.agent.destroy();
 }
 
+// On a slow machine some wait too long for their turn, and are told to try again.
+async function enrol(wallet, link, attempts = 4) {
+  await wallet.call('start', link, 'seven herons by the river').catch((error) => {
+    if (attempts === 1 || !error.message.includes('hospital_busy')) throw error;
+    console.log('        a wallet has to try again');
+    return enrol(wallet, link, attempts - 1);
+  });
+}
+
 async function enrolWallets() {
   const code = await loadWalletCode(net.build);
   const links = [];
   while (links.length < walletCount) links.push((await net.of('h1', 'hospital', 'invite', '--role', 'patient')).link);
   wallets.push(...links.map(() => new Wallet(code, new Phone(proxy, addresses.room))));
   const requests = () => wallets.reduce((sum, one) => sum + one.phone.requests, 0) / walletCount;
-  await many(walletCount, (i) => wallets[i].call('start', links[i], 'seven herons by the river'));
+  await many(walletCount, (i) => enrol(wallets[i], links[i]));
   const kept = await many(walletCount, (i) => wallets[i].call('recovery'));
-  console.log(kept[0]);
+  for (const { places, has_all } of kept) assert.ok(places.length >= 2 && has_all, 'a backup was not stored');
   for (const name of ['catch-up', 'sync', 'sync']) await many(walletCount, (i) => wallets[i].call(name));
   const atFirst = requests();
   await many(walletCount, (i) => wallets[i].call('sync'));

@@ -51,17 +51,13 @@ class backup_keeper : public RecordsWorld {
   BackupKeys keys_ = BackupKeys::of(roles::RecoveryCode({1, 2, 3}));
 };
 
-TEST_F(backup_keeper, a_network_that_may_add_no_more_today_still_replaces_and_reads_its_backups) {
-  const auto largest = [&](unsigned owner, std::uint64_t number) {
-    const auto keys = BackupKeys::of(roles::RecoveryCode({static_cast<Byte>(owner), static_cast<Byte>(owner >> 8U)}));
-    return roles::KeepBackup{*seal_backup(keys, number, Bytes(200'000, 7), world().rng)};
-  };
-  constexpr unsigned a_day = 1024;
-  for (unsigned owner = 0; owner < a_day; ++owner) (void)get_nameless<roles::BackupKept>(largest(owner, 1));
-  EXPECT_EQ(reason_of(encode(roles::BackupRequest(largest(a_day, 1)))), name_of(Reject::hospital_busy));
-  const roles::KeepBackup newer = largest(0, 2);
-  (void)get_nameless<roles::BackupKept>(newer);
-  EXPECT_EQ(get_nameless<roles::FoundBackup>(roles::AskBackup{newer.backup.locator()}).backup, newer.backup);
+TEST_F(backup_keeper, reading_does_not_use_up_what_a_network_may_add_in_a_day) {
+  (void)get_nameless<roles::BackupKept>(roles::KeepBackup{*seal_backup(keys_, 1, Bytes(200'000, 7), world().rng)});
+  Client client = Client::connect({records_port(), std::nullopt, Anybody{}, roles::most_backup_answer, {}}, patience).value();
+  const Bytes ask = encode(roles::BackupRequest(roles::AskBackup{keys_.locator()}));
+  for (int i = 0; i < 1024; ++i) ASSERT_GT(client.call(ask, patience).value().size(), 256U << 10U);
+  keys_ = BackupKeys::of(roles::RecoveryCode({4}));
+  (void)get_nameless<roles::BackupKept>(roles::KeepBackup{backup(1)});
 }
 
 TEST_F(backup_keeper, gives_back_the_newest_backup_also_after_a_crash) {

@@ -12,16 +12,21 @@ export class Phone {
   requests = 0;
 
   /** `server` has host, port and secureContext. `localAddress` is the phone's own address on loopback. */
-  constructor(server, localAddress) {
-    // Node does not retry on a connection that the server has just closed, as browsers do, so idle ones end early.
-    this.agent = new Agent({ ...server, localAddress, servername: 'h1.example', keepAlive: true, maxSockets: 6, timeout: 4000 });
+  constructor(server, localAddress, maxSockets = 1) {
+    this.agent = new Agent({ ...server, localAddress, servername: 'h1.example', keepAlive: true, maxSockets });
   }
 
   async ask(path, headers = {}, body = undefined) {
     this.requests += 1;
     const asked = request({ agent: this.agent, path, method: body ? 'POST' : 'GET', headers: { host: 'h1.example', ...headers } });
-    const [response] = await once(asked.end(body), 'response');
-    return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
+    try {
+      const [response] = await once(asked.end(body), 'response');
+      return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
+    } catch (error) {
+      // Browsers, too, ask again if the server has just closed an idle connection.
+      if (asked.reusedSocket) return this.ask(path, headers, body);
+      throw error;
+    }
   }
 
   async relay(to, frame) {
