@@ -13,7 +13,7 @@ clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.
 ceph_packages=(ceph-mon ceph-mgr ceph-osd radosgw curl openssl)
 # Browsers for the tests of the pages, with Chinese letters, and a reverse proxy.
-page_packages=(chromium firefox-esr fonts-noto-cjk nginx-light)
+page_packages=(chromium firefox-esr fonts-noto-cjk nginx)
 oldest_node=18
 
 # install_missing PACKAGE…: with apt-get, and only if one is missing.
@@ -33,6 +33,8 @@ install_missing() {
   local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0)
   "${apt[@]}" update || die 'apt-get update failed: is there a network, and may you use sudo?'
   "${apt[@]}" install -y --no-install-recommends "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
+  # Debian starts nginx on port 80 of every interface. The tests run their own.
+  if [[ " ${missing[*]} " == *' nginx '* && -d /run/systemd/system ]]; then "${as_root[@]}" systemctl disable --now nginx; fi
 }
 
 # Prints the packages whose headers our sources include, though no package of base_packages brings them: a fresh machine lacks them.
