@@ -17,6 +17,7 @@ struct Syntax {
   char field = '|', component = '^', repetition = '~', escape = '\\', subcomponent = '&';
   std::string encoding{};  // as iconv names it; empty if MSH-18 is
 };
+inline const Syntax standard_syntax;
 
 // A field, a repetition, a component or a subcomponent. What a message lacks is empty, and so is HL7's null, "".
 // REQUIRES: the message outlives it.
@@ -39,14 +40,14 @@ class Field {
 
  private:
   std::string_view raw_;
-  const Syntax* syntax_ = nullptr;
+  const Syntax* syntax_ = &standard_syntax;
   bool is_component_ = false;
 };
 
 struct Segment {
   std::string text{};        // in UTF-8
   std::string_view bytes{};  // as they came, without the line's end
-  const Syntax* syntax = nullptr;
+  const Syntax* syntax = &standard_syntax;
 
   [[nodiscard]] std::string_view name() const { return std::string_view(text).substr(0, 3); }
   // Returns a field by its number in the standard.
