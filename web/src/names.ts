@@ -88,6 +88,7 @@ function accountOf(doctor: string): string {
 export function doctorName(identity: string): string {
   const published = inLanguage(listedDoctor(identity)?.name);
   if (published || !identity) return published;
+  if (/^(doctor:)?desk(#1)?$/.test(identity)) return say("notice_author"); // of a hospital's own notices
   return say("unnamed_doctor", { name: accountOf(identity) });
 }
 

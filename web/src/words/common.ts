@@ -22,6 +22,7 @@ export const { say, tell, table } = wordsOf({
   // In place of what only programs and operators know.
   unnamed_hospital: ["Hospital {name}", "{name} 医院"],
   with_account: ["{name} (account: {account})", "{name}（账户：{account}）"],
+  notice_author: ["Front desk", "医院服务台"],
   unnamed_doctor: ["Dr {name}", "{name} 医生"],
   the_patient: ["the patient", "该患者"],
   numbered_at: ["{place} at {hospital}", "{place}（存于{hospital}）"],
