@@ -3,7 +3,6 @@
 #include <map>
 
 #include "client/doctor/doctor_operations.h"
-#include "client/doctor/emr_import.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/patient_index.h"
@@ -14,7 +13,7 @@
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
-#include "host/formats/any_file.h"
+#include "host/formats/json_syntax.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 
@@ -43,11 +42,12 @@ class FhirWriter {
     if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
     auto answered = post_json(text);
     const bool is_unread = !answered && (answered.error().status == 400 || answered.error().reason == "patient_unclear");
-    if (!is_unread || nlohmann::json::accept(text)) return answered;
-    // The import names the encoding, or the line at which the JSON is broken.
-    const auto imported = formats::read_any(formats::NamedBytes{as_bytes(text), "posted.json"});
+    if (!is_unread) return answered;
+    const bool is_unicode = is_wide || encoding == fhir::Encoding::utf8;
+    const Result<void> readable = is_unicode ? formats::check_fhir_syntax(text) : failure(std::string(fhir::name_of(encoding)));
+    if (readable) return answered;
     auto broken = refuse(400, "structure", Phrase::fhir_no_resource, {});
-    if (!imported) broken.value().text += ": " + import_in_words(request_.language, imported.error().message);
+    broken.value().text += " (" + in_words(request_.language, readable.error()) + ")";
     return broken;
   }
 

@@ -103,9 +103,10 @@ std::string type_of_zip(std::string_view text, std::string_view ending) {
     const std::size_t end = type.find("PK");
     if (type.starts_with("application/") && end != std::string_view::npos) return std::string(type.substr(0, end));
   }
-  if (text.find("[Content_Types].xml") == std::string_view::npos) return "application/zip";
+  // Some programs put this list at the end. Then only the name tells.
+  const bool lists_parts = text.find("[Content_Types].xml") != std::string_view::npos;
   for (const auto& [folder, as] : {std::pair{"word/"sv, ".docx"sv}, {"xl/"sv, ".xlsx"sv}, {"ppt/"sv, ".pptx"sv}}) {
-    if (text.find(folder) != std::string_view::npos) ending = as;
+    if (lists_parts && text.find(folder) != std::string_view::npos) ending = as;
   }
   const std::string_view type = type_by_ending(ending, {"application/vnd.openxml"});
   return std::string(type.empty() ? "application/zip" : type);
