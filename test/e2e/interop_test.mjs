@@ -98,8 +98,9 @@ async function heading(file, words, day, name) {
   assert.deepEqual([date.slice(0, 10), patient], [day, name]);
 }
 async function writesAllergy(patient, file, allergen) {
-  await patient.write(input(file));
+  const { warnings } = await patient.write(input(file));
   assert.match(await patient.summary(allergies), allergen);
+  return warnings.join();
 }
 
 const table = {
@@ -179,7 +180,12 @@ const table = {
   'dicom-heading': () => heading('image.dcm', 'CT HEAD', '2022-03-01', 'Nora Vik'),
   'cda-of-another-patient': () => assert.rejects(B.write(input('cda.xml')), /Nora Vik/),
   'cda-allergy': () => writesAllergy(A, 'cda.xml', /Cefazolin/),
-  'wst500-allergy': () => writesAllergy(C, 'wst500.xml', /头孢曲松/),
+  'wst500-allergy': async () => {
+    // The document has the same patient number as cda.xml.
+    writeFileSync(net.path('unsure.xml'), readFileSync(input('wst500.xml'), 'utf8').replace(/<birthTime.*?>/, ''));
+    await assert.rejects(C.write(net.path('unsure.xml')), /another patient number/);
+    assert.match(await writesAllergy(C, 'wst500.xml', /头孢曲松/), /on file for another patient/);
+  },
   'adt-allergy': () => writesAllergy(A, 'adt.hl7', /Vancomycin/),
   async 'bulk-export'() {
     const { records } = await net.call('emr', 'import', input('bulk'), '--out', net.path('bulk'));

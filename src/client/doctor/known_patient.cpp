@@ -128,8 +128,15 @@ void ask_register_about(DoctorSession& session, std::span<const Person> people) 
 Match ExpectedPatient::match(const roles::WriteSet& view, const Person& seen) const {
   const Match compared = compare(person, seen, systems);
   if (compared <= Match::other_spelling || refuses(compared)) return compared;
-  return std::ranges::any_of(patients_named_by(view, seen), [&](const Identity& who) { return who != identity; }) ? Match::other_number
-                                                                                                                  : compared;
+  // A number of an undeclared system may be shared. It yields to a name and a birth date that rule its other holder out.
+  const bool is_certain =
+      systems.empty() && compared == Match::same_name && seen.birth_date.size() == 10 && seen.birth_date == person.birth_date;
+  const auto may_be_meant = [&](const Identity& who) {
+    if (who == identity) return false;
+    return !is_certain || std::ranges::count(roles::identities_named_by(seen), who) > 0 ||
+           compare(known_patient(view, who).person, seen, systems) != Match::other_birth_date;
+  };
+  return std::ranges::any_of(patients_named_by(view, seen), may_be_meant) ? Match::other_number : compared;
 }
 
 ExpectedPatient known_patient(const roles::WriteSet& view, const Identity& patient) {
@@ -172,6 +179,12 @@ Judgement judge(const roles::WriteSet& view, ExpectedPatient known, std::span<co
     if (match == Match::other_spelling) {
       const std::string warning = say(language, Phrase::records_other_spelling, {in_words(format, seen), in_words(format, known.person)});
       if (std::ranges::count(judged.warnings, warning) == 0) judged.warnings.push_back(warning);
+    }
+    if (match == Match::same_name && !patients_named_by(view, seen).empty()) {
+      judged.warnings.push_back(caduceus::in_words(
+          language,
+          Failure(
+              "a patient number in these records is also on file for another patient. The name and the birth date are this patient's")));
     }
     if (!refuses(match)) {
       complete(known.person, seen);
