@@ -179,8 +179,13 @@ async function filesOfOtherSystems() {
 async function versions() {
   const sodium = (value, more) => result(nora, 'Sodium', value, { id: 'na', ...more });
   const before = (await stored()).length;
-  await batch([201, 201, 201, 201, 201], sodium(130), ...['Peanut', 'Iodine', 'Wasp', 'Kiwi'].map((one) => allergy(nora, one, one)));
-  assert.equal((await stored()).length, before + 1);
+  await batch(
+    [201, 201, 201, 201, 201, 201],
+    sodium(130),
+    result(nora, 'Chloride', 101),
+    ...['Peanut', 'Iodine', 'Wasp', 'Kiwi'].map((one) => allergy(nora, one, one)),
+  );
+  assert.equal((await stored()).length, before + 5, 'the results share a record, and each allergy has its own');
   for (const [value, versionId, outcome] of [
     [141, '2', 'written'],
     [130, '3', 'written'],
@@ -194,7 +199,7 @@ async function versions() {
   await put(200, allergy(jose, 'Wasp', 'Wasp'));
   await put(202, allergy(stranger, 'Kiwi', 'Kiwi'));
   await send(422, 'POST', '', bundle('transaction', sodium(99), allergy(jose, 'Never', 'n'), person({ ...nora, born: '2001-01-01' }, 'x')));
-  await chartHas(nora, ['Sodium: 130', 'Peanut'], ['Iodine', 'Wasp', 'Kiwi']);
+  await chartHas(nora, ['Sodium: 130', 'Chloride: 101', 'Peanut'], ['Iodine', 'Wasp', 'Kiwi']);
   await chartHas(jose, ['Wasp'], ['Never']);
 
   await send(200, 'DELETE', 'AllergyIntolerance/Wasp');
@@ -311,8 +316,8 @@ async function documents() {
     content: [{ attachment: { url: scan.fullUrl } }],
   };
   await batch([202, 202], scan, { ...reference, subject: to(stranger) });
-  await batch([201, 201, 201], scan, reference, allergy(nora, 'Lupin', 'lupin'));
-  await send(200, 'DELETE', 'AllergyIntolerance/lupin');
+  await batch([201, 201, 201], scan, reference, result(nora, 'Lupin IgE', 2, { id: 'lupin' }));
+  await send(200, 'DELETE', 'Observation/lupin');
   assert.ok((await lastRecord(nora)).includes(scan.resource.data));
   await send(200, 'DELETE', 'DocumentReference/scan');
   assert.match((await lastRecord(nora)).toString('utf8', 0, 99), /has withdrawn/);

@@ -292,7 +292,10 @@ void Filing::finish() {
   for (auto& [name, one] : unplaced_) {
     const Identity& patient = *one.subject->member;
     const auto referrer = referrers_.find(name);
-    if (referrer != referrers_.end() && drafts_.owner_of(referrer->second) == patient) {
+    // A grant does not cover a correction, so correcting a neighbour would take these out of a doctor's chart.
+    if (name.starts_with("AllergyIntolerance/") || name.starts_with("Flag/")) {
+      place(one, drafts_.begin(patient));
+    } else if (referrer != referrers_.end() && drafts_.owner_of(referrer->second) == patient) {
       place(one, referrer->second);
     } else {
       by_patient[patient].push_back(std::move(one));
