@@ -45,6 +45,8 @@ caduceus_library(formats
   USES fhir
   PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB)
 
+caduceus_test(formats SOURCES formats/any_file_test.cpp formats/cda_test.cpp USES formats)
+
 find_package(PNG 1.6 REQUIRED)
 find_package(TIFF 4.5 REQUIRED)
 find_library(TURBOJPEG turbojpeg REQUIRED)

@@ -11,7 +11,7 @@ caduceus_unit(core_target_units core_targets base_targets.cpp med_targets.cpp ro
   signature_targets.cpp sup_targets.cpp threshold_targets.cpp trie_targets.cpp)
 add_library(fuzz_core_targets OBJECT target.cpp ${core_target_units})
 target_link_libraries(fuzz_core_targets PUBLIC fuzz_world hospital_roles doctor_roles patient_roles)
-caduceus_unit(other_target_units other_targets app_targets.cpp hl7v2_targets.cpp host_targets.cpp picture_targets.cpp)
+caduceus_unit(other_target_units other_targets app_targets.cpp document_targets.cpp hl7v2_targets.cpp host_targets.cpp picture_targets.cpp)
 add_executable(fuzz ${other_target_units})
 target_link_libraries(fuzz PRIVATE fuzz_core_targets commands picture)
 add_executable(fuzz_core EXCLUDE_FROM_ALL)
@@ -25,7 +25,8 @@ endif()
 
 # The seeds, a folder a target: what make_corpus writes, beside what corpus.tar.xz keeps.
 set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
-caduceus_unit(seeds seeds app_seeds.cpp make_corpus.cpp med_seeds.cpp roles_seeds.cpp sharing_seeds.cpp sup_seeds.cpp threshold_seeds.cpp)
+caduceus_unit(seeds seeds app_seeds.cpp document_seeds.cpp
+  make_corpus.cpp med_seeds.cpp roles_seeds.cpp sharing_seeds.cpp sup_seeds.cpp threshold_seeds.cpp)
 add_executable(make_corpus EXCLUDE_FROM_ALL ${seeds})
 target_link_libraries(make_corpus PRIVATE fuzz_world hospital)
 add_custom_command(OUTPUT ${corpus}.made
@@ -54,7 +55,7 @@ caduceus_fuzz_targets(2200
   index_operation index_record licence mblock_header med_question med_reply med_request med_response merkle_proof
   patient_account policy record_head record_proof revocation_entry rlp safety_state scalar sealed sealed_entry
   signer_set slot slot_ledger slot_mark snapshot_part stream_edits sup_block sup_question trie_edits trie_node
-  trie_proof used_slots clock_jump resumption
+  trie_proof used_slots clock_jump resumption cda dicom
   address backup_manifest certificate certificate_name chart fhir_bundle frame kept_record network_file receipt s3_answer
   hl7v2 mllp picture s3_headers start_invitation sup_client_answer sup_client_request wallet_entry)
 # These multiply points, pair, seal 64 KiB, or verify blocks.

@@ -47,7 +47,8 @@ Result<std::optional<Reading>> fhir_reading(std::string_view bytes, const ReadOp
   const auto is_unparsed = [](const fhir::RefusedResource& one) {
     return one.outcome.issues.front().diagnostics.find("parse error") != std::string::npos;
   };
-  const bool is_sound = imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
+  const bool is_json = fhir::media_type_of(as_bytes(bytes.substr(0, typed_size)), {}) == "application/json";
+  const bool is_sound = is_json && imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
   if (!is_sound && has_ascii_word(bytes, "resourceType")) TRY_VOID(check_fhir_syntax(bytes));
   TRY(auto bundle, std::move(imported));
   if (!bundle) return std::nullopt;

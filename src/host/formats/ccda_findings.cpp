@@ -21,6 +21,16 @@ bool is_worded_as_denial(const Concept& what) {
   return clinical::is_denial(clinical::Value::parse(what.json().dump())) || lower_case(what.name()).starts_with("no ");
 }
 
+// A brand's code must not hide the ingredient that a translation names.
+std::string allergen_name(const Concept& what) {
+  std::string all = what.name();
+  for (const std::string& name : what.names()) {
+    const Texts words = telling_words(name);
+    if (!words.empty() && lower_case(all).find(words.front()) == std::string::npos) all.append(" / ").append(name);
+  }
+  return all;
+}
+
 std::string severity_below(Node act) {
   for (const Node one : acts_below(act)) {
     if (code_in(one) != "SEV") continue;
@@ -100,11 +110,13 @@ void SectionReader::read_allergen(Node observation, Node entity, const std::stri
   // A negation of "another" substance is about one that the entry does not name.
   if (is_denied && what.empty() && attribute_of(entity.child("code"), "nullFlavor") != "OTH" && observation.attribute("nullFlavor").empty())
     what = denial_of(type);
-  if (what.empty() && !allergy.contains("reaction")) return leave_unread(observation);
+  const bool is_doubted = !observation.attribute("nullFlavor").empty();
+  if (what.is_placeholder() && (is_doubted || !allergy.contains("reaction"))) return leave_unread(observation);
+  if (!is_general) what.text = allergen_name(what);
   std::string status = finding_status(observation, concern, row);
   if (is_denied && status == "unknown") status = "active";
   set_statuses(allergy, status, is_denied && !is_general);
-  if (!observation.attribute("nullFlavor").empty() && !allergy.contains("verificationStatus"))
+  if (is_doubted && !allergy.contains("verificationStatus"))
     allergy["verificationStatus"] = coded("allergyintolerance-verification", "unconfirmed");
   if (is_among(type, {"59037007", "235719002", "782197009"})) allergy["type"] = "intolerance";
   allergy["code"] = what.json();
@@ -121,7 +133,7 @@ void SectionReader::read_problem(Node observation, const std::string& concern) {
   const Row* const row = row_of(observation, value, what);
   if (is_denied && is_general) what = snomed_concept("160245001");
   const bool is_refuted = is_denied && !is_worded_as_denial(what);
-  if (what.empty() || (is_refuted && what.codings.empty()) || !observation.attribute("nullFlavor").empty())
+  if (what.is_placeholder() || (is_refuted && what.codings.empty()) || !observation.attribute("nullFlavor").empty())
     return leave_unread(observation);
   Json problem{{"resourceType", "Condition"},
                {"code", what.json()},

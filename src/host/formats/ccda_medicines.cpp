@@ -82,14 +82,20 @@ void SectionReader::read_medicine(Node activity, const std::string& concern) {
   const Node material = product.child(product.child("manufacturedMaterial").empty() ? "manufacturedLabeledDrug" : "manufacturedMaterial");
   Concept what = document_.concept_of(material.child("code"));
   if (!what.has_specific_code()) what.codings.clear();
-  if (what.name().empty()) what.text = document_.words_of(material.child("name"));
+  if (what.name().empty() || what.is_placeholder()) what.text = document_.words_of(material.child("name"));
   // A negation without a product may mean "none", "none given here" or "not known". Its words say which.
-  if (what.empty() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty()))
+  if (what.is_placeholder() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty()))
     return leave_unread(activity);
   const Row* const row = row_of(activity, material.child("code"), what);
   const Node course = course_of(activity);
   const std::string end = time_of(course.child("high"));
-  const std::string status = concern == "nullified" ? "entered-in-error" : medicine_status(activity, stated_status(activity, row), end);
+  const std::string words = row == nullptr ? "" : " " + lower_case(document_.quote(row->text));
+  const auto says = [&](std::string_view word) { return words.find(word) != std::string::npos; };
+  Stated stated = stated_status(activity, row);
+  // Systems leave the coded status as it was when a course runs out. Only the narrative can contradict such an end.
+  const bool has_run_out = is_over(end) && end != time_of(course) && end.substr(0, 10) != document_.date().substr(0, 10);
+  if (stated == Stated::active && has_run_out && !says(" active")) stated = Stated::nothing;
+  const std::string status = concern == "nullified" ? "entered-in-error" : medicine_status(activity, stated, end);
   Json medicine{{"resourceType", "MedicationStatement"},
                 {"status", status},
                 {"medicationCodeableConcept", what.json()},
@@ -99,6 +105,9 @@ void SectionReader::read_medicine(Node activity, const std::string& concern) {
   if (const clinical::Identifier id = identifier_of(activity.child("id")); listing_ == Listing::medicines && !id.system.empty())
     medicine["identifier"].push_back({{"system", id.system}, {"value", id.value}});
   medicine["dosage"].push_back(dosage_of(activity));
+  // A coded rhythm would read as a standing order if only the narrative says "as needed".
+  const bool is_in_dosage = row != nullptr && (says(" prn") || says("as needed"));
+  if (is_in_dosage) medicine["dosage"][0]["text"] = row->text;
   for (const Node one : acts_below(activity)) {
     if (is_negated(one) || is_negated(one.parent())) continue;
     if (attribute_of(one.parent(), "typeCode") == "RSON") medicine["reasonCode"].push_back(document_.concept_of(one.child("value")).json());
@@ -110,7 +119,8 @@ void SectionReader::read_medicine(Node activity, const std::string& concern) {
     medicine["dosage"].push_back(std::move(step));
   }
   if (row == nullptr) add_note(medicine, document_.words_of(activity.child("text")));
-  add(std::move(medicine), activity, row, what, true);
+  text_.cover(row, what);
+  add(std::move(medicine), activity, is_in_dosage ? nullptr : row, what, true);
 }
 
 }  // namespace caduceus::formats::cda

@@ -70,6 +70,11 @@ void SectionReader::read_result(Node observation, const std::string& concern, co
   if (const std::string local = time_of(effective, "+0000"); local.size() > when.size() && local.substr(11, 5) != "00:00")
     add_note(result, when + " " + local.substr(11, 5));
   if (result.contains("dataAbsentReason")) add_note(result, document_.words_of(observation.child("text")));
+  // The narrative is what the author saw, and may have another value.
+  const Row* const row = text_.row_of(document_.target_of(observation.child("text")), {});
+  if (const std::string words = row == nullptr ? "" : document_.quote(row->text);
+      words.find(attribute_of(value, "value")) == std::string::npos)
+    add_note(result, words);
   add(std::move(result), observation, nullptr, what, false);
   for (const Node one : acts_below(observation)) {
     if (!is_named(one, "act") && attribute_of(one.parent(), "typeCode") == "COMP") leave_unread(one);

@@ -8,8 +8,8 @@
 namespace caduceus::formats::cda {
 namespace {
 
-// Says whether an act only qualifies another: a status, a severity, a priority or a comment.
-bool is_qualifier(Node act) { return is_among(code_in(act), {"33999-4", "SEV", "225773000", "48767-8"}); }
+// Says whether an act only qualifies another: a status, a severity, a priority, a comment or its visit.
+bool is_qualifier(Node act) { return is_named(act, "encounter") || is_among(code_in(act), {"33999-4", "SEV", "225773000", "48767-8"}); }
 
 }  // namespace
 
@@ -74,7 +74,9 @@ void SectionReader::read_act(Node act, const std::string& concern, const std::st
 void SectionReader::leave_unread(Node act) {
   const Row* const row = text_.row_of(document_.target_of(act.child("text")), {});
   text_.cover(row, {});
-  derived_.unread.push_back({topic_of(listing_), row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text)});
+  // What was given during a visit does not belong among the current medicines.
+  const Unread::Topic topic = listing_ == Listing::given_medicines ? Unread::Topic::other : topic_of(listing_);
+  derived_.unread.push_back({topic, row == nullptr ? document_.words_of(act.child("text")) : document_.quote(row->text)});
 }
 
 void SectionReader::report_uncovered() {
@@ -111,6 +113,11 @@ SectionReader::Stated SectionReader::stated_status(Node act, const Row* row) {
     take(document_.concept_of(one.child("value")).name());
   }
   if (row != nullptr && !document_.quote(row->text).empty()) std::ranges::for_each(row->cells, take);
+  // A sentence may be about something else, so it only casts doubt.
+  const Texts words = row != nullptr && row->cells.empty() ? telling_words(document_.quote(row->text)) : Texts();
+  const auto is_ending = [](const std::string& word) { return is_among(word, {"resolved", "inactive", "discontinued", "stopped"}); };
+  if (!all.contains(Stated::ended) && !is_over(time_of(act.child("effectiveTime").child("high"))) && std::ranges::any_of(words, is_ending))
+    return Stated::unclear;
   if (all.empty()) return Stated::nothing;
   return all.size() == 1 ? *all.begin() : Stated::unclear;
 }
@@ -119,7 +126,12 @@ bool SectionReader::is_over(const std::string& end) const { return !end.empty() 
 
 void SectionReader::add_comments(Node act, Json& resource) {
   for (const Node one : acts_below(act)) {
-    if (is_named(one, "act")) add_note(resource, document_.words_of(one.child("text")));
+    if (!is_named(one, "act")) continue;
+    const std::string words = document_.words_of(one.child("text"));
+    add_note(resource, words);
+    // An instruction may have a row of its own.
+    const Row* const row = text_.row_of(document_.target_of(one.child("text")), {});
+    if (row != nullptr && telling_words(document_.quote(row->text)) == telling_words(words)) text_.cover(row, {});
   }
 }
 
@@ -136,7 +148,7 @@ void SectionReader::add(Json resource, Node act, const Row* row, const Concept& 
   if ((quotes_row || names_more) && !clinical::is_denial_phrase(text) && text != what.name()) add_note(resource, text);
   add_comments(act, resource);
   // A note is not enough for what may be a further allergen: its row is also reported as unread.
-  text_.cover(names_more && listing_ == Listing::allergies ? nullptr : row, what.names());
+  text_.cover(names_more && listing_ == Listing::allergies ? nullptr : row, what);
   derived_.add(std::move(resource));
 }
 

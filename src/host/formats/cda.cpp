@@ -58,7 +58,8 @@ Result<Heading> header_of(const Document& document) {
   Heading heading{shown_text(first_of({flat_text(root.child("title")), attribute_of(root.child("code"), "displayName")}), fhir::most_title),
                   document.date(), patient_of(root.child("recordTarget").child("patientRole"))};
   for (const Node target : root.children("recordTarget")) {
-    if (refuses(compare(heading.patient, patient_of(target.child("patientRole")), {})))
+    const clinical::Person person = patient_of(target.child("patientRole"));
+    if (person != heading.patient && compare(heading.patient, person, {}) >= clinical::Match::unknown)
       return failure("it is about several patients: export one document for each");
   }
   for (const Node author : root.children("author")) {
@@ -75,18 +76,23 @@ class BodyReader {
  public:
   BodyReader(Document& document, Derived& derived) : document_(document), derived_(derived) {}
 
+  // Looks at any depth, since systems leave out or misplace the elements around a section.
   void read_sections(Node parent, Listing outer, bool is_of_another) {
-    for (const Node component : parent.children("component")) {
-      for (const Node section : component.children("section")) {
-        // These two are the family history, and the newborn in a record of delivery.
-        const bool is_foreign = is_of_another || !section.child("subject").empty() || is_among(code_in(section), {"10157-6", "57075-4"});
-        const Listing listing = listing_of(section, outer);
-        read_section(section, listing, is_foreign);
-        read_sections(section, listing, is_foreign);
+    for (const Node node : parent.children()) {
+      if (is_named(node, "nonXMLBody")) read_attachment(node.child("text"));
+      if (!is_named(node, "section")) {
+        read_sections(node, outer, is_of_another);
+        continue;
       }
+      // These two are the family history, and the newborn in a record of delivery.
+      const bool is_foreign = is_of_another || !node.child("subject").empty() || is_among(code_in(node), {"10157-6", "57075-4"});
+      const Listing listing = listing_of(node, outer);
+      read_section(node, listing, is_foreign);
+      read_sections(node, listing, is_foreign);
     }
   }
 
+ private:
   // A document may wrap a text, a PDF or a scan.
   void read_attachment(Node text) {
     std::string content;
@@ -100,7 +106,6 @@ class BodyReader {
     derived_.add(std::move(file));
   }
 
- private:
   void read_section(Node section, Listing listing, bool is_foreign) {
     SectionText text(section.child("text"));
     const std::string words = text.text();
@@ -108,6 +113,8 @@ class BodyReader {
                                   is_wst500_ ? joined({words, data_elements_text(section)}, "\n") : words});
     if (is_foreign) {
       if (listing == Listing::allergies) derived_.unread.push_back({Unread::Topic::allergies, {}});
+    } else if (is_wst500_ && type_ == "C0022" && topic_of(listing) == Unread::Topic::medicines) {
+      derived_.unread.push_back({Unread::Topic::other, derived_.narrative.back().text});  // consumables, such as a stent
     } else if (is_wst500_) {
       read_data_elements(document_, section, listing == Listing::medicines && !is_prescription_ ? Listing::given_medicines : listing,
                          derived_);
@@ -121,8 +128,9 @@ class BodyReader {
   Document& document_;
   Derived& derived_;
   bool is_wst500_ = is_wst500(document_.root());
+  std::string type_ = code_in(document_.root());
   // The records of an operation and of its anaesthesia list what was given during it.
-  bool is_prescription_ = !is_among(code_in(document_.root()), {"C0009", "C0011"});
+  bool is_prescription_ = !is_among(type_, {"C0009", "C0011"});
 };
 
 bool is_restricting_label(Node node) {
@@ -150,13 +158,7 @@ Result<Derived> read_cda(std::string_view bytes) {
   Derived derived;
   TRY(derived.heading, cda::header_of(document));
   derived.is_restricted = !document.root().find_node(cda::is_restricting_label).empty();
-  cda::BodyReader reader(document, derived);
-  for (const cda::Node component : document.root().children("component")) {
-    for (const cda::Node body : component.children()) {
-      if (cda::is_named(body, "nonXMLBody")) reader.read_attachment(body.child("text"));
-      reader.read_sections(body, cda::Listing::none, false);
-    }
-  }
+  cda::BodyReader(document, derived).read_sections(document.root(), cda::Listing::none, false);
   if (document.quotes_too_much() || derived.resources.size() + derived.unread.size() > fhir::most_entries)
     return failure("it has more entries or text than one record can hold: export it in several parts");
   const bool has_text = std::ranges::any_of(derived.narrative, [](const Narrative& one) { return !one.text.empty(); });

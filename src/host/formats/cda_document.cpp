@@ -47,6 +47,13 @@ bool Concept::has_specific_code() const {
   });
 }
 
+bool Concept::is_placeholder() const {
+  const std::string words = lower_case(text);
+  if (has_specific_code() || clinical::is_denial_phrase(text)) return false;
+  return is_among(words, {"", "unknown", "other"}) || words.starts_with("no ") || words.ends_with("not documented") ||
+         words.ends_with("not available");
+}
+
 Json Concept::json() const {
   Json made{{"text", text}};
   for (const Coding& one : codings) made["coding"].push_back({{"system", one.system}, {"code", one.code}, {"display", one.display}});
@@ -112,6 +119,7 @@ Concept Document::concept_of(Node code) {
     const std::string value = attribute_of(one, "code"), display = attribute_of(one, "displayName"),
                       system = attribute_of(one, "codeSystem");
     const bool is_absent = value.empty() || system == "2.16.840.1.113883.5.1008" || is_among(value, {"UNK", "NI", "OTH"});
+    if (is_among(lower_case(display), {"unknown", "other"}) && (is_absent || !is_named(code, "value"))) return;
     if (is_absent && made.text.empty()) made.text = display;
     if (!is_absent && made.codings.size() < most_codings)
       made.codings.push_back({clinical::canonical_system(system_of(system)), value, display});

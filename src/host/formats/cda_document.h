@@ -29,6 +29,8 @@ struct Concept {
   [[nodiscard]] std::string name() const;
   [[nodiscard]] bool empty() const { return codings.empty() && text.empty(); }
   [[nodiscard]] bool has_specific_code() const;
+  // Says whether it is empty, or only fills a required entry, as "No data" does.
+  [[nodiscard]] bool is_placeholder() const;
   [[nodiscard]] Json json() const;
 };
 

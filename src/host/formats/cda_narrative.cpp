@@ -47,8 +47,11 @@ Texts telling_words(const std::string& text) {
   std::erase_if(all, [](const std::string& word) {
     return word.size() < 3 || word.starts_with("allerg") ||
            is_among(word, {"the", "and", "with", "has", "patient", "acute", "chronic", "history", "drug", "status", "active", "reaction",
-                           "known"});
+                           "known", "drugs", "severity", "mild", "moderate", "severe"});
   });
+  for (std::string& word : all) {
+    if (word.ends_with('s')) word.pop_back();
+  }
   return all;
 }
 
@@ -124,9 +127,13 @@ const Row* SectionText::row_of(Node target, const Texts& names) const {
   return found != by_node_.end() && found->second < rows_.size() ? &rows_[found->second] : nullptr;
 }
 
-void SectionText::cover(const Row* row, const Texts& names) {
+void SectionText::cover(const Row* row, const Concept& what) {
   covered_.insert(row);
-  for (const std::string& name : names) {
+  for (const Concept::Coding& one : what.codings) {
+    // A short number could be a dose or a year.
+    if (one.code.size() > 4 || (one.code.size() > 2 && decimal(one.code).is_null())) covered_codes_.insert(one.code);
+  }
+  for (const std::string& name : what.names()) {
     for (std::string& word : telling_words(name)) covered_words_.insert(std::move(word));
   }
 }
@@ -135,6 +142,7 @@ std::vector<const Row*> SectionText::uncovered() const {
   std::vector<const Row*> all;
   for (const Row& row : rows_) {
     if (row.is_heading || covered_.contains(&row)) continue;
+    if (std::ranges::any_of(row.cells, [&](const std::string& cell) { return covered_codes_.contains(cell); })) continue;
     // A table's row is about what its first cell with words names.
     const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
     const Texts words = telling_words(subject == row.cells.end() ? row.text : *subject);

@@ -27,8 +27,8 @@ class SectionText {
   // Returns the only row with a cell of one of these names, or else the row that a node of the narrative is in, or null.
   [[nodiscard]] const Row* row_of(Node target, const Texts& names) const;
 
-  // Notes that the chart has an entry of these names, which stands for this row. The row may be null.
-  void cover(const Row* row, const Texts& names);
+  // Notes that the chart has an entry of this concept, which stands for this row. The row may be null.
+  void cover(const Row* row, const Concept& what);
   // Returns the rows that no entry stands for.
   [[nodiscard]] std::vector<const Row*> uncovered() const;
 
@@ -44,7 +44,7 @@ class SectionText {
   std::map<Node, std::size_t> by_node_;
   std::map<std::string, std::size_t> by_cell_;  // SIZE_MAX if several rows have the cell
   std::set<const Row*> covered_;
-  std::set<std::string> covered_words_;
+  std::set<std::string> covered_words_, covered_codes_;
 };
 
 // Returns the words of a text that can name a substance or a finding, in lower case.

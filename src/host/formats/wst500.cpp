@@ -134,8 +134,10 @@ class ElementReader {
     if (is_among(one.value, {"", "-", "/", "无"})) return;
     Concept what = document_.concept_of(one.node.child("value"));
     // A diagnosis comes as its name, and then as its code.
+    const Node holder = one.node.parent().parent();
+    const bool is_paired = is_named(holder, "organizer") && holder == named_node_.parent().parent();
     const bool is_its_code = !what.codings.empty() && named_ + 1 == derived_.resources.size() && !one.is_negated &&
-                             (one.node.parent().parent() == named_node_ || what.name() == name_);
+                             (holder == named_node_ || is_paired || what.name() == name_);
     if (is_its_code && !name_.empty()) {
       what.text = std::exchange(name_, {});
       derived_.resources.back()["code"] = what.json();

@@ -1,0 +1,29 @@
+// Writes the seeds of document_targets.cpp.
+#include "test/fuzz/corpus.h"
+#include "test/sample_documents.h"
+
+namespace caduceus::fuzz {
+
+void add_documents(const Corpus& corpus) {
+  using namespace samples;
+  const std::string table = "<table><tr><th>Substance</th><th>Status</th></tr><tr ID='a'><td>Penicillin</td><td>Active</td></tr></table>";
+  const std::string dose =
+      "<effectiveTime institutionSpecified='true'><period value='8' unit='h'/></effectiveTime><doseQuantity value='5'/>";
+  const std::string ccda =
+      cda_document(cda_section("48765-2", cda_concern("active", "<text><reference value='#a'/></text>" + cda_allergen()), table) +
+                   cda_section("10160-0", cda_warfarin("active", dose)) +
+                   cda_section("11450-4", cda_concern("completed", "<value code='1'/>", "negationInd='true'")) +
+                   cda_section("30954-2", cda_result("<effectiveTime value='202601020304+0800'/><value value='0.040e-1' unit='g'/>")));
+  corpus.add("cda", "valid_ccda", as_bytes(ccda));
+  corpus.add("cda", "cut", as_bytes(ccda).first(ccda.size() / 2));
+  std::string elements = cda_warfarin("active");
+  for (const char* const code : {"DE02.10.022.00", "DE05.01.025.00", "DE04.30.019.00", "DE04.30.015.00"})
+    elements += wst_element(code, "名称", "<value value='1'/>");
+  corpus.add("cda", "valid_wst500", as_bytes(cda_document(cda_section("30954-2", elements))));
+  corpus.add("dicom", "valid_explicit", as_bytes(DicomSample{"=\x1b$B;3ED\x1b(B", "\\ISO 2022 IR 87"}.file()));
+  corpus.add("dicom", "valid_implicit", as_bytes(DicomSample{.is_explicit = false}.data_set()));
+  corpus.add("dicom", "valid_big_endian", as_bytes(DicomSample{.is_big_endian = true}.file()));
+  corpus.add("dicom", "not_deflated", as_bytes(DicomSample::meta(".1.99") + "text"));
+}
+
+}  // namespace caduceus::fuzz
