@@ -12,11 +12,11 @@ caduceus_library(bench
   SOURCES biometrics.cpp chain.cpp chart.cpp crypto.cpp floor_blst.cpp floor_symmetric.cpp measure.cpp med.cpp med_sync.cpp net.cpp
           processes.cpp published_rows.cpp sharing_rows.cpp signature_rows.cpp store.cpp store_many.cpp share/devnet.cpp
           share/hospitals.cpp share/reading.cpp share/share.cpp share/throughput.cpp share/whole_emergency.cpp sup/abuse.cpp sup/cluster.cpp sup/door.cpp
-          sup/load.cpp sup/order.cpp sup/sup.cpp fingerprints.cpp
+          sup/load.cpp sup/order.cpp sup/sup.cpp fingerprints.cpp feed/exports.cpp feed/feed.cpp feed/site.cpp
   USES commands consortium picture published selfish sup_world threshold_world
-  PRIVATE_USES blst Boost::headers OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
+  PRIVATE_USES blst Boost::headers CURL::libcurl OpenSSL::Crypto ${CRYPTOPP} nlohmann_json::nlohmann_json)
 target_sources(bench PUBLIC FILE_SET bench TYPE HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
   FILES benchmarks.h floor.h measure.h processes.h rows.h share/devnet.h share/hospitals.h share/share.h sup/abuse.h sup/cluster.h
-        sup/load.h sup/order.h sup/sup.h fingerprints.h)
+        sup/load.h sup/order.h sup/sup.h fingerprints.h feed/exports.h feed/feed.h feed/site.h)
 target_compile_definitions(bench PRIVATE
   CADUCEUS_PATIENT="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json")

@@ -1,6 +1,7 @@
 // Runs the binary as a user does: to its end, or until it is told to stop.
 #pragma once
 
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -62,12 +63,12 @@ class Process {
     return line;
   }
   // Stops the process and returns its exit status. Returns −1 if the signal ended the process, or it was stopped
-  // before.
-  int stop(int signal = SIGTERM) {
+  // before. Signal 0 only waits.
+  int stop(int signal = SIGTERM, rusage* usage = nullptr) {
     if (id_ <= 0) return -1;
     ::kill(id_, signal);
     int status = 0;
-    ::waitpid(id_, &status, 0);
+    ::wait4(id_, &status, 0, usage);
     id_ = 0;
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   }

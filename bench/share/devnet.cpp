@@ -42,12 +42,12 @@ Network addresses_of(const Consortium& consortium) {
 }
 
 template <class Done>
-Result<void> wait_until(const std::string& what, Done done) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+Result<void> wait_until(const std::string& what, std::chrono::minutes patience, Done done) {
+  const auto end = std::chrono::steady_clock::now() + patience;
   while (true) {
     TRY(const bool is_done, done());
     if (is_done) return {};
-    if (std::chrono::steady_clock::now() > end) return failure(what + " takes more than two minutes");
+    if (std::chrono::steady_clock::now() > end) return failure(what + " takes too long");
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
 }
@@ -200,12 +200,19 @@ Result<std::unique_ptr<Devnet>> Devnet::make(std::size_t patients, const std::fu
   return net;
 }
 
+std::pair<SupWorld::Person, SupTransaction> Devnet::draw_patient() {
+  const std::lock_guard lock(drawing_);
+  SupWorld::Person person = consortium_.world.enrol_patient();
+  SupTransaction registration(consortium_.world.registration(person.known));
+  return {std::move(person), std::move(registration)};
+}
+
 Result<void> Devnet::open_accounts(std::size_t patients) {
   SupWorld& world = consortium_.world;
   std::vector<SupTransaction> all = world.registrations();
   for (std::size_t i = 0; i < patients; ++i) {
-    SupWorld::Person person = world.enrol_patient();
-    all.emplace_back(world.registration(person.known));
+    auto [person, registration] = draw_patient();
+    all.push_back(std::move(registration));
     patients_.push_back(std::make_unique<Patient>(folders_, consortium_, std::move(person), world.hospital(i % hospital_count).identity()));
   }
   TRY(SupClient sup, SupClient::make(consortium_.genesis, consortium_.credentials(hospital().identity()), folders_.network().sup_nodes()));
@@ -245,16 +252,16 @@ Result<void> Devnet::write_records(const SupWorld::Member& doctor) {
   return {};
 }
 
-Result<void> Devnet::wait_for_anchor() {
+Result<void> Devnet::wait_for_anchor(std::chrono::minutes patience) {
   RecordsClient records = folders_.client_of(hospital().identity());
-  TRY_VOID(wait_until("publishing records on MED", [&]() -> Result<bool> {
+  TRY_VOID(wait_until("publishing records on MED", patience, [&]() -> Result<bool> {
     TRY(const auto status, records.ask<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}));
     return status.unpublished == 0;
   }));
   TRY(std::vector<PeerAddress> nodes, med_addresses(consortium_.genesis, folders_.network().med_nodes()));
   NodeClient med(consortium_.credentials(hospital().identity()), std::move(nodes), most_med_frame);
   std::optional<Height> last;  // nothing waits from this height on
-  return wait_until("anchoring what is on MED", [&]() -> Result<bool> {
+  return wait_until("anchoring what is on MED", patience, [&]() -> Result<bool> {
     TRY(const auto answer, med.ask<med::ClientResponse>(med::ClientRequest{0, med::AskStatus{}}, std::chrono::seconds(30)));
     const auto* const status = std::get_if<med::Status>(&answer.response);
     if (status == nullptr) return failure("a node of MED does not say how it is");

@@ -3,6 +3,8 @@
 // more.
 #pragma once
 
+#include <mutex>
+
 #include "bench/share/hospitals.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_letters.h"
@@ -22,6 +24,7 @@ class Patient {
 
   [[nodiscard]] const Identity& identity() const { return person_.identity(); }
   [[nodiscard]] const SupWorld::Patient& known() const { return person_.known; }
+  [[nodiscard]] const roles::Card& card() const { return card_; }
 
   // Makes the first visit.
   [[nodiscard]] Result<void> visit(const SupWorld::Member& hospital);
@@ -68,6 +71,7 @@ class Devnet {
   [[nodiscard]] static Result<std::unique_ptr<Devnet>> make(std::size_t patients, const std::function<void(const std::string&)>& say);
 
   [[nodiscard]] const Consortium& consortium() const { return consortium_; }
+  [[nodiscard]] SupWorld& world() { return consortium_.world; }
   [[nodiscard]] Hospitals& hospitals() { return hospitals_; }
   [[nodiscard]] const Folders& folders() const { return folders_; }
   [[nodiscard]] const SupWorld::Member& hospital() const { return consortium_.world.hospital(keeper); }
@@ -77,16 +81,20 @@ class Devnet {
   // Returns the folder for what doctors put into files.
   [[nodiscard]] std::filesystem::path out() const { return folder_->path() / "out"; }
 
+  // Issues a new patient's keys, with the transaction that opens the account. Any thread may call it.
+  [[nodiscard]] std::pair<SupWorld::Person, SupTransaction> draw_patient();
+  // Waits until what the keeper of the records was given is final on MED.
+  [[nodiscard]] Result<void> wait_for_anchor(std::chrono::minutes patience = std::chrono::minutes(2));
+
  private:
   Devnet(std::unique_ptr<TemporaryFolder> folder, std::unique_ptr<Consortium> consortium, Folders folders);
   [[nodiscard]] Result<void> open_accounts(std::size_t patients);
   [[nodiscard]] Result<void> write_records(const SupWorld::Member& doctor);
-  // Waits until what the keeper of the records was given is final on MED.
-  [[nodiscard]] Result<void> wait_for_anchor();
 
   std::unique_ptr<TemporaryFolder> folder_;
   std::unique_ptr<Consortium> owned_;
   Consortium& consortium_ = *owned_;
+  std::mutex drawing_;
   Folders folders_;
   Hospitals hospitals_;
   std::vector<std::unique_ptr<Patient>> patients_;

@@ -21,10 +21,9 @@ T copy(const T& secrets) {
   return *std::move(copied);
 }
 
-// Returns the product's program, which stands beside this laboratory.
-std::filesystem::path program() { return std::filesystem::canonical("/proc/self/exe").parent_path() / "caduceus"; }
-
 }  // namespace
+
+std::filesystem::path program() { return std::filesystem::canonical("/proc/self/exe").parent_path() / "caduceus"; }
 
 Result<Folders> Folders::make(const std::filesystem::path& place, const Consortium& consortium, Network network) {
   TRY_VOID(write_durably(place / "genesis", encode(consortium.genesis), IfExists::fail));
@@ -101,7 +100,7 @@ Result<void> Hospitals::start(std::size_t place, const How& how) {
   const std::string folder = folders_.of(consortium_.world.hospital(place)).string();
   const std::string log = folder + ".log";
   const std::string line = program().string() + " hospital serve --json --cpu-share 30 --dir " + folder + " --passphrase-file " +
-                           folders_.passphrase().string() + " 2>>" + log;
+                           folders_.passphrase().string() + " " + how.options + " 2>>" + log;
   auto process = std::make_unique<Process>(line, [&] {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // no hospital is left when this process ends
     run_on(how.core);

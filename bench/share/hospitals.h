@@ -9,6 +9,9 @@
 
 namespace caduceus::bench {
 
+// Returns the product's program, which stands beside this laboratory.
+[[nodiscard]] std::filesystem::path program();
+
 // Makes folders of members whose keys this process has, as `caduceus enrol` and `init` leave them, all under one
 // passphrase.
 // Folders has PLACE/genesis, PLACE/network.json, PLACE/passphrase, and a folder for each member, PLACE/NAME.
@@ -49,6 +52,7 @@ class Hospitals {
   struct How {
     bool mines = false;
     std::optional<std::size_t> core;  // all its threads run on this core only
+    std::string options{};  // more options of `hospital serve`
   };
 
   // Starts no hospital yet. REQUIRES: the folders outlive this object.
@@ -58,6 +62,7 @@ class Hospitals {
   // this one does not serve, and why.
   [[nodiscard]] Result<void> start(std::size_t place, const How& how);
   [[nodiscard]] Result<void> start_all(const How& how);
+  void kill(std::size_t place) { processes_.at(place).reset(); }
   [[nodiscard]] std::size_t size() const { return processes_.size(); }
 
   // Return the user and system time of one hospital, or of all of them.

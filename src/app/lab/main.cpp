@@ -13,6 +13,7 @@
 
 #include "app/lab/lab_commands.h"
 #include "bench/benchmarks.h"
+#include "bench/feed/feed.h"
 #include "bench/fingerprints.h"
 #include "bench/measure.h"
 #include "bench/selfish/selfish.h"
@@ -91,6 +92,21 @@ void add_bench_store(CLI::App& parent, int& status) {
   store.add_option("--records", *records, "store.many: a store that has so many, on this machine's disk; not without this option")
       ->type_name("N")
       ->check(CLI::Range(1, 100'000'000));
+}
+
+void add_bench_feed(CLI::App& parent) {
+  CLI::App& feed = *parent.add_subcommand("feed", "the import, a POST and a FHIR search, at a small and at a large hospital");
+  feed.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench feed --patients 500");
+  const auto options = std::make_shared<bench::FeedOptions>();
+  const auto add = [&](const std::string& name, std::size_t& value, const std::string& about) {
+    feed.add_option(name, value, about)->type_name("N")->check(CLI::Range(1, 1'000'000))->capture_default_str();
+  };
+  add("--patients", options->patients, "of the large hospital, with 20 records each");
+  add("--few-patients", options->few_patients, "of the small hospital");
+  add("--copies", options->copies, "how many patients get the history of store.import");
+  add("--rounds", options->rounds, "of ten requests to each hospital");
+  feed.add_flag("--json")->description("one JSON object a line, which is the only form");
+  feed.callback([options] { run_feed(*options, std::cout); });
 }
 
 void add_bench_biometrics(CLI::App& parent) {
@@ -184,6 +200,7 @@ int run_lab(int argc, char** argv) {
   CLI::App& benchmarks = *app.add_subcommand("bench", "measure how long things take, each against the primitives it cannot do without");
   add_bench_suites(benchmarks, status);
   add_bench_store(benchmarks, status);
+  add_bench_feed(benchmarks);
   add_bench_biometrics(benchmarks);
   add_bench_fingerprints(benchmarks, status);
   add_bench_sup(benchmarks, status);

@@ -1,0 +1,73 @@
+#include "bench/feed/feed.h"
+
+#include <sstream>
+
+#include "bench/benchmarks.h"
+#include "bench/feed/exports.h"
+#include "bench/feed/site.h"
+
+namespace caduceus::bench {
+namespace {
+
+using nlohmann::ordered_json;
+
+void print_feed_row(std::ostream& out, const std::string& name, const ordered_json& fields) {
+  ordered_json row{{"name", name}};
+  row.update(fields);
+  out << row << '\n' << std::flush;
+}
+
+double store_import_rate() {
+  std::stringstream row;
+  run_store({.json = true, .filter = "store.import", .seconds = 3}, {}, 0, row);
+  return ordered_json::parse(row)["emr_per_s"];
+}
+
+// Takes turns between the sites, so that a change in the machine's load affects both. The first round only warms up.
+ordered_json compare_sites(std::array<Site, 2>& sites, std::size_t rounds, void (Site::*request)(), double (Site::*cpu_seconds)() const) {
+  constexpr int requests_a_round = 10;
+  std::array<std::vector<double>, 2> wall;
+  std::array<double, 2> cpu{};
+  for (std::size_t round = 0; round <= rounds; ++round) {
+    for (std::size_t i = 0; i < sites.size(); ++i) {
+      if (round == 1) std::tie(wall[i], cpu[i]) = std::pair(std::vector<double>(), 0.0);
+      const double before = (sites[i].*cpu_seconds)();
+      for (int n = 0; n < requests_a_round; ++n) wall[i].push_back(us_of([&] { (sites[i].*request)(); }) / 1e3);
+      cpu[i] += 1e3 * ((sites[i].*cpu_seconds)() - before) / requests_a_round / static_cast<double>(rounds);
+    }
+  }
+  return {{"small_cpu_ms", rounded(cpu[0])},          {"large_cpu_ms", rounded(cpu[1])},
+          {"cpu_ratio", rounded(cpu[1] / cpu[0])},    {"small_p50_ms", rounded(median(wall[0]))},
+          {"large_p50_ms", rounded(median(wall[1]))}, {"wall_ratio", rounded(median(wall[1]) / median(wall[0]))}};
+}
+
+void fill_site(Site& site, std::size_t patients, std::ostream& out) {
+  constexpr std::size_t people_a_member = 4;
+  export_invented(site.export_folder(), people_a_member * patients);
+  const ordered_json row = site.import();
+  CHECK(row["patients"] == patients && row["records"] >= patients * visits_each);
+  print_feed_row(out, "feed.fill", row);
+  std::cerr << "Mining the records, and filling the agent\n";
+  site.settle();
+}
+
+}  // namespace
+
+void run_feed(const FeedOptions& options, std::ostream& out) {
+  std::cerr << "Enrolling the patients\n";
+  std::array<Site, 2> sites{Site(options.few_patients), Site(options.patients)};
+  fill_site(sites[0], options.few_patients, out);
+  fill_site(sites[1], options.patients, out);
+  print_feed_row(out, "feed.search", compare_sites(sites, options.rounds, &Site::search, &Site::agent_seconds));
+  print_feed_row(out, "feed.post", compare_sites(sites, options.rounds, &Site::post, &Site::hospital_seconds));
+
+  export_copies(sites[1].export_folder(), std::min(options.copies, options.patients));
+  const double before = store_import_rate();
+  ordered_json row = sites[1].import();
+  const double store_rate = (before + store_import_rate()) / 2;
+  row["store_records_per_s"] = rounded(store_rate);
+  row["ratio"] = rounded(row["records_per_s"].get<double>() / store_rate);
+  print_feed_row(out, "feed.import", row);
+}
+
+}  // namespace caduceus::bench
