@@ -43,6 +43,7 @@ RecordHeading record_heading(const Formatter& format, const Source& source, std:
         Kind::medicine, Kind::panel, Kind::immunization, Kind::result, Kind::document, Kind::vital_sign, Kind::other}) {
     for (const Entry& entry : entries) {
       if (entry.kind != kind || topics.size() > most_topics) continue;
+      if (entry.is_derived && !entry.is_whole_resource) continue;  // An unread section is no finding.
       std::string topic = finding_of(format, entry);
       if (topic.empty() || std::ranges::find(topics, topic) != topics.end()) continue;
       if (searched.find(lower_case(kind == Kind::encounter ? topic : without_tag(entry.name))) == std::string::npos) {
