@@ -50,7 +50,25 @@ struct Measured {
   std::vector<Field> flags{};
   bool is_text = false;
   Json files{};
+  std::string isolate{};
 };
+
+// A culture's organisms and their susceptibilities are linked by OBX-4. Without the link, the chart would show one
+// organism as the earlier value of another, and a resistance without its organism.
+void name_isolates(std::vector<Measured>& all) {
+  const auto is_susceptibility = [](const Field& flag) { return clinical::is_among(flag.code(), {"S", "R", "I"}); };
+  std::map<std::string, std::string> coded;  // the first coded value under each OBX-4
+  for (Measured& one : all) {
+    const std::string group = (*one.obx)[4].code();
+    if (group.empty()) continue;
+    if (std::ranges::any_of(one.flags, is_susceptibility)) {
+      one.isolate = clinical::joined({"#" + group, coded[group]}, " ");
+    } else if (clinical::is_among((*one.obx)[2].code(), {"CE", "CWE", "CNE"})) {
+      coded.emplace(group, one.text);
+      if (group != "1") one.isolate = "#" + group;
+    }
+  }
+}
 
 void add_value(Json& observation, const Measured& result) {
   const Segment& obx = *result.obx;
@@ -135,6 +153,7 @@ class OrderTranslator {
       if (obx[2].code() == "ED") next.files = attachments_in(to_, rest, file_title(obx));
       if (all.empty() || !continue_text(all.back(), next)) all.push_back(std::move(next));
     }
+    if (obr_[26].empty()) name_isolates(all);
     return all;
   }
 
@@ -171,7 +190,7 @@ class OrderTranslator {
                      {"code", test.empty() ? Json{{"text", clinical::first_of({name_, "OBX"})}} : concept_of(test, to_.local_system())},
                      {"effectiveDateTime", result.time},
                      {"issued", issued_},
-                     {"specimen", {{"display", specimen_}}},
+                     {"specimen", {{"display", clinical::joined({specimen_, result.isolate}, ", ")}}},
                      {"method", concept_of((*result.obx)[17])},
                      {"bodySite", concept_of((*result.obx)[20])},
                      {"note", list_of("text", result.notes)}};

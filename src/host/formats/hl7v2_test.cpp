@@ -122,6 +122,14 @@ TEST(hl7v2, names_the_cause_of_a_refusal) {
   }
 }
 
+TEST(hl7v2, a_culture_lists_each_organism_with_its_resistances) {
+  const std::string shown = section_text(
+      panel(10,
+            "OBX|1|CE|O^Organism|1|^Staph aureus||||||F\rOBX|2|ST|OX^Oxacillin|1|>4|||R|||F\r" "OBX|3|CE|O^Organism|2|^E coli||||||F"),
+      Section::results);
+  for (const char* text : {": Staph aureus", ": E coli", "#1 Staph aureus"}) EXPECT_THAT(shown, HasSubstr(text));
+}
+
 TEST(hl7v2, keeps_each_patient_out_of_the_records_of_others) {
   const std::string first = msh("ORU^R01").append(nora) + "AL1|1||Latex", second = "PID|2||8^^^H1||Berg^Ola\rAL1|1||Codeine\r";
   for (const std::string& file : {first + "\r" + second, first + msh("ORU^R01") + second}) {
