@@ -107,7 +107,10 @@ async function admissionsAndMerges() {
     [transfer(allergy), 'AA stored'],
     [message('ADT^A01', [stranger]), 'AA not_member'],
     [message('ADT^A40', [pid(7100), 'MRG|7007^^^H2^MR']), 'AA merged'],
-    [message('ADT^A08', [pid(7100), 'AL1|1||Latex']), 'AA stored'],
+    [removed, 'AA already_stored'],
+    [transfer(allergy), 'AA already_stored'],
+    [message('ADT^A08', [`${pid(7100)}|F`, 'AL1|1||Latex']), 'AA stored'],
+    [message('ADT^A08', [`${pid(7100, 'Vik^Jon')}|M`, 'AL1|1||Iodine']), 'AE patient_other'],
     [message('ADT^A40', [pid(7100), 'MRG|8008^^^H2^MR']), 'AE patient_other'],
     [message('ADT^A44', [stranger, 'MRG|8008^^^H2^MR']), 'AE move_not_followed'],
   );

@@ -86,8 +86,8 @@ void EntrySubjects::inherit() {
   }
 }
 
-Result<void> EntrySubjects::match(RecordsClient& node, const Identity& hospital) {
-  TRY(matched_, match_subjects(node, hospital, stated_, filing_.source().language));
+Result<void> EntrySubjects::match(RecordsClient& node, const Identity& hospital, NodeRows& rows) {
+  TRY(matched_, match_subjects(node, hospital, rows, stated_, filing_.source().language));
   matched_.front() = unclear_;
   for (std::size_t i = 0; i < chosen_.size(); ++i) {
     if (!entries_.all[i].is_written()) continue;

@@ -13,7 +13,7 @@ class EntrySubjects {
   EntrySubjects(const SentEntries& entries, Filing& filing);
 
   // Failure: the node does not answer.
-  [[nodiscard]] Result<void> match(RecordsClient& node, const Identity& hospital);
+  [[nodiscard]] Result<void> match(RecordsClient& node, const Identity& hospital, NodeRows& rows);
 
   // Returns null for a shared resource, and for an entry that is not written. REQUIRES: match() has succeeded.
   [[nodiscard]] const Subject* of(std::size_t entry) const { return chosen_[entry]; }

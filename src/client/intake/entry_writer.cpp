@@ -231,7 +231,7 @@ Result<std::vector<IntakeOutcome>> write_entries(RecordsClient& node, const Iden
   Filing filing(rows, source);
   prefetch_named(entries, filing);
   EntrySubjects subjects(entries, filing);
-  TRY_VOID(subjects.match(node, hospital));
+  TRY_VOID(subjects.match(node, hospital, rows));
   EntryWriter writer(entries, subjects, filing);
   std::vector<IntakeOutcome> outcomes = writer.write();
   const auto has_failed = [](const IntakeOutcome& one) { return one.status >= Status::refused; };

@@ -129,7 +129,7 @@ std::vector<IntakeOutcome> Intake::take(const IntakeSource& source, std::span<co
     std::vector<intake::StatedSubject> stated;
     stated.reserve(documents.size());
     for (const IntakeDocument& one : documents) stated.push_back(filing.completed(one.patient));
-    TRY(const auto subjects, intake::match_subjects(node_, hospital_, stated, source.language));
+    TRY(const auto subjects, intake::match_subjects(node_, hospital_, rows, stated, source.language));
     return intake::file_documents(rows, filing, documents, digests, subjects);
   };
   return intake::transact(node_, hospital_, source, documents.size(), records_written_, plan);

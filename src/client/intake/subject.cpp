@@ -38,17 +38,50 @@ IntakeOutcome verdict_on(const clinical::Person& person, roles::NumberVerdict ve
   return {Status::refused, is_conflict(verdict) ? "patient_other" : "patient_unclear", std::move(why)};
 }
 
-Subject subject_of(const StatedSubject& stated, const roles::NumberMatch& match, Language language) {
+// What a source has said of a member. Its row is under the first number by which the source knew them.
+struct Acquaintance {
+  bool is_known = false;
+  Text<0, 8> sex{};  // as last stated with the registered name
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_known, self.sex); }
+};
+
+Bytes32 acquaintance_key(const NodeRows& rows, const Bytes32& digest) { return rows.key_of("member " + to_hex(digest)); }
+
+// Returns at least one digest, that of the number in use first.
+std::vector<Bytes32> number_digests(const roles::NumberedPatient& member) {
+  std::vector<Bytes32> all;
+  for (const auto* numbers : {&member.numbers.items, &member.former.items})
+    std::ranges::transform(*numbers, std::back_inserter(all), [](const auto& one) { return sha256(encode(one)); });
+  all.push_back(sha256(encode(member.patient)));
+  return all;
+}
+
+Bytes32 lasting_digest(NodeRows& rows, const roles::NumberedPatient& member) {
+  const std::vector<Bytes32> all = number_digests(member);
+  const auto known =
+      std::ranges::find_if(all, [&](const Bytes32& one) { return rows.get<Acquaintance>(acquaintance_key(rows, one)).is_known; });
+  return known == all.end() ? all.front() : *known;
+}
+
+Subject subject_of(NodeRows& rows, const StatedSubject& stated, const roles::NumberMatch& match, Language language) {
   if (stated.is_disputed) {
     const Failure why("this Patient id was sent for different people: PUT the right Patient resource first");
     return {{}, explained(Status::refused, "patient_other", why, language)};
   }
   if (!match.member) return {{}, verdict_on(stated.person, match.verdict, language)};
-  const auto& numbers = match.member->numbers.items;
-  Subject subject{match.member->patient,
-                  {},
-                  sha256(numbers.empty() ? encode(match.member->patient) : encode(numbers.front())),
-                  heading_patient(stated.patient_json, *match.member)};
+  Subject subject{match.member->patient, {}, lasting_digest(rows, *match.member), heading_patient(stated.patient_json, *match.member)};
+  const Bytes32 key = acquaintance_key(rows, subject.digest);
+  const auto before = rows.get<Acquaintance>(key);
+  const bool has_new_sex = (stated.person.sex == "female" || stated.person.sex == "male") && stated.person.sex != before.sex.value;
+  // Twins share a birth date and have neighbouring numbers, and nobody reads a feed's warnings at once.
+  if (match.is_other_spelling && has_new_sex && !before.sex.value.empty())
+    return {{}, verdict_on(stated.person, roles::NumberVerdict::other_name, language)};
+  if (has_new_sex && !match.is_other_spelling && !stated.person.names.empty()) {
+    rows.put(key, Acquaintance{true, {stated.person.sex}});
+  } else if (!before.is_known) {
+    rows.put(key, Acquaintance{true});
+  }
   if (match.is_other_spelling) {
     const Failure why("number and birth date are the registered patient's, but the name is spelt differently");
     subject.verdict = explained(Status::written, "patient_spelling", why, language);
@@ -62,14 +95,21 @@ IntakeOutcome explained(Status status, std::string code, const Failure& why, Lan
   return {status, std::move(code), in_words(language, why)};
 }
 
-Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital, std::span<const StatedSubject> stated,
-                                            Language language) {
+Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital, NodeRows& rows,
+                                            std::span<const StatedSubject> stated, Language language) {
   std::vector<clinical::Person> people;
   std::ranges::transform(stated, std::back_inserter(people), &StatedSubject::person);
   TRY(const auto matches, NumbersClient(node, hospital).match(people));
+  std::vector<Bytes32> keys;
+  for (const roles::NumberMatch& match : matches) {
+    if (!match.member) continue;
+    std::ranges::transform(number_digests(*match.member), std::back_inserter(keys),
+                           [&](const Bytes32& one) { return acquaintance_key(rows, one); });
+  }
+  rows.prefetch(std::move(keys));
   std::vector<Subject> all;
   all.reserve(stated.size());
-  for (std::size_t i = 0; i < stated.size(); ++i) all.push_back(subject_of(stated[i], matches[i], language));
+  for (std::size_t i = 0; i < stated.size(); ++i) all.push_back(subject_of(rows, stated[i], matches[i], language));
   return all;
 }
 

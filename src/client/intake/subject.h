@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/intake/intake.h"
+#include "client/intake/node_rows.h"
 #include "core/roles/number_request.h"
 
 namespace caduceus::intake {
@@ -19,12 +20,12 @@ struct StatedSubject {
 struct Subject {
   std::optional<Identity> member{};
   IntakeOutcome verdict{};     // why there is no member; with a member, a warning or nothing
-  Bytes32 digest{};            // of the member's number, which outlasts their keys
+  Bytes32 digest{};            // of the number by which this source first knew the member; it outlasts keys and merges
   std::string patient_json{};  // heads the member's records: only numbers, name, sex and birth date
 };
 
 // Failure: the node does not answer.
-[[nodiscard]] Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital,
+[[nodiscard]] Result<std::vector<Subject>> match_subjects(RecordsClient& node, const Identity& hospital, NodeRows& rows,
                                                           std::span<const StatedSubject> stated, Language language);
 
 }  // namespace caduceus::intake
