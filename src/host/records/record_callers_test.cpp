@@ -34,7 +34,7 @@ TEST(RecordSendersTest, EachKindOfCallerHasItsOwnRequests) {
   EXPECT_EQ(requests_of(Sender::patient), (Numbers{0,  1,  2,  3,  4,  5,  8,  9,  12, 13, 14, 15, 22, 24, 25, 26, 31,
                                                    36, 39, 40, 41, 44, 49, 50, 52, 54, 55, 57, 58, 59, 60, 61, 62}));
   EXPECT_EQ(requests_of(Sender::administrator),
-            (Numbers{0, 16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 35, 42, 43, 46, 51, 52, 53, 57, 63}));
+            (Numbers{0, 5, 16, 17, 18, 19, 20, 21, 26, 27, 28, 29, 30, 31, 32, 33, 35, 42, 43, 46, 51, 52, 53, 57, 63, 64}));
 }
 
 class RecordCallersTest : public RecordsWorld {
