@@ -117,7 +117,7 @@ class FeedServer::Service final : public HttpService {
   void start() {
     std::error_code ignored;
     std::filesystem::remove_all(folder_.path() / feed_bodies, ignored);
-    workers_.emplace(workers);
+    workers_ = std::make_unique<boost::asio::thread_pool>(workers);
   }
   void stop() { workers_.reset(); }
 
@@ -225,7 +225,7 @@ class FeedServer::Service final : public HttpService {
   const AccessTokens tokens_{folder_.path(), hospital_.table_key()};
   TokenPlaces places_{FhirServer::most_at_once};
   SystemRandom random_;
-  std::optional<boost::asio::thread_pool> workers_;
+  std::unique_ptr<boost::asio::thread_pool> workers_;
 };
 
 FeedServer::FeedServer() = default;

@@ -26,7 +26,7 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == patient || sender == doctor;
   } else if constexpr (is_among<T, HandOver>) {
     return sender == hospital;
-  } else if constexpr (is_among<T, Upload>) {
+  } else if constexpr (is_among<T, Upload, AskDirectories>) {
     return sender != other;
   } else if constexpr (is_among<T, AskIssuer>) {
     return sender == administrator || sender == hospital;
@@ -34,8 +34,6 @@ constexpr bool is_sent_by(Sender sender) {
     return sender == administrator || sender == doctor;
   } else if constexpr (is_among<T, AskFrontDesk>) {
     return sender != hospital && sender != other;
-  } else if constexpr (is_among<T, AskDirectories>) {
-    return sender != other;
   } else if constexpr (is_among<T, Readmit>) {
     return sender == administrator || sender == patient;
   } else {
