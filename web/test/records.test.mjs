@@ -22,7 +22,7 @@ test("a chart shows the patient, its completeness, and then the urgent sections"
     chart.patient.line,
     "This summary may be incomplete",
     "h3 did not answer.",
-    "What this chart covers",
+    "Which records this is based on",
     "Difficult airway",
     "Implants",
     "None found.",

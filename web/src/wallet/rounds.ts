@@ -27,7 +27,7 @@ function describeDevice(): string {
 async function countWaiting(person: Person): Promise<void> {
   const { questions } = await readStatus(person);
   const { report } = await person.worker.ask<PatientOperations["accesses"]["report"]>("accesses", '{"offline":true,"newest":1}');
-  const { report: errors } = await person.worker.ask<PatientOperations["error-list"]["report"]>("error-list", '{"offline":true}');
+  const { report: errors } = await person.worker.ask<PatientOperations["error-list"]["report"]>("error list", '{"offline":true}');
   const answers = errors.reports.filter((one) => one.unread).length + report.disputes.filter((one) => one.is_reply_new).length;
   person.waiting = { requests: questions, emergencies: report.emergencies.filter((one) => !one.is_seen).length, answers };
 }
