@@ -41,6 +41,18 @@ Json timing_of(Node activity) {
   return timing;
 }
 
+Node material_of(Node activity) {
+  const Node product = activity.child("consumable").child("manufacturedProduct");
+  return product.child(product.child("manufacturedMaterial").empty() ? "manufacturedLabeledDrug" : "manufacturedMaterial");
+}
+
+Concept product_named(Document& document, Node material) {
+  Concept what = document.concept_of(material.child("code"));
+  if (!what.has_specific_code()) what.codings.clear();
+  if (what.name().empty() || what.is_placeholder()) what.text = document.words_of(material.child("name"));
+  return what;
+}
+
 }  // namespace
 
 Json SectionReader::dosage_of(Node activity) {
@@ -78,11 +90,8 @@ std::string SectionReader::medicine_status(Node activity, Stated stated, const s
 }
 
 void SectionReader::read_medicine(Node activity, const std::string& concern) {
-  const Node product = activity.child("consumable").child("manufacturedProduct");
-  const Node material = product.child(product.child("manufacturedMaterial").empty() ? "manufacturedLabeledDrug" : "manufacturedMaterial");
-  Concept what = document_.concept_of(material.child("code"));
-  if (!what.has_specific_code()) what.codings.clear();
-  if (what.name().empty() || what.is_placeholder()) what.text = document_.words_of(material.child("name"));
+  const Node material = material_of(activity);
+  Concept what = product_named(document_, material);
   // A negation without a product may mean "none", "none given here" or "not known". Its words say which.
   if (what.is_placeholder() || !activity.attribute("nullFlavor").empty() || (is_negated(activity) && what.codings.empty()))
     return leave_unread(activity);
