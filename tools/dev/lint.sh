@@ -74,12 +74,21 @@ tidy() {
     sed '/ warnings\? generated\.$/d' # these count system headers, and would push the findings out of a log's last lines
 }
 
+# The browser's sources are compiled only inside units, so clang-tidy guesses their command. It must not pick a C library's.
+describe_browser_build() {
+  ninja -C build/release wallet_module >&2
+  mkdir -p build/tidy/wallet
+  node -p 'JSON.stringify(require("./build/release/browser/compile_commands.json").filter(({ file }) => /patient_unit|test.browser/.test(file)))' \
+    >build/tidy/wallet/new.json
+  mv build/tidy/wallet/{new,compile_commands}.json
+}
+
 tidy_arguments() {
   local file gathered=()
   for file in "${@:2}"; do
     if [[ $file =~ ^(src|test)/browser/ ]]; then
-      ninja -C build/release wallet_module >&2
-      printf '%s\0' -p=build/release/browser --header-filter= "$file"
+      describe_browser_build
+      printf '%s\0' -p=build/tidy/wallet --header-filter= "$file"
     elif [[ $1 == alone ]]; then
       printf '%s\0' -p=build/tidy --header-filter= "$file"
     else
