@@ -216,14 +216,15 @@ const another = "?"; // no doctor is called so
 
 // Lets a doctor read records that he did not ask for.
 // `first` is the record from whose page she came.
-export function GivePage({ first }: { first?: string }) {
+export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: string }) {
   const status = useReport("status", { offline: true });
   const { report, error } = useProposal({ all: true });
   const doctors = status.report?.doctors;
-  const [doctor, setDoctor] = useState<string>();
+  const [doctor, setDoctor] = useState(forDoctor);
+  const preselected = new Set(first?.split(","));
   const [file, setFile] = useState<File>();
   const [purpose, setPurpose] = useState(say("usual_purpose"));
-  const { chosen, check, fields } = useSelection(status.report?.identity ?? "", report?.records ?? [], (one) => one.record === first);
+  const { chosen, check, fields } = useSelection(status.report?.identity ?? "", report?.records ?? [], (one) => preselected.has(one.record));
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
   const [granted, setGranted] = useState<GivenConsent[]>([]);
   const [isDone, setDone] = useState(false);

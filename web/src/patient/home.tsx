@@ -1,17 +1,19 @@
 // The Home tab: what waits for the patient, what is new, and who read lately.
 
 import { formatTime } from "../format.ts";
+import { doctorName } from "../names.ts";
 import { Button, Loading, Page, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { AccessCard, Completeness, isAlarm, sentenceOf } from "./accesses.tsx";
 import { EmergencyAccess, useHistory, useIsLockUsed } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
-import { call, described, isSafe, nameOfRecord, useReport } from "./operations.ts";
+import { call, described, isRevocable, isSafe, nameOfRecord, useReport } from "./operations.ts";
 import { RecordList } from "./record_list.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
+import { unsharedCorrections } from "./unshared_corrections.ts";
 
 const few = 3;
 
@@ -36,10 +38,29 @@ export function HomePage() {
         <AccessCard of={one} />
       ))}
       <RepresentativeNotice />
+      <Corrections />
       <ToDo />
       <NewRecords />
       <RecentReaders />
     </Page>
+  );
+}
+
+function Corrections() {
+  const grants = useReport("grants", { offline: true }).report?.grants.filter(isRevocable) ?? [];
+  const records = useReport("records", grants.length > 0 ? { offline: true } : undefined).report?.records ?? [];
+  return (
+    <Menu>
+      {[...unsharedCorrections(grants, records)].map(([doctor, names]) => (
+        <MenuLink
+          key={doctor}
+          href={addressOf("sharing", "give", names.join(","), doctor)}
+          icon="share"
+          title={say("share_correction", { doctor: doctorName(doctor) })}
+          hint={say("share_correction_why")}
+        />
+      ))}
+    </Menu>
   );
 }
 

@@ -22,11 +22,11 @@ export function health([what, which]: Path) {
   return topic ? <TopicPage topic={topic} /> : <HealthPage />;
 }
 
-export function sharing([what, which]: Path) {
+export function sharing([what, which, doctor]: Path) {
   if (what === "answer" && which) return <AnswerPage question={which} />;
   if (what === "history") return <HistoryPage />;
   if (what === "card") return <OwnCardPage />;
-  return what === "give" ? <GivePage first={which} /> : <SharingPage />;
+  return what === "give" ? <GivePage first={which} forDoctor={doctor} /> : <SharingPage />;
 }
 
 export function emergency([what]: Path) {

@@ -46,6 +46,9 @@ export function useChart(input: { emergency?: boolean } = {}) {
   return { ...(whole.report ? whole : held), needsNetwork };
 }
 
+// A doctor keeps the copies of a used-up grant until it expires.
+export const isRevocable = (grant: Api.PatientGrantRow) => grant.state === "in_force" || grant.state === "used_up";
+
 // Whether nothing of hers is lost with this device.
 export function isSafe(status: Status): boolean {
   return status.recoverable || (status.last_backup !== null && status.not_in_backup.length === 0);

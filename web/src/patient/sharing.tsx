@@ -10,7 +10,7 @@ import { save } from "../save.ts";
 import { tell as tellConsent } from "../words/consent.ts";
 import { say, tell } from "../words/patient.ts";
 import { Menu, MenuLink } from "./menu.tsx";
-import { type Access, call, useReport } from "./operations.ts";
+import { type Access, call, isRevocable, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
 import { Requests } from "./requests.tsx";
 
@@ -24,8 +24,6 @@ function answersOf(grants: readonly PatientGrantRow[]): Answer[] {
 }
 
 const keyOf = ([first]: Answer) => first!.question ?? first!.grant;
-// A doctor keeps the copies of a used-up grant until it expires.
-const isRevocable = (grant: PatientGrantRow) => grant.state === "in_force" || grant.state === "used_up";
 const isOpen = (answer: Answer) => answer.some((grant) => isRevocable(grant) || grant.state === "being_revoked");
 
 function factsOf(grants: readonly GivenGrant[]) {

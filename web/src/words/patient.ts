@@ -20,6 +20,8 @@ export const { say, tell, table } = wordsOf({
   prepare: ["Be ready for an accident", "为意外做好准备"],
   protect: ["Keep access to your records", "防止病历无法找回"],
   protect_why: ["If you lost this device, not everything could be restored yet.", "如果丢失本设备，目前还无法找回全部内容。"],
+  share_correction: ["Share a correction with {doctor}", "把更正后的病历共享给{doctor}"],
+  share_correction_why: ["A record that you shared was corrected. The doctor cannot see the new version yet.", "您共享过的病历已被更正，医生还看不到新版本。"],
   new_records: ["New records", "新病历"],
   nothing_new: ["You have no new records", "没有新病历"],
   see_more: ["See all", "查看全部"],
