@@ -71,7 +71,8 @@ wallet_unit(core chains
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/base/ json_limits
-  core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging person presentation record_heading record_view
+  core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
+    person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics value versions)
 
 add_executable(linked)

@@ -87,7 +87,7 @@ void read_missing(const DoctorChart& made, const clinical::ChartInput& input, Re
   std::atomic<std::size_t> next = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < all.size(); i = next++) {
-      if (all[i] || !input.sources[i].feeds_chart() || input.sources[i].content != clinical::Content::fhir) continue;
+      if (all[i] || !input.sources[i].is_parsed()) continue;
       all[i] = std::make_shared<const clinical::RecordEntries>(clinical::record_entries(made.json_of(i), input.language, input.now));
     }
   };

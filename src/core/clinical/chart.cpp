@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "core/clinical/merging.h"
+#include "core/clinical/missed_entries.h"
 #include "core/clinical/versions.h"
 
 namespace caduceus::clinical {
@@ -99,15 +100,22 @@ Chart chart_of(ChartInput input) {
   std::ranges::sort(order, {},
                     [&](std::size_t i) { return std::tie(chart.sources[i].written, chart.sources[i].sequence, chart.sources[i].name); });
   std::vector<Person> people;
+  std::vector<Entry> missed;
   for (const std::size_t i : order) {
-    if (chart.sources[i].feeds_chart() && chart.sources[i].content == Content::fhir)
-      add_source(chart, i, input.read ? input.read(i) : record_entries(input.json_of(i), input.language, input.now), people);
+    if (!chart.sources[i].is_parsed()) continue;
+    RecordEntries record = input.read ? input.read(i) : record_entries(input.json_of(i), input.language, input.now);
+    if (chart.sources[i].feeds_chart()) {
+      add_source(chart, i, std::move(record), people);
+    } else {
+      for (Entry& entry : record.entries) missed.emplace_back(std::move(entry)).source = i;
+    }
   }
   choose_patient(chart, people);
   label_strangers(chart);
   chart.fates.assign(chart.entries.size(), Fate::shown);
   chart.newest = reconcile_versions(chart);
   merge_entries(chart);
+  warn_of_missed_entries(chart, std::move(missed));
   return chart;
 }
 

@@ -43,6 +43,20 @@ TEST(chart, lets_a_later_version_end_an_earlier_one_whichever_came_first) {
   }
 }
 
+TEST(chart, warns_of_a_medicine_whose_stop_left_with_a_corrected_record) {
+  const auto without_correction = [](RecordOrigin origin) {
+    std::vector<Source> sources = chart_of_inputs({"a03", "a04"}).sources;
+    sources[1].status = RecordStatus::corrected;
+    sources[1].lacks_correction = true;
+    sources[1].origin = origin;
+    return chart_of(ChartInput{sources, [](std::size_t i) { return input(i == 0 ? "a03" : "a04"); }, {}, Language::english, 1'800'000'000});
+  };
+  const Chart chart = without_correction(RecordOrigin::system);
+  EXPECT_THAT(chart.patient_warnings, ElementsAre(HasSubstr("outdated here: Amoxicillin; Warfarin 5 mg tablet; Pulmonary embolism.")));
+  EXPECT_THAT(texts(chart, Section::medicines), ElementsAre(HasSubstr("may be outdated: a correction is missing")));
+  EXPECT_TRUE(without_correction(RecordOrigin::doctor).patient_warnings.empty());
+}
+
 TEST(chart, tells_current_medicines_from_the_others) {
   EXPECT_THAT(all_texts(chart_of_inputs({"a05", "a06"})),
               ElementsAre("medicines: Apixaban 5 mg tablet (dispensed for 90 days)", "paused_medicines: Metformin 1000 mg (paused)",
