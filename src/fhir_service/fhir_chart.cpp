@@ -190,9 +190,11 @@ std::vector<ServedResource> FhirChart::resources(const std::string& patient, Ver
     if (chart.fates[i] != clinical::Fate::superseded || !chart.entries[i].is_whole_resource) continue;
     const auto older = served_as(i), newer = served_as(chart.newest[i]);
     if (older == served.end() || newer == served.end() || !chart.entries[chart.newest[i]].is_whole_resource) continue;
-    older->second.newest = newer->second.id;
+    const bool is_version = older->second.type == newer->second.type;  // and not the cancellation of a result's report
+    if (is_version) older->second.newest = newer->second.id;
     if (versions == Versions::all) continue;
-    if (older != newer) newest.emplace(older->second.type + "/" + older->second.id, newer->second.type + "/" + newer->second.id);
+    if (is_version && older != newer)
+      newest.emplace(older->second.type + "/" + older->second.id, newer->second.type + "/" + newer->second.id);
     served.erase(older);
   }
   if (versions == Versions::newest) {

@@ -59,6 +59,7 @@ std::optional<Kind> kind_of_section(const Value& code) {
   if (has_code(code, {"10160-0"})) return Kind::medicine;
   if (has_code(code, {"11450-4"})) return Kind::problem;
   if (has_code(code, {"104605-1"})) return Kind::alert;
+  if (has_code(code, {"46264-8"})) return Kind::implant;
   if (has_code(code, {"42348-3"})) return Kind::directive;
   return std::nullopt;
 }
@@ -80,6 +81,8 @@ void mark_unread(Entry& entry, const Formatter& format) {
   entry.not_understood.push_back(format.say("this part of the original"_t));
   entry.labels.clear();
   if (entry.kind == Kind::allergy) entry.synonyms = {"Allergies: unread, open the record"};
+  if (entry.kind == Kind::implant) entry.synonyms = {"Implants and devices: unread, open the record"};
+  if (entry.kind == Kind::directive) entry.synonyms = {"Advance directives: unread, open the record"};
 }
 
 // Returns the sections of a document at every depth, the outer ones first.

@@ -363,13 +363,27 @@ class Merger {
     }
   }
 
+  // Says whether a document or message denies only food or environmental allergies, and itself lists all allergies of the
+  // chart. Nothing tells whether another record's allergen is a food. A wrong denial of drug allergies is too dangerous to keep.
+  [[nodiscard]] bool denies_only_others(const Entry& denial, const std::vector<Line>& section) const {
+    const std::string name = lower_case(denial.name);
+    const auto names = [&](std::initializer_list<std::string_view> words) {
+      return std::ranges::any_of(words, [&](std::string_view word) { return name.find(word) != std::string::npos; });
+    };
+    if (!denial.is_derived || !names({"food", "nkfa", "environmental", "食物", "环境"}) || names({"drug", "medic", "药"})) return false;
+    const auto is_beside = [&](std::size_t i) { return at(i).is_denial || at(i).source == denial.source; };
+    return std::ranges::all_of(section,
+                               [&](const Line& line) { return is_beside(line.entry) || std::ranges::any_of(line.merged, is_beside); });
+  }
+
   // A denial goes when anything that it denies is there, unless it has a note, which may say anything.
   void outweigh_denials(std::vector<Line>& section) {
     const auto is_denial_line = [&](const Line& line) { return at(line.entry).is_denial; };
     if (std::ranges::all_of(section, is_denial_line)) return;
+    const std::vector<Line> all = section;
     std::erase_if(section, [&](const Line& line) {
       const auto is_plain = [&](std::size_t i) { return at(i).is_denial && at(i).notes.empty(); };
-      if (!is_plain(line.entry) || !std::ranges::all_of(line.merged, is_plain)) return false;
+      if (!is_plain(line.entry) || !std::ranges::all_of(line.merged, is_plain) || denies_only_others(at(line.entry), all)) return false;
       chart_.fates[line.entry] = Fate::outweighed;
       for (const std::size_t i : line.merged) chart_.fates[i] = Fate::outweighed;
       return true;

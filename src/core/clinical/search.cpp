@@ -76,7 +76,11 @@ void RecordSearch::add_entry(const Formatter& format, const Entry& entry) {
   if (take(text + " " + words_in(entry).substr(entry.type.size()) + everyday_words(entry))) add_excerpt(text);
   for (const std::string& note : entry.notes) add_sentences(note);
   for (const Entry& part : entry.parts) add_entry(format, part);
+  // The entries of an HL7 v2 message stand for its original, except for the parts that are marked as unread.
+  const bool is_translation = entry.is_derived && entry.type == "Composition";
+  if (is_translation && !entry.not_understood.empty()) skip();
   for (const Attachment& file : entry.attachments) {
+    if (is_translation && file.title.ends_with(".hl7")) continue;
     const auto bytes = file.data != nullptr && file.media_type.starts_with("text/") ? from_base64(file.data->raw()) : std::nullopt;
     bytes ? add_file(file.media_type, as_text(*bytes)) : skip();
   }

@@ -161,6 +161,29 @@ Updates supersede_replaced(Chart& chart) {
   return all;
 }
 
+// An order to stop or pause a medicine seldom repeats all of its dose.
+void keep_dose(Entry& ending, const Entry& earlier) {
+  if (ending.kind != Kind::medicine || ending.status == Status::current || ending.status == Status::planned) return;
+  if (ending.status == Status::forbidden || earlier.status == Status::in_error) return;
+  // Another name may be another strength.
+  if (!is_stub(ending) && !is_stub(earlier) && lower_case(ending.name) != lower_case(earlier.name)) return;
+  if (ending.doses.empty()) ending.doses = earlier.doses;
+  if (!ending.is_derived || ending.doses.size() != 1 || earlier.doses.size() != 1) return;
+  Facts dose = earlier.doses.front();
+  for (const Fact& part : ending.doses.front()) {
+    const auto known = std::ranges::find(dose, part.label, &Fact::label);
+    if (known != dose.end() && *known != part) return;
+    if (known == dose.end()) dose.push_back(part);
+  }
+  ending.doses.front() = std::move(dose);
+}
+
+// HL7 v2 senders may give all specimens of a standing order one number. A report without a time has that of its message.
+bool is_of_other_specimen(const Entry& withdrawal, const Entry& report) {
+  const auto is_timed = [](const Entry& one) { return !one.time.empty() && seconds_of(one.time) != one.lineage.asserted; };
+  return withdrawal.is_derived && is_timed(withdrawal) && is_timed(report) && seconds_of(withdrawal.time) != seconds_of(report.time);
+}
+
 class Versions {
  public:
   explicit Versions(Chart& chart) : chart_(chart), parents_(chart.entries.size()) { std::iota(parents_.begin(), parents_.end(), 0); }
@@ -178,6 +201,7 @@ class Versions {
       decide(group);
       for (const std::size_t i : group) newest[i] = group.front();
     }
+    end_results(newest);
     void_members(newest);
     supersede_documents();
     return newest;
@@ -324,6 +348,7 @@ class Versions {
       if (i != group.front() && !contradicts && !is_open_allergy) chart_.fates[i] = Fate::superseded;
       if (is_stub(newest) && !is_stub(at(i))) take_name(group.front(), at(i));
     }
+    for (std::size_t k = group.size() - 1; k > 0; --k) keep_dose(chart_.entries[group[k - 1]], at(group[k]));
     if (newest.kind == Kind::medicine && at(group[1]).status <= Status::paused) chart_.entries[group.front()].ends_earlier_version = true;
   }
   // Says whether a hospital's later versions restate or end an allergy, and adds it to them. An edit that names another
@@ -343,7 +368,55 @@ class Versions {
     entry.is_nameless = false;
   }
 
-  // A report that is withdrawn in a later record takes with it the results that came with its earlier versions.
+  // In HL7 v2, the key of a result or a file begins with that of its report, which does not list files and later corrections.
+  [[nodiscard]] std::string order_key(std::size_t i) const {
+    if (!at(i).is_derived || at(i).lineage.identifiers.empty()) return {};
+    return hospital_of(i) + "\n" + at(i).time + "\n" + at(i).lineage.identifiers.front() + "/";
+  }
+
+  // Returns each report that is cancelled or in error, with each result of any of its versions.
+  [[nodiscard]] Updates withdrawn_results(const std::vector<std::size_t>& newest) const {
+    Updates all;
+    std::map<std::string, std::size_t> orders;
+    for (std::size_t i = 0; i < newest.size(); ++i) {
+      const Entry& last = at(newest[i]);
+      if (last.status < Status::cancelled || !is_among(last.type, {"DiagnosticReport", "Observation"})) continue;
+      if (hospital_of(i) != hospital_of(newest[i]) || is_of_other_specimen(last, at(i))) continue;
+      for (const std::size_t member : at(i).members) all.emplace_back(newest[i], member);
+      if (last.type == "DiagnosticReport" && !order_key(i).empty()) orders[order_key(i)] = newest[i];
+    }
+    for (std::size_t i = 0; i < newest.size() && !orders.empty(); ++i) {
+      const std::string key = order_key(i);
+      auto order = orders.upper_bound(key);
+      if (order != orders.begin() && key.starts_with((--order)->first)) all.emplace_back(order->second, i);
+    }
+    return all;
+  }
+
+  // A withdrawn report ends the newest version of each of its results, unless that came with the withdrawal or after it.
+  void end_results(std::vector<std::size_t>& newest) {
+    const Formatter format(chart_.language);
+    Updates waiting = withdrawn_results(newest);
+    // NOLINTNEXTLINE(modernize-loop-convert): panels add to the list
+    for (std::size_t next = 0; next < waiting.size(); ++next) {
+      const std::size_t by = waiting[next].first, i = newest[waiting[next].second];
+      Entry &report = chart_.entries[by], &result = chart_.entries[i];
+      if (result.status >= Status::cancelled || !is_among(result.type, {"Observation", "DocumentReference"})) continue;
+      const auto withdrawn = report.lineage.asserted, stated = result.lineage.asserted;
+      const bool is_earlier = report.is_derived && withdrawn && stated && withdrawn != stated ? stated < withdrawn : i < by;
+      if (!is_earlier || result.source == report.source || hospital_of(i) != hospital_of(by)) continue;
+      for (const std::size_t member : result.members) waiting.emplace_back(by, member);
+      result.status = report.status;
+      result.labels.push_back(format.code(report.status == Status::cancelled ? "cancelled" : "entered-in-error"));
+      if (report.status == Status::in_error) continue;
+      chart_.fates[i] = Fate::superseded;
+      newest[i] = by;
+      report.kind = Kind::result;
+      report.notes.push_back(format.say("{0} ({1})"_t, {format.labelled(result.name, result.value), result.labels.back()}));
+    }
+  }
+
+  // What a later record declares an error takes with it the entries that came with its earlier versions.
   void void_members(const std::vector<std::size_t>& newest) {
     std::set<std::size_t> quoted;
     for (std::size_t i = 0; i < newest.size(); ++i) {

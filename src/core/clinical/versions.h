@@ -6,6 +6,7 @@
 namespace caduceus::clinical {
 
 // Marks the entries that a newer version supersedes. Returns for each entry the index of its resource's newest version.
+// For the last version of a result whose report was cancelled, that is the cancellation.
 // A hospital's last version stays if it contradicts another hospital's newer one: that is a conflict, and is shown.
 // REQUIRES: the entries are in the order in which their records were written.
 [[nodiscard]] std::vector<std::size_t> reconcile_versions(Chart& chart);

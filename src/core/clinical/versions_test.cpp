@@ -78,6 +78,19 @@ TEST(versions, of_a_report_in_error_take_its_results_with_them) {
               IsEmpty());
 }
 
+TEST(versions, of_a_withdrawn_report_end_the_corrected_results_of_its_panels) {
+  const auto result = [](const std::string& more) { return observation("'id':'k','code':{'text':'K'}," + more); };
+  const auto report = [](const std::string& code) {
+    return resource("DiagnosticReport", "'id':'r','code':{'text':'Lab'},'result':[{'reference':'Observation/p'}],'status':'" + code + "'");
+  };
+  const std::string first = bundle({result("'valueInteger':7"), report("final"),
+                                    observation("'id':'p','code':{'text':'Panel'},'hasMember':[{'reference':'Observation/k'}]")});
+  const std::string corrected = result("'status':'corrected','valueInteger':4");
+  EXPECT_THAT(charted({first, corrected, report("cancelled")}), ElementsAre("other_entries: Lab (cancelled)"));
+  EXPECT_THAT(charted({first, corrected, report("entered-in-error")}), IsEmpty());
+  EXPECT_THAT(charted({first, report("cancelled"), corrected}), Contains(HasSubstr("results: K: 4")));
+}
+
 TEST(versions, of_a_document_in_error_leave_an_allergy_that_it_only_quotes) {
   const std::string latex = allergy("'id':'a','code':{'text':'Latex'}");
   const auto letter = [](const std::string& code) {
