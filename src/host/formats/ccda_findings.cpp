@@ -140,11 +140,15 @@ void SectionReader::read_problem(Node observation, const std::string& concern) {
                {"recordedDate", document_.date()},
                {"onsetDateTime", time_of(observation.child("effectiveTime"))}};
   const std::string status = finding_status(observation, concern, row);
-  set_statuses(problem, status, is_refuted);
+  // Words such as "not resolved" end nothing: they cast doubt, and are quoted.
+  const bool is_open = is_among(status, {"active", "unknown"}) && !is_denied && !document_.quotes_too_much();
+  const std::string doubt = is_open ? document_.quote(joined(text_.endings_of(what, row), "\n")) : "";
+  if (row == nullptr || doubt != row->text) add_note(problem, doubt);
+  set_statuses(problem, doubt.empty() ? status : "unknown", is_refuted);
   if (is_among(status, {"inactive", "resolved"})) problem["abatementDateTime"] = time_of(observation.child("effectiveTime").child("high"));
   for (const Node site : observation.children("targetSiteCode")) problem["bodySite"].push_back(document_.concept_of(site).json());
   for (const Node qualifier : value.children("qualifier")) add_note(problem, document_.concept_of(qualifier.child("value")).name());
-  add(std::move(problem), observation, row, what, status == "unknown");
+  add(std::move(problem), observation, row, what, status == "unknown" || (row != nullptr && doubt == row->text));
 }
 
 }  // namespace caduceus::formats::cda

@@ -72,6 +72,25 @@ Result<Heading> header_of(const Document& document) {
   return heading;
 }
 
+// Says whether a section is about implants or advance directives. Any other has the topic `other`.
+Unread::Topic urgent_topic(Node section) {
+  const std::string code = code_in(section), title = lower_case(flat_text(section.child("title")));
+  if (code == "46264-8" || has_template(section, {"2.23"}) || is_among(title, {"implants", "medical equipment"}))
+    return Unread::Topic::implants;
+  const bool is_directive = code == "42348-3" || has_template(section, {"2.21", "2.21.1"}) || title == "advance directives";
+  return is_directive ? Unread::Topic::directives : Unread::Topic::other;
+}
+
+// Says whether a text only fills an empty section, as "No data available" does. "No CPR" says more.
+bool is_filler_text(const std::string& text) {
+  const auto is_filler = [](const std::string& word) {
+    return is_among(word,
+                    {"none", "not", "information", "data",    "available", "recorded", "documented", "provided", "found",   "file",
+                     "for",  "thi", "section",     "advance", "directive", "medical",  "equipment",  "device",   "implant", "implantable"});
+  };
+  return text.empty() || (lower_case(text).starts_with("no") && std::ranges::all_of(telling_words(text), is_filler));
+}
+
 class BodyReader {
  public:
   BodyReader(Document& document, Derived& derived) : document_(document), derived_(derived) {}
@@ -106,6 +125,29 @@ class BodyReader {
     derived_.add(std::move(file));
   }
 
+  // Collects the names of the devices that entries state. Returns whether they state any device, value or document.
+  bool find_statements(Node node, Texts& devices) {
+    if (is_negated(node) || code_in(node, "statusCode") == "nullified" || is_named(node, "section")) return false;
+    bool is_found = is_named(node, "externalDocument") || (is_among(node.name(), {"value", "code", "playingDevice"}) &&
+                                                           node.attribute("nullFlavor").empty() && node.child("code").empty());
+    if (is_named(node, "playingDevice")) devices.push_back(document_.concept_of(node.child("code")).name());
+    for (const Node child : node.children()) is_found = find_statements(child, devices) || is_found;
+    return is_found;
+  }
+
+  // Codes do not tell reliably whether a device was removed, or a treatment is wanted or refused, so these sections are quoted.
+  void quote_section(Node section, Unread::Topic topic, const std::string& words) {
+    Texts parts;
+    bool has_entries = false;
+    for (const Node entry : section.children("entry")) has_entries = find_statements(entry, parts) || has_entries;
+    if (!has_entries && is_filler_text(words)) return;
+    constexpr std::size_t most_compared = 2000;
+    const std::string said = lower_case(words.substr(0, most_compared));
+    std::erase_if(parts, [&](const std::string& name) { return said.find(lower_case(name)) != std::string::npos; });
+    parts.push_back(words);
+    derived_.unread.push_back({topic, joined(parts, "\n")});
+  }
+
   void read_section(Node section, Listing listing, bool is_foreign) {
     SectionText text(section.child("text"));
     const std::string words = text.text();
@@ -113,6 +155,8 @@ class BodyReader {
                                   is_wst500_ ? joined({words, data_elements_text(section)}, "\n") : words});
     if (is_foreign) {
       if (listing == Listing::allergies) derived_.unread.push_back({Unread::Topic::allergies, {}});
+    } else if (!is_wst500_ && urgent_topic(section) != Unread::Topic::other) {
+      quote_section(section, urgent_topic(section), words);
     } else if (is_wst500_ && type_ == "C0022" && topic_of(listing) == Unread::Topic::medicines) {
       derived_.unread.push_back({Unread::Topic::other, derived_.narrative.back().text});  // consumables, such as a stent
     } else if (is_wst500_) {

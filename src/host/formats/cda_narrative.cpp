@@ -27,6 +27,20 @@ void append_words(Node node, std::string& text) {
   if (is_block(node)) text += ' ';
 }
 
+bool speaks_of_end(const std::string& text) {
+  const auto is_ending = [](const std::string& word) {
+    return is_among(word, {"resolved", "resolution", "inactive", "cured", "healed", "recovered", "remission", "ruled", "longer"}) ||
+           word.find("愈") != std::string::npos;
+  };
+  return std::ranges::any_of(telling_words(text), is_ending);
+}
+
+// A table's row is about what its first cell with words names.
+Texts subject_words(const Row& row) {
+  const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
+  return telling_words(subject == row.cells.end() ? row.text : *subject);
+}
+
 }  // namespace
 
 std::string flat_text(Node node) {
@@ -58,12 +72,53 @@ Texts telling_words(const std::string& text) {
 SectionText::SectionText(Node text) {
   read(text);
   end_line();
+  index_endings();
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     for (const std::string& cell : rows_[i].cells) {
       std::size_t& known = by_cell_.emplace(lower_case(cell), i).first->second;
       if (known != i) known = SIZE_MAX;
     }
   }
+}
+
+void SectionText::index_endings() {
+  constexpr std::size_t longest_caption = 100, longest_row = 1000, most_rows = 16;
+  std::string caption;
+  for (const Row& row : rows_) {
+    if (row.is_heading && row.cells.size() <= 1) caption = shown_text(row.text, longest_caption);
+    // A column "Date resolved" may hold only a dash.
+    const bool is_active = std::ranges::any_of(row.cells, [](const std::string& cell) { return lower_case(cell) == "active"; });
+    if (row.is_heading || !speaks_of_end(is_active ? joined(row.cells, " ") : joined({caption, row.text}, " "))) continue;
+    endings_[&row] = joined({caption, row.text}, ": ");
+    if (row.text.size() > longest_row) continue;
+    Texts keys = subject_words(row);
+    keys.insert(keys.end(), row.cells.begin(), row.cells.end());
+    for (const std::string& key : keys) {
+      if (auto& rows = endings_by_word_[key]; rows.size() < most_rows) rows.push_back(&row);
+    }
+  }
+}
+
+Texts SectionText::endings_of(const Concept& what, const Row* own) const {
+  if (const auto found = endings_.find(own); found != endings_.end()) return {found->second};
+  const Texts name = telling_words(what.name().substr(0, what.name().find(" ("))), words = telling_words(joined(what.names(), " "));
+  std::set<std::string> keys(words.begin(), words.end());
+  for (const Concept::Coding& one : what.codings) keys.insert(one.code);
+  std::set<const Row*> rows;
+  for (const std::string& key : keys) {
+    if (const auto found = endings_by_word_.find(key); found != endings_by_word_.end())
+      rows.insert(found->second.begin(), found->second.end());
+  }
+  Texts all;
+  for (const Row* const row : rows) {
+    if (own != nullptr && !row->cells.empty()) continue;  // an earlier episode
+    const Texts subject = subject_words(*row);
+    const auto is_key = [&](const std::string& word) { return keys.contains(word); };
+    const auto is_in_row = [&](const std::string& word) { return std::ranges::find(subject, word) != subject.end(); };
+    if (std::ranges::any_of(row->cells, is_key) || std::ranges::all_of(subject, is_key) || std::ranges::all_of(name, is_in_row))
+      all.push_back(endings_.at(row));
+  }
+  return all;
 }
 
 void SectionText::end_line(bool is_heading) {
@@ -143,9 +198,7 @@ std::vector<const Row*> SectionText::uncovered() const {
   for (const Row& row : rows_) {
     if (row.is_heading || covered_.contains(&row)) continue;
     if (std::ranges::any_of(row.cells, [&](const std::string& cell) { return covered_codes_.contains(cell); })) continue;
-    // A table's row is about what its first cell with words names.
-    const auto subject = std::ranges::find_if(row.cells, [](const std::string& cell) { return !telling_words(cell).empty(); });
-    const Texts words = telling_words(subject == row.cells.end() ? row.text : *subject);
+    const Texts words = subject_words(row);
     if (words.empty() || !std::ranges::all_of(words, [&](const std::string& word) { return covered_words_.contains(word); }))
       all.push_back(&row);
   }

@@ -26,6 +26,8 @@ class SectionText {
   [[nodiscard]] std::string text() const;
   // Returns the only row with a cell of one of these names, or else the row that a node of the narrative is in, or null.
   [[nodiscard]] const Row* row_of(Node target, const Texts& names) const;
+  // Returns the rows, with their captions, that are about a concept and speak of an end. `own` is its row, or null.
+  [[nodiscard]] Texts endings_of(const Concept& what, const Row* own) const;
 
   // Notes that the chart has an entry of this concept, which stands for this row. The row may be null.
   void cover(const Row* row, const Concept& what);
@@ -36,6 +38,7 @@ class SectionText {
   void read(Node node);
   void read_table_row(Node row);
   void end_line(bool is_heading = false);
+  void index_endings();
   void claim(Node node);
 
   std::vector<Row> rows_;
@@ -43,6 +46,8 @@ class SectionText {
   Texts columns_;
   std::map<Node, std::size_t> by_node_;
   std::map<std::string, std::size_t> by_cell_;  // SIZE_MAX if several rows have the cell
+  std::map<const Row*, std::string> endings_;
+  std::map<std::string, std::vector<const Row*>> endings_by_word_;
   std::set<const Row*> covered_;
   std::set<std::string> covered_words_, covered_codes_;
 };

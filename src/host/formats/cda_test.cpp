@@ -184,6 +184,42 @@ TEST(cda, reads_problems) {
   EXPECT_THAT(lines("10157-6", cda_section(problems, cda_concern("active", gout)), "Father"), IsEmpty());
 }
 
+TEST(cda, quotes_a_narrative_that_calls_a_current_problem_resolved) {
+  const std::string gout = cda_concern("active", "<value code='90560007' displayName='Gout (disorder)'/>");
+  for (const auto& [text, note] : std::vector<std::pair<std::string, std::string>>{
+           {"Gout, resolved in 2019", "Gout, resolved in 2019"},
+           {"<table><tr><td>Gout</td><td>Resolved</td></tr></table>", "Gout | Resolved"},
+           {"<table><tr><td>Gout (disorder)</td><td>Not resolved</td></tr></table>", "Gout (disorder) | Not resolved"},
+           {"<table><tr><th>Code</th><th>Resolved</th></tr><tr><td>90560007</td><td>2019</td></tr></table>",
+            "Code: 90560007; Resolved: 2019"},
+           {"<list><caption>Resolved problems</caption><item>Gout</item></list>", "Resolved problems: Gout"}}) {
+    EXPECT_THAT(lines(problems, gout, text), Contains(StartsWith("problems: Gout (disorder) (status unknown"))) << text;
+    EXPECT_THAT(clinical::viewed(record_of(cda_document(cda_section(problems, gout, text))), "problems").at(0).notes, ElementsAre(note));
+  }
+  EXPECT_THAT(lines(problems, gout, "<item>Gout</item><item>Sleep disorder, resolved</item>"),
+              Contains(StartsWith("problems: Gout (disorder) (derived")));
+}
+
+TEST(cda, quotes_implants_and_directives_in_their_sections) {
+  const std::string device =
+      "<entry><supply><participant><participantRole><playingDevice><code code='14106009' displayName='Pacemaker'/>" "</playingDevice></participantRole></participant></supply></entry>";
+  EXPECT_THAT(lines("46264-8", device), only("implants: Unread part of a document: Pacemaker ("));
+  EXPECT_THAT(lines("46264-8", device, "Pacemaker removed"), only("implants: Unread part of a document: Pacemaker removed ("));
+  EXPECT_THAT(lines("46264-8", replaced(device, "<supply>", "<supply negationInd='true'>"), "No implants"), IsEmpty());
+  EXPECT_THAT(lines("42348-3", "", "No CPR"), only("directives: Unread part of a document: No CPR"));
+  EXPECT_THAT(lines("42348-3", cda_concern("active", "<value code='304253006'/>")), only("directives: Unread part"));
+  EXPECT_THAT(lines("42348-3", "", "No data available for this section."), IsEmpty());
+  EXPECT_THAT(imported(cda_document(cda_section("42348-3", "", "No CPR"))).keywords, only("Advance directives: unread"));
+}
+
+TEST(wst500, keeps_a_denial_of_food_allergies_beside_the_allergies_that_its_author_knew) {
+  const auto history = [](const std::string& words) { return wst_element("DE02.10.022.00", "过敏史", "<value>" + words + "</value>"); };
+  const std::string both = cda_document(cda_section(allergies, history("头孢曲松") + history("否认食物过敏史")));
+  EXPECT_THAT(lines_of({both}), ElementsAre(StartsWith("allergies: 头孢曲松"), StartsWith("allergies: 否认食物过敏史")));
+  EXPECT_THAT(lines_of({both, cda_document(cda_section(allergies, history("花生")), "")}), testing::Not(Contains(HasSubstr("否认"))));
+  EXPECT_THAT(lines(allergies, history("头孢曲松") + history("否认药物及食物过敏史")), only("allergies: 头孢曲松"));
+}
+
 TEST(cda, reads_results_with_their_digits) {
   EXPECT_THAT(lines(results, cda_result("<value value='0.040' unit='ug/L'/><interpretationCode code='HH'/>")),
               only("results: Troponin: 0.040 ug/L (critically high"));

@@ -31,7 +31,7 @@ struct Narrative {
 
 // Something clinical that a reader could not translate. The chart says so where its entries would have been.
 struct Unread {
-  enum class Topic : std::uint8_t { allergies, medicines, problems, results, other };
+  enum class Topic : std::uint8_t { allergies, medicines, problems, results, other, implants, directives };
   Topic topic = Topic::other;
   std::string text{};  // the original's own words, which the chart quotes; may be empty
 };

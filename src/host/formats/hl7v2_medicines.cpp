@@ -122,9 +122,14 @@ void add_dosages(Translation& to, Json& request, Segments order, Segments from) 
   schedules.resize(std::clamp<std::size_t>(schedules.size(), 1, most_schedules));
   Json dose = dose_of(from);
   const std::string unit = unit_in(from.front()[from.front().name() == "RXE" ? 5 : 4]);
+  const bool is_ending = request["status"] == "stopped" || request["status"] == "cancelled";
   int step = 1;
   for (const Schedule& schedule : schedules) {
     Json dosage = scheduled_dosage(to, schedule);
+    // Dates alone are no new schedule, and must not replace that of the order which is stopped.
+    if (Json& repeat = dosage["timing"]["repeat"];
+        is_ending && schedules.size() == 1 && schedule.pattern.empty() && schedule.interval.empty())
+      request["dispenseRequest"]["validityPeriod"].swap(repeat["boundsPeriod"]);
     dosage.update(dose);
     // The steps of a taper have their own amounts.
     if (schedules.size() > 1 && !unit.empty() && unit_in(schedule.quantity[2]) == unit) dosage.erase("doseAndRate");

@@ -109,6 +109,14 @@ PatientPart read_part(const Message& message, Segments segments) {
   const Segment &pid = first_named(segments, "PID"), &evn = first_named(segments, "EVN");
   to.derived.heading.patient = person_in(pid);
   to.derived.is_restricted = is_confidential(message.header()) || std::ranges::any_of(segments, is_confidential);
+  if (message.is_test()) {
+    to.derived.heading.title = "[TEST] " + title_by_type(to);
+    to.derived.heading.date = to.sent;
+    // A processing id that is neither training nor debugging may be a real message's mistake.
+    if (!clinical::is_among(message.header()[11].code(), {"T", "t", "D", "d"})) to.leave_unread(Unread::Topic::other, message.header());
+    part.derived = std::move(to.derived);
+    return part;
+  }
   translate_visit(to, first_named(segments, "PV1"), first_named(segments, "PV2"));
   if (pid[30].code() == "Y" || (pid[30].empty() && !to.time(pid[29]).empty())) {
     to.derived.add({{"resourceType", "Observation"},
@@ -123,7 +131,7 @@ PatientPart read_part(const Message& message, Segments segments) {
     if (rest.front().name() == "MRG" && !person_in(rest.front()).identifiers.empty()) part.prior.push_back(person_in(rest.front()));
   }
   to.head(to.titles.empty() ? title_by_type(to) : "", clinical::first_of({to.time(evn[6]), to.time(evn[2]), to.sent}));
-  to.derived.heading.title = (message.is_test() ? "[TEST] " : "") + clinical::joined(to.titles, ", ");
+  to.derived.heading.title = clinical::joined(to.titles, ", ");
   // A record with an identity can be replaced as a whole, which must not take an allergy or a result with it.
   const auto is_statement = [](const Json& one) { return one["resourceType"] != "Encounter"; };
   if (std::ranges::count_if(to.derived.resources, is_statement) > 1) to.derived.heading.identity = {};

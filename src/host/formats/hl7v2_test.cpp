@@ -5,6 +5,7 @@
 #include "core/clinical/base64.h"
 #include "core/clinical/original.h"
 #include "core/clinical/presentation.h"
+#include "core/clinical/search.h"
 #include "host/fhir/validate.h"
 #include "host/formats/hl7v2_patients.h"
 
@@ -200,6 +201,66 @@ TEST(hl7v2, replaces_only_versions_of_the_same_result) {
     return sent("ORU^R01", 10, "OBR|1|P1||E|||" + day + "\r" + obx);
   };
   EXPECT_EQ(standing(drawn("20250601", potassium("5", "F")) + drawn("20250608", potassium("", "X"))).front(), "5 mmol/L");
+}
+
+std::string cancellation(int hour, const std::string& collected = "202506110800", const std::string& body = "") {
+  return panel(hour, body, collected + std::string(18, '|') + "X");
+}
+
+TEST(hl7v2, a_cancelled_order_ends_its_results_in_any_order_of_arrival) {
+  Texts messages{panel(10, potassium("6.9", "F")), panel(11, potassium("4.1", "C") + "OBX|2|NM|NA^Sodium||140||||||F"), cancellation(12)};
+  do {
+    const std::string file = clinical::joined(messages, "");
+    EXPECT_EQ(standing(file), Texts{});
+    const clinical::Chart chart = charted(file);
+    EXPECT_THAT(chart.entries[chart.lines(Section::other).at(0).entry].notes,
+                testing::UnorderedElementsAre("Potassium: 4.1 mmol/L (cancelled)", "Sodium: 140 (cancelled)"));
+    EXPECT_EQ(standing(file + panel(13, potassium("3.9", "C"))), Texts{"3.9 mmol/L"});
+  } while (std::ranges::next_permutation(messages).found);
+}
+
+TEST(hl7v2, a_cancellation_ends_only_what_it_is_about) {
+  const std::string first = panel(10, potassium("5", "F") + "OBX|2|ED|R^Report||^AP^PDF^Base64^" + to_base64(as_bytes("%PDF-1.4")));
+  EXPECT_EQ(standing(first + cancellation(11, "")), Texts{});
+  EXPECT_EQ(standing(first + cancellation(11), "DocumentReference"), Texts{});
+  EXPECT_EQ(standing(first + cancellation(11, "202506120800")), Texts{"5 mmol/L"});
+  EXPECT_EQ(standing(first + cancellation(11, "202506110800", potassium("5", "F"))), Texts{"5 mmol/L"});
+  const clinical::Chart chart = charted(first + cancellation(11));
+  expect_all(clinical::ChartPresenter(chart).remarks_on("0").at(2).text, {"Changed since", "Electrolytes (cancelled"});
+}
+
+TEST(hl7v2, a_stopped_prescription_keeps_its_last_dose) {
+  const std::string paused = sent("RDE^O11", 10, "ORC|NW|1\rRXE||^Apixaban|10||mg") +
+                             sent("RDE^O11", 11, "ORC|XO|1\rRXE||^Apixaban|5||mg\rTQ1|1||BID") + sent("RDE^O11", 12, "ORC|HD|1");
+  expect_all(section_text(paused, Section::paused_medicines), {"Apixaban", "5 mg", "BID"});
+  for (const char* const stop : {"ORC|DC|1", "ORC|DC|1\rRXE||^Apixaban", "ORC|DC|1\rRXE|^^^^20250611|^Apixaban"})
+    expect_all(section_text(paused + sent("RDE^O11", 13, stop), Section::stopped_medicines), {"Apixaban", "5 mg", "BID"});
+}
+
+TEST(hl7v2, a_training_message_neither_adds_nor_changes_anything) {
+  for (const std::string id : {"T", "D", "2.5"}) {
+    std::string training = panel(11, potassium("9", "C") + "AL1|1||Latex");
+    training.replace(training.find("|P|") + 1, 1, id);
+    EXPECT_EQ(standing(panel(10, potassium("4", "F")) + training), Texts{"4 mmol/L"});
+    const Reading reading = reading_of(training);
+    EXPECT_EQ(reading.imported.resources, 0U);
+    EXPECT_EQ(reading.unread, id == "2.5" ? 1U : 0U);
+    EXPECT_EQ(reading.imported.records.at(0).title, "2025-06-11 [TEST] Results");
+    EXPECT_EQ(original_of(reading.imported.records.at(0)), training);
+  }
+}
+
+TEST(hl7v2, is_searched_in_full_unless_it_has_a_file_or_an_unread_part) {
+  const auto is_skipped = [](const std::string& body) {
+    const clinical::Resources record(json_in(reading_of(panel(10, body)).imported.records.at(0)));
+    const clinical::Formatter format(Language::english);
+    clinical::RecordSearch search("sodium");
+    for (const clinical::Entry& entry : entries_of(record, format, 0)) search.add_entry(format, entry);
+    return search.has_skipped();
+  };
+  EXPECT_FALSE(is_skipped(potassium("4", "F")));
+  EXPECT_TRUE(is_skipped("OBX|1|ED|R||^AP^PDF^Base64^" + to_base64(as_bytes("%PDF-1.4"))));
+  EXPECT_TRUE(is_skipped("OBX|1|ED|R||^AP^PDF^Base64^?!"));
 }
 
 TEST(hl7v2, gives_each_result_its_own_specimen) {
