@@ -50,7 +50,8 @@ HttpResponse single_response(const FeedCall& call, const IntakeOutcome& one, std
   HttpResponse response = one.status >= Status::refused ? fhir_response(terms) : fhir_response(terms.status, std::move(body));
   if (!one.location.empty()) response.headers.emplace_back("Location", call.request.base + "/" + one.location);
   response.headers.emplace_back("X-Outcome", outcome_name(one.status));
-  if (one.status <= Status::repeat && !one.code.empty()) response.headers.emplace_back("X-Warning", one.code);
+  if (one.status < Status::refused && !one.code.empty() && one.code != outcome_name(one.status))
+    response.headers.emplace_back("X-Warning", one.code);
   return response;
 }
 

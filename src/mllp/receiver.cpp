@@ -27,6 +27,11 @@ Verdict verdict_on(const roles::NumberMatch& match, const clinical::Person& pers
 
 Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
   using Status = IntakeOutcome::Status;
+  // Staff have to act on this one, and only errors reach their queue.
+  if (outcome.code == "move_not_followed") return Verdict{Verdict::Kind::invalid, outcome.code, outcome.why};
+  if (outcome.code == "moved" || outcome.code == "number_reused") {
+    return Verdict{Verdict::Kind::accepted, (outcome.status == Status::written ? "stored " : "not_member ") + outcome.code, outcome.why};
+  }
   switch (outcome.status) {
     case Status::written: return Verdict{Verdict::Kind::accepted, "stored", outcome.why};
     case Status::repeat:
@@ -52,26 +57,27 @@ class Reception {
   Reception(RecordsClient& node, const Identity& hospital, const v2::Message& message)
       : numbers_(node, hospital), intake_(node, hospital), message_(message), id_(message_id(message)) {}
 
-  Result<Verdict> take(const v2::PatientPart& part, std::size_t index) {
+  Result<Verdict> take(const v2::PatientPart& part, std::size_t index, bool is_alone) {
     const clinical::Person& patient = part.derived.heading.patient;
     const bool is_adt = message_.type() == "ADT";
     const bool is_merge = is_adt && clinical::is_among(message_.event(), {"A18", "A30", "A34", "A36", "A39", "A40", "A47"});
-    if (is_merge && part.prior.empty()) return Verdict{Verdict::Kind::invalid, "invalid", "MRG-1 has no patient number"};
+    if (is_merge && part.prior.empty()) return counted({Verdict::Kind::invalid, "invalid", "MRG-1 has no patient number"});
     for (const clinical::Person& prior : part.prior) {
       TRY(Verdict followed, is_merge ? merge(patient, prior) : check_move(patient, prior));
-      if (followed.kind != Verdict::Kind::accepted) return followed;
+      if (followed.kind != Verdict::Kind::accepted) return counted(std::move(followed));
     }
     const std::optional<Bytes32> news = v2::clinical_digest(part.derived);
     if (!news) {
       TRY(const auto matches, numbers_.match({&patient, 1}));
-      return verdict_on(matches.front(), patient, is_merge ? "merged" : "nothing_clinical");
+      return counted(verdict_on(matches.front(), patient, is_merge ? "merged" : "nothing_clinical"));
     }
     auto record = formats::derived_record(part.derived, as_bytes(part.original), formats::hl7v2_media_type);
-    if (!record) return Verdict{Verdict::Kind::invalid, "too_large", record.error().message};
+    if (!record) return counted({Verdict::Kind::invalid, "too_large", record.error().message});
     formats::Reading reading{formats::Format::hl7v2, {}, {part.derived.heading}};
     reading.imported.records.push_back(*std::move(record));
     std::vector<IntakeDocument> documents = documents_of(std::move(reading));
     IntakeDocument& document = documents.front();
+    document.orders.is_alone = is_alone;
     document.message = id_ + "/" + std::to_string(index);
     if (!document.key.empty()) document.action = IntakeDocument::Action::replace;
     // Every transfer and change of address repeats the allergies and diagnoses. Only a change of these is a record.
@@ -80,10 +86,15 @@ class Reception {
       document.action = IntakeDocument::Action::add;
       document.digest = news;
     }
-    return verdict_on(intake_.take({"hl7v2"}, documents).front());
+    return verdict_on(intake_.take(source_, documents).front());
   }
 
  private:
+  Verdict counted(Verdict verdict) {
+    if (verdict.kind != Verdict::Kind::accepted) intake_.count_refusal(source_);
+    return verdict;
+  }
+
   [[nodiscard]] Result<Verdict> merge(const clinical::Person& patient, const clinical::Person& prior) const {
     TRY(const roles::NumberMatch merged, numbers_.merge(patient, prior));
     return verdict_on(merged, patient, "merged");
@@ -97,6 +108,7 @@ class Reception {
     return Verdict{Verdict::Kind::invalid, "move_not_followed", "withdraw the prior patient's results and documents, and send them again"};
   }
 
+  IntakeSource source_{"hl7v2"};
   NumbersClient numbers_;
   Intake intake_;
   const v2::Message& message_;
@@ -114,7 +126,7 @@ Result<Verdict> take_message(RecordsClient& node, const Identity& hospital, cons
   clinical::Texts codes;
   codes.reserve(parts->size());
   for (std::size_t i = 0; i < parts->size(); ++i) {
-    TRY(Verdict one, reception.take((*parts)[i], i));
+    TRY(Verdict one, reception.take((*parts)[i], i, parts->size() == 1));
     codes.push_back(one.code);
     if (parts->size() > 1) one.text.insert(0, "PID " + std::to_string(i + 1) + ": ");
     if (i == 0 || one.kind > worst.kind) worst = std::move(one);
@@ -141,6 +153,8 @@ Result<std::string> receive(RecordsClient& node, const Identity& hospital, const
   SystemRandom().fill(id);
   if (verdict.kind != Verdict::Kind::accepted)
     std::clog << "MLLP: refused a message (" + verdict.code + "), acknowledgement " + to_hex(id) + "\n";
+  if (verdict.code.find("number_reused") != std::string::npos)
+    std::clog << "MLLP: another patient's chart has a message's number (number_reused), acknowledgement " + to_hex(id) + "\n";
   return acknowledgement(block.message, verdict, static_cast<clinical::Seconds>(wall_clock().value() / 1000), to_hex(id));
 }
 

@@ -389,6 +389,42 @@ async function doctorsAndErasure() {
   await chartHas(nora, ['Enoxaparin'], ['Heparin', 'Mango']);
 }
 
+async function replacedForOthers() {
+  await hospital('identifiers', '--system', `${mrn}|urn:oid:2.999.2`);
+  const cda = async (who, allergen, id, parent) => {
+    const related = `<relatedDocument typeCode="RPLC"><parentDocument><id root="2.999.1" extension="${parent}"/></parentDocument></relatedDocument>`;
+    const text = fixture('cda.xml')
+      .replace('"20240517"', `"${id}"`)
+      .replace('7007', who.number)
+      .replace('<given>Nora</given><family>Vik</family>', who.name)
+      .replace('19610514', who.born.replaceAll('-', ''))
+      .replace('Cefazolin', allergen)
+      .replace('</recordTarget>', `</recordTarget>${parent ? related : ''}`);
+    return (await send(who === stranger ? 202 : 201, 'POST', 'Binary', text, { 'content-type': 'application/xml' })).headers.get(
+      'x-warning',
+    );
+  };
+  for (const one of ['Abacavir', 'Baclofen', 'Colistin']) assert.equal(await cda(nora, one, one), null);
+  assert.equal(await cda(jose, 'Abacavir', 'a2', 'Abacavir'), 'moved');
+  assert.equal(await cda(stranger, 'Baclofen', 'b2', 'Baclofen'), 'moved');
+  assert.equal(await cda(stranger, 'Dapsone', 'Colistin'), 'number_reused');
+  assert.equal(await cda(stranger, 'Dapsone', 'c2', 'Colistin'), 'number_reused');
+  await chartHas(nora, ['Colistin'], ['Abacavir', 'Baclofen']);
+  await chartHas(jose, ['Abacavir']);
+  await hospital('identifiers', '--system', mrn);
+}
+
+// The warning shows that the hospital still compares the name that was sent.
+async function erasedPatient() {
+  const before = new Set((await stored()).map((one) => one.htxm));
+  await put(201, person({ ...nora, name: 'Nora Lund' }, 'married'));
+  const { htxm } = (await stored()).find((one) => !before.has(one.htxm));
+  const warning = async (id) => (await put(201, result('Patient/married', id, 1, { id }))).headers.get('x-warning');
+  assert.equal(await warning('Selenium'), 'patient_spelling');
+  await hospital('erase', '--record', htxm, '--reason', 'on request');
+  assert.equal(await warning('Cobalt'), null);
+}
+
 async function racesAndKills() {
   const panel = (value) => [...'ABCDEFGH'].map((one) => result(jose, `Race ${one}`, value, { id: `race-${one}` }));
   const answers = await Promise.all(panel(1).map(() => send(200, 'POST', '', bundle('transaction', ...panel(1)))));
@@ -510,6 +546,8 @@ await runAndReset(net, async () => {
     patientIds,
     sharedResources,
     documents,
+    replacedForOthers,
+    erasedPatient,
     foreignClients,
     doctorsAndErasure,
     racesAndKills,

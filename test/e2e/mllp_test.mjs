@@ -126,7 +126,7 @@ async function documents() {
     [mdm('T02', 'Letter one', 'A', 'OBX|1|TX|||Left knee'), 'AA stored'],
     [mdm('T03', 'Letter one', 'A'), 'AA nothing_clinical'],
     [mdm('T10', 'Letter two', 'B|A', 'OBX|1|TX|||Right knee'), 'AA stored'],
-    [mdm('T02', 'Letter', 'B', 'OBX|1|TX|||Eye').replace(nora, stranger), 'AA not_member'],
+    [mdm('T02', 'Letter', 'B', 'OBX|1|TX|||Eye').replace(nora, stranger), 'AA not_member number_reused'],
     [mdm('T02', 'Letter three', 'C', 'OBX|1|TX|||Hip'), 'AA stored'],
     [mdm('T11', 'Letter three', 'C'), 'AA stored'],
   );
@@ -137,6 +137,50 @@ async function documents() {
     letters.filter((one) => one.status === 'current').map((one) => one.title.slice(11)),
     ['Letter two', '[WITHDRAWN] Letter three'],
   );
+}
+
+async function wrongPatients() {
+  const test = (name, value, status) => [order(name), result(name, value, status)];
+  const letter = (who) => message('MDM^T02', [who, 'TXA|1|^Oncology||||||||||D1', 'OBX|1|TX|||Metastatic cancer']);
+  const [stale, misfiled] = [oru([stranger, ...test('Digoxin', 4)]), oru([nora, ...test('Digoxin', 3, 'P')])];
+  await expectAnswers(
+    [misfiled, 'AA stored'],
+    [oru([nora, ...test('Digoxin', 4)]), 'AA stored'],
+    [oru([ola, ...test('Digoxin', 4, 'C')]), 'AA stored moved'],
+    [misfiled, 'AA already_stored'],
+    [stale, 'AE move_not_followed'],
+    [oru([nora, ...test('Digoxin', 4, 'W')]), 'AA stored'],
+    [oru([nora, ...test('Lithium', 2)]), 'AA stored'],
+    [oru([stranger, ...test('Lithium', 2)]), 'AA not_member moved'],
+    [oru([nora, ...test('Glucose', 5)]), 'AA stored'],
+    [oru([pid(7999), ...test('Glucose', 5)]), 'AA not_member number_reused'],
+    [oru([stranger, ...test('Glucose', 5)]).replace('202506110800', '202506110700'), 'AA not_member number_reused'],
+    [oru([ola, ...test('Glucose', 6)]).replace('202506110800', '202506100800'), 'AA stored'],
+    [oru([nora, ...test('Zinc', 1), ...test('Iron', 2)]), 'AA stored'],
+    [oru([stranger, ...test('Zinc', 1)]), 'AE move_not_followed'],
+    [oru([nora, ...test('Lead', 1), ...test('Copper', 2)]), 'AA stored'],
+    [oru([stranger, ...test('Copper', 2), ...test('Lead', 1)]), 'AA not_member moved'],
+    [letter(nora), 'AA stored'],
+    [letter(ola), 'AA stored moved'],
+  );
+  for (const [who, names, status] of [
+    ['pat-a', ['Glucose', 'Iron', 'Potassium', 'Sodium', 'Zinc'], 'withdrawn'],
+    ['pat-b', ['Calcium', 'Digoxin', 'Glucose'], 'current'],
+  ]) {
+    assert.deepEqual((await wallet(who, 'summary')).results.map((one) => one.name).sort(), names);
+    assert.equal((await wallet(who, 'records')).records.find((one) => one.title.slice(11) === 'Oncology').status, status);
+  }
+}
+
+async function twinsAndCounts() {
+  const refused = async () => (await hospital('feeds')).feeds[0].refused;
+  const before = await refused();
+  await expectAnswers(
+    [oru([`${pid(7007, 'Vik^Ida')}|F`, result('Urea', 9)]), 'AE patient_other'],
+    [oru([pid(7007, 'Lund^Norah'), result('Urea', 5)]), 'AA stored'],
+    [message('ADT^A40', [nora, 'MRG|8008^^^H2^MR']), 'AE patient_other'],
+  );
+  assert.equal(await refused(), before + 2);
 }
 
 async function connections() {
@@ -226,7 +270,16 @@ await runAndReset(net, async () => {
     await hospital('name-patient', '--patient', identity, '--known-as', name, '--born', born);
     await hospital('bind-number', '--patient', identity, '--number', number);
   }
-  for (const step of [resultsAndCorrections, admissionsAndMerges, documents, connections, certificates, kills]) {
+  for (const step of [
+    resultsAndCorrections,
+    admissionsAndMerges,
+    documents,
+    wrongPatients,
+    twinsAndCounts,
+    connections,
+    certificates,
+    kills,
+  ]) {
     await step();
     console.log(`ok      ${step.name}`);
   }

@@ -22,7 +22,9 @@ tl::unexpected<Failure> verdict_as_failure(roles::NumberVerdict verdict, const c
   if (verdict == not_member) return failure("no patient with this medical record number has joined");
   if (verdict == two_members) return failure("the numbers belong to two different registered patients: the front desk must check them");
   if (verdict == other_birth_date) return failure("the birth date differs from the registered patient's: the front desk must check it");
-  if (verdict == other_name) return failure("the name differs from the registered patient's: the front desk must check it");
+  if (verdict == other_name)
+    return failure(
+        "the name differs from the registered patient's: check the number, which may be a twin's, or record a new name with caduceus hospital name-patient");
   if (verdict == other_number) return failure("the registered patient has other medical record numbers: the front desk must check them");
   if (seen.identifiers.empty()) return failure("the patient has no identifier: send the medical record number with its system");
   return failure("no patient identifier is of a known system (received: {0}): declare the system with caduceus hospital identifiers",

@@ -58,7 +58,9 @@ void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
       return;
     case repeat: ++totals.repeated; return;
     case outdated: return skip(Skip::outdated, {where, ""});
-    case not_member: return skip(Skip::not_member, ImportRemark());
+    case not_member:
+      if (!outcome.code.empty() && outcome.code != "not_member") note("warning", totals.warnings, {where, outcome.why}, 1);
+      return skip(Skip::not_member, ImportRemark());
     case refused: return skip(Skip::refused, {where, outcome.why});
     case try_again: CHECK(false);
   }

@@ -14,6 +14,8 @@ using State = Known::State;
 // The row of an alias. A name in it counts only while the name's own row has the alias.
 constexpr std::size_t most_alias_holders = 64;
 using AliasHolders = List<Text<1, 512>, most_alias_holders>;
+// The note of a Patient's record, so that it is erased with that.
+using PatientHeading = Blob<0, Known::most_text>;
 
 }  // namespace
 
@@ -82,7 +84,8 @@ bool Filing::may_have(const std::string& name, const Version& version) {
 StatedSubject Filing::completed(clinical::Person person) {
   const Known row = person.id.empty() ? Known{} : known("Patient/" + person.id);
   if (row.state != State::current) return {std::move(person)};
-  const std::string json(as_text(row.json.value));
+  const auto heading = row.record ? rows_.get<PatientHeading>(*row.record) : PatientHeading{};
+  const std::string json(as_text(heading.value.empty() ? row.json.value : heading.value));
   clinical::Person sent = clinical::person_of(clinical::Value::parse(json));
   // The remembered number must not make up for another one that is stated now.
   std::erase_if(sent.identifiers,
@@ -175,11 +178,14 @@ void Filing::store(Version& version, Known& row) {
   if (owner_of(version.name, row) != subject.member || row.is_whole != is_whole) take_out(version.name, row);
   row.is_whole = is_whole;
   row.json.value.clear();
-  if (version.name.starts_with("Patient/")) row.json.value.assign(subject.patient_json.begin(), subject.patient_json.end());
   if (is_whole) {
     if (!version.replaces.empty() && version.replaces != version.name) supersede(version, row);
     if (!row.record) row.record = drafts_.begin(*subject.member);
     drafts_.put_whole(*row.record, version.whole);
+    if (version.name.starts_with("Patient/")) {
+      row.json.value.assign(subject.numbers_json.begin(), subject.numbers_json.end());
+      rows_.put(*row.record, PatientHeading{Bytes(subject.patient_json.begin(), subject.patient_json.end())});
+    }
   } else if (row.record) {
     for (const std::string& name : version.resource.resource.references) referrers_.emplace(name, *row.record);
     drafts_.put(*row.record, std::move(version.resource), subject.patient_json);
@@ -202,15 +208,17 @@ void Filing::supersede(const Version& version, Known& row) {
 void Filing::take_out(const std::string& name, Known& row) {
   unplaced_.erase(name);
   const auto record = std::exchange(row.record, std::nullopt);
-  if (record && drafts_.owner_of(*record)) row.is_whole ? drafts_.put_whole(*record, nullptr) : drafts_.remove(*record, name);
+  if (!record || !drafts_.owner_of(*record)) return;
+  if (name.starts_with("Patient/")) rows_.put(*record, PatientHeading{});
+  row.is_whole ? drafts_.put_whole(*record, nullptr) : drafts_.remove(*record, name);
 }
 
-IntakeOutcome Filing::remove(const std::string& name) {
+IntakeOutcome Filing::remove(const std::string& name, State state) {
   Known row = known(name);
   if (is_moving(row.record)) return wait_for_move();
   const bool is_there = row.state == State::current;
   take_out(name, row);
-  row.state = State::deleted;
+  row.state = state;
   // A shared resource stays for the corrections of records that have it.
   if (!may_name_shared(name)) row.json.value.clear();
   keep(name, row);

@@ -26,7 +26,7 @@ struct Known {
   std::optional<Bytes32> record{};
   bool is_whole = false;  // it is its record, and not one resource in it
   List<Bytes32, most_aliases> aliases{};
-  Blob<0, most_text> json{};          // of a shared resource, or of a Patient's heading
+  Blob<0, most_text> json{};          // of a shared resource, or of a Patient's registered numbers
   bool is_disputed = false;           // of a Patient
   List<Bytes32, most_users> users{};  // of a medicine: records that refer to it
   bool has_other_users = false;
@@ -74,7 +74,7 @@ class Filing {
 
   // REQUIRES: shared resources come before those that refer to them.
   [[nodiscard]] IntakeOutcome write(Version version);
-  [[nodiscard]] IntakeOutcome remove(const std::string& name);
+  [[nodiscard]] IntakeOutcome remove(const std::string& name, Known::State state = Known::State::deleted);
   // Takes a version about somebody who has not joined: what a member had under its name is withdrawn.
   [[nodiscard]] IntakeOutcome disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict);
   // Refuses references to a known Patient until it is written again.

@@ -3,7 +3,9 @@
 #include <thread>
 
 #include "client/intake/entry_writer.h"
+#include "client/intake/moves.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/original.h"
 #include "core/crypto/hash.h"
 #include "host/formats/any_file.h"
 #include "host/runtime/system.h"
@@ -94,7 +96,12 @@ Outcomes file_documents(NodeRows& rows, Filing& filing, std::span<const IntakeDo
     names.push_back(versions.back().name);
     messages.push_back(hash({rows.key_of(documents[i].message), subjects[i].digest, as_bytes(documents[i].key)}));
   }
-  rows.prefetch(messages);
+  std::vector<Bytes32> keys = messages;
+  for (const IntakeDocument& document : documents) {
+    std::ranges::transform(document.orders.all, std::back_inserter(keys),
+                           [&](const SentOrder& one) { return rows.key_of(one.numbers.front()); });
+  }
+  rows.prefetch(std::move(keys));
   filing.prefetch(names);
   Outcomes outcomes(documents.size());
   for (std::size_t i = 0; i < documents.size(); ++i) {
@@ -103,7 +110,9 @@ Outcomes file_documents(NodeRows& rows, Filing& filing, std::span<const IntakeDo
     } else if (rows.get<bool>(messages[i]) && !filing.is_misfiled(names[i], subjects[i])) {
       outcomes[i] = {Status::repeat, {}, {}, names[i]};
     } else {
-      outcomes[i] = file_document(filing, documents[i], std::move(versions[i]));
+      outcomes[i] = file_document(filing, documents[i], versions[i]);
+      if (outcomes[i].status == Status::written || outcomes[i].status == Status::not_member)
+        outcomes[i] = follow_moves(rows, filing, documents[i], versions[i], outcomes[i]);
       if (!documents[i].message.empty() && outcomes[i].status <= Status::repeat) rows.put(messages[i], true);
     }
   }
@@ -135,6 +144,11 @@ std::vector<IntakeOutcome> Intake::take(const IntakeSource& source, std::span<co
   return intake::transact(node_, hospital_, source, documents.size(), records_written_, plan);
 }
 
+void Intake::count_refusal(const IntakeSource& source) {
+  intake::transact(node_, hospital_, source, 1, records_written_,
+                   [](intake::NodeRows& /*rows*/) { return intake::Outcomes(1, {intake::Status::refused}); });
+}
+
 std::vector<IntakeDocument> documents_of(formats::Reading reading) {
   const auto key_of = [](const clinical::Identifier& one) {
     return one.system.empty() && one.value.empty() ? "" : one.system + "|" + one.value;
@@ -147,6 +161,10 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
     all[i].patient = reading.headings[i].patient;
     all[i].key = key_of(reading.headings[i].identity);
     all[i].replaces = key_of(reading.headings[i].replaces);
+    if (reading.format != formats::Format::hl7v2) continue;
+    if (const auto original = clinical::original_in(as_text(std::get<Bytes>(all[i].record.content))))
+      all[i].orders = intake::orders_in(as_text(original->bytes));
+    all[i].orders.is_alone = all.size() == 1;
   }
   return all;
 }

@@ -2,6 +2,7 @@
 // MLLP listener and `hospital import` all write through this class, which is a client of the hospital's records port.
 #pragma once
 
+#include "client/intake/sent_orders.h"
 #include "client/network/node_client.h"
 #include "core/base/language.h"
 #include "core/clinical/person.h"
@@ -49,6 +50,7 @@ struct IntakeDocument {
   std::string replaces{};           // the key of another document, which this one corrects if the node has it
   std::optional<Bytes32> digest{};  // stands for the content: a repeat has the key's latest digest
   std::string message{};            // a message with this id is a repeat whatever came since; may be empty
+  intake::SentOrders orders{};  // by which it is recognised in another patient's chart
 };
 
 struct IntakeOutcome {
@@ -83,6 +85,9 @@ class Intake {
   [[nodiscard]] std::vector<IntakeOutcome> take(const IntakeSource& source, std::span<const IntakeEntry> entries,
                                                 Atomicity atomicity = Atomicity::each);
   [[nodiscard]] std::vector<IntakeOutcome> take(const IntakeSource& source, std::span<const IntakeDocument> documents);
+
+  // Adds a message that was refused before it came to take() to the counts of `hospital feeds`, if the node answers.
+  void count_refusal(const IntakeSource& source);
 
   // Counts the records that this object has stored.
   [[nodiscard]] std::uint64_t records_written() const { return records_written_; }

@@ -134,7 +134,8 @@ void NodeRows::put_record(const Bytes32& key, const Identity& patient, const fhi
   if (size > roles::NewIntakeRecord::most_bytes || inline_bytes_ + size > most_inline) made.upload = SystemRandom().bytes<16>();
   if (const auto sent = made.upload ? upload(*made.upload, record) : for_each_piece(record, append); !sent) fail(sent.error());
   inline_bytes_ += made.bytes.value.size();
-  records_.push_back({key, row(key).revision, {}, std::move(made)});
+  notes_.erase(key);
+  records_.push_back({key, row(key).revision, withdraws ? roles::IntakeNote{} : row(key).note, std::move(made)});
 }
 
 void NodeRows::roll_back() {

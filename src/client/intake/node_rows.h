@@ -38,6 +38,7 @@ class NodeRows {
   // REQUIRES: the row has a record.
   [[nodiscard]] std::string read_record(const Bytes32& key);
   // Corrects or withdraws the row's record, if it has one. Large contents are uploaded at once.
+  // The row's note is erased with the record.
   void put_record(const Bytes32& key, const Identity& patient, const fhir::Emr& record, bool withdraws);
 
   // Forgets all changes.

@@ -27,6 +27,15 @@ std::string heading_patient(const std::string& sent, const roles::NumberedPatien
   return json + "}";
 }
 
+std::string numbers_only(const clinical::Person& person, const roles::NumberedPatient& member) {
+  nlohmann::json patient{{"resourceType", "Patient"}};
+  for (const auto& one : member.numbers.items) patient["identifier"].push_back({{"system", one.system.value}, {"value", one.value.value}});
+  for (const clinical::Identifier& one : person.identifiers) {
+    if (one.value.starts_with("caduceus:")) patient["identifier"].push_back({{"system", one.system}, {"value", one.value}});
+  }
+  return patient.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
 IntakeOutcome verdict_on(const clinical::Person& person, roles::NumberVerdict verdict, Language language) {
   if (!is_conflict(verdict) && person.identifiers.empty() && person.names.empty() && !person.id.empty()) {
     const Failure why("Patient/{0} has not joined, or this system has not sent that Patient resource since they joined",
@@ -71,6 +80,7 @@ Subject subject_of(NodeRows& rows, const StatedSubject& stated, const roles::Num
   }
   if (!match.member) return {{}, verdict_on(stated.person, match.verdict, language)};
   Subject subject{match.member->patient, {}, lasting_digest(rows, *match.member), heading_patient(stated.patient_json, *match.member)};
+  subject.numbers_json = numbers_only(stated.person, *match.member);
   const Bytes32 key = acquaintance_key(rows, subject.digest);
   const auto before = rows.get<Acquaintance>(key);
   const bool has_new_sex = (stated.person.sex == "female" || stated.person.sex == "male") && stated.person.sex != before.sex.value;

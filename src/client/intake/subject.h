@@ -22,6 +22,7 @@ struct Subject {
   IntakeOutcome verdict{};     // why there is no member; with a member, a warning or nothing
   Bytes32 digest{};            // of the number by which this source first knew the member; it outlasts keys and merges
   std::string patient_json{};  // heads the member's records: only numbers, name, sex and birth date
+  std::string numbers_json{};  // a Patient with only the identifiers that the register has as well
 };
 
 // Failure: the node does not answer.

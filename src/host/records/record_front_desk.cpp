@@ -33,6 +33,7 @@ bool RecordFrontDesk::shuts_out(const Identity& caller, const roles::RecordReque
 
 void RecordFrontDesk::start() {
   roles::WriteSet step = context_.step();
+  roles::forget_expired_invitations(step, context_.now());
   roles::forget_expired_numbers(step, context_.now());
   if (!step.writes().empty()) context_.write(step, [] {});
   context_.after(std::chrono::minutes(1), [this] { start(); });

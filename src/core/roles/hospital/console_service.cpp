@@ -47,7 +47,6 @@ class ConsoleService {
 
  private:
   static constexpr std::size_t most_work = 256, work_of_act = 8;  // in log entries
-  static constexpr std::uint64_t expired_stay = 30 * std::uint64_t{86'400'000};
 
   bool catch_up_for(const ConsoleQuestion& question) {
     if (std::holds_alternative<PendingInvitation>(question) || std::holds_alternative<ListInvitations>(question)) return true;
@@ -171,7 +170,7 @@ class ConsoleService {
     for (const auto& [newcomer, expires] : read_page(step_, pending_invitations, {}, list.cursor, page.next)) {
       const bool is_used = newcomer.role == Role::patient ? step_.has_under(visits, encode(newcomer)) : chain_.has_account(newcomer);
       const auto code = desk_code_of_newcomer(step_, newcomer);
-      if (is_used || (code && (code->used_by || code->is_cancelled)) || now_ > expires + expired_stay) {
+      if (is_used || (code && (code->used_by || code->is_cancelled)) || now_ > expires + expired_invitation_stay) {
         step_.erase(pending_invitations, newcomer);
       } else {
         page.rows.items.push_back({newcomer, expires, step_.get(names_of_patients, code ? code->patient : newcomer)});

@@ -12,10 +12,16 @@ namespace {
 
 constexpr Table<Identity, Bytes32> codes_by_newcomer{173};
 constexpr Table<Identity, Bytes32> codes_by_patient{174};  // the newest one
+constexpr Table<std::pair<Time, Identity>, Byte> invited_by_expiry{235};
 
 std::optional<DeskCode> indexed_code(const WriteSet& step, const Table<Identity, Bytes32>& index, const Identity& who) {
   const auto locator = step.get(index, who);
   return locator ? step.get(desk_codes, *locator) : std::nullopt;
+}
+
+void forget_invited_name(WriteSet& step, const Identity& invited) {
+  if (const auto name = step.get(names_of_patients, invited)) step.erase(patients_by_birth, {name->born, invited});
+  step.erase(names_of_patients, invited);
 }
 
 // Locators are random, so the codes behind a new one are a random sample.
@@ -75,6 +81,7 @@ Checked<void> keep_desk_code(WriteSet& step, const Identity& hospital, const Kee
   step.put(desk_codes, locator, code);
   step.put(codes_by_newcomer, code.newcomer, locator);
   step.put(codes_by_patient, code.patient, locator);
+  if (!code.is_returning()) step.put(invited_by_expiry, {code.expires, code.patient}, Byte{0});
   prolong_reserved_numbers(step, code.patient, code.expires);
   return {};
 }
@@ -142,9 +149,29 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
 }
 
 void forget_invited_person(WriteSet& step, const Identity& invited) {
-  if (const auto name = step.get(names_of_patients, invited)) step.erase(patients_by_birth, {name->born, invited});
-  step.erase(names_of_patients, invited);
+  forget_invited_name(step, invited);
   step.erase(representations, invited);
+}
+
+void forget_expired_invitations(WriteSet& step, Time now) {
+  constexpr std::size_t at_once = 1000;
+  std::vector<std::pair<Time, Identity>> due;
+  step.for_each_under(invited_by_expiry, {}, [&](const auto& key, Byte /*unused*/) {
+    if (key.first + expired_invitation_stay > now) return false;
+    due.push_back(key);
+    return due.size() < at_once;
+  });
+  for (const auto& [expires, invited] : due) {
+    step.erase(invited_by_expiry, {expires, invited});
+    const auto newest = desk_code_for_patient(step, invited);
+    if (step.has_under(visits, encode(invited)) || (newest && newest->used_by)) continue;
+    if (newest && newest->expires > expires) {
+      step.put(invited_by_expiry, {newest->expires, invited}, Byte{0});
+    } else {
+      // An appointment stays, or a representative who enrolled in time and links later would pass for the patient.
+      forget_invited_name(step, invited);
+    }
+  }
 }
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {

@@ -50,6 +50,10 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
 
 // Removes the register entry of an identity that has never linked.
 void forget_invited_person(WriteSet& step, const Identity& invited);
+// The front desk sees an expired invitation for this long, and can renew it.
+inline constexpr std::uint64_t expired_invitation_stay = 30 * std::uint64_t{86'400'000};  // ms
+// Forgets the names and birth dates of up to a thousand invited people who have not linked by the end of that time.
+void forget_expired_invitations(WriteSet& step, Time now);
 
 // Gives a patient's new identity the register entry of the old one, whose name stays for the audit log.
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);

@@ -8,6 +8,8 @@
 namespace caduceus::roles {
 namespace {
 
+constexpr Table<TransactionHash, Bytes32> noted_intake_records{234};
+
 std::optional<HeldRecord> record_of_row(const WriteSet& step, const IntakeRow& row) {
   auto held = row.record ? step.get(held_records, *row.record) : std::nullopt;
   if (held && held->is_erased) held.reset();
@@ -64,6 +66,15 @@ Checked<void> check_intake(const WriteSet& step, const WriteIntake& order) {
   return {};
 }
 
+void erase_intake_note(WriteSet& step, const TransactionHash& record) {
+  const auto key = step.get(noted_intake_records, record);
+  if (!key) return;
+  IntakeRow row = step.get(intake_rows, *key).value_or(IntakeRow{});
+  row.note = {};
+  step.put(intake_rows, *key, row);
+  step.erase(noted_intake_records, record);
+}
+
 Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const IntakeTerms& terms) {
   std::map<Identity, std::vector<IncomingRecord>> batches;
   for (const IntakeChange& change : order.changes.items) {
@@ -71,9 +82,11 @@ Checked<void> take_intake(WriteSet& step, const WriteIntake& order, const Intake
     if (const auto& record = change.record) {
       const UploadedRecord& body = terms.bodies.at(change.key);
       const RecordNote note{record->keywords, step.get(intake_rows, change.key).value_or(IntakeRow{}).record, record->withdraws};
+      if (note.replaces) step.erase(noted_intake_records, *note.replaces);
       batches[record->patient].push_back({body, terms.now, record->title, record->media_type, note});
       if (!record->withdraws) row.record = hash_of(RecordTerms{terms.signer, terms.hospital, body.hash, terms.now});
     }
+    if (row.record && !row.note.value.empty()) step.put(noted_intake_records, *row.record, change.key);
     step.put(intake_rows, change.key, row);
   }
   for (const auto& [patient, records] : batches) {

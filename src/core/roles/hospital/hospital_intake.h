@@ -25,6 +25,9 @@ inline constexpr Table<Text<1, 64>, IntakeCounts> intake_counts{233};
 // Errors: Reject::intake_conflict if a row has changed since it was found; delivery_records if a key or upload comes twice.
 [[nodiscard]] Checked<void> check_intake(const WriteSet& step, const WriteIntake& order);
 
+// Forgets the note that was written together with a record.
+void erase_intake_note(WriteSet& step, const TransactionHash& record);
+
 struct IntakeTerms {
   Identity signer, hospital;
   Time now;

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -52,34 +53,26 @@ TEST_F(HospitalIntakeTest, AWriteThatComesTwiceConflicts) {
 }
 
 TEST_F(HospitalIntakeTest, AnErasedRecordIsNeitherReadNorCorrected) {
-  ASSERT_TRUE(take({change(0)}));
+  IntakeChange noted = change(0);
+  noted.note.value = {1, 2, 3};
+  ASSERT_TRUE(take({noted}));
+  EXPECT_EQ(found().note.value, noted.note.value);
   const ErasureReceipt receipt = sign_erasure(ppub, employer.signing, newest(), now, "on request", rng);
   step([&](WriteSet& writes) { record_erasure(writes, receipt); });
+  EXPECT_EQ(found().note.value, Bytes{});
   EXPECT_FALSE(found().record);
   EXPECT_EQ(intake_body(read(), {key, 1}), reject(Reject::intake_conflict));
   EXPECT_EQ(take({change(1)}), reject(Reject::intake_conflict));
 }
 
 TEST_F(HospitalIntakeTest, ACorrectionReadsNoMoreRowsAmongTenTimesTheRecords) {
-  struct Counting final : Tables {
-    const Tables* all = nullptr;
-    mutable std::size_t rows = 0;
-    [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView name) const override {
-      ++rows;
-      return all->get(table, name);
-    }
-    void for_each_from(TableId table, ByteView first, const Visit& visit) const override {
-      all->for_each_from(table, first, [&](ByteView name, ByteView value) { return ++rows > 0 && visit(name, value); });
-    }
-  };
   const auto rows_after = [&](std::size_t more) {
     std::vector<IntakeChange> others(more, change(0));
     for (IntakeChange& one : others) one.key = rng.bytes<32>();
     EXPECT_TRUE(take(others));
-    Counting counting;
-    counting.all = &tables;
+    const CountingTables counting(tables);
     EXPECT_TRUE(take({change(found().revision)}, &counting));
-    return counting.rows;
+    return counting.reads();
   };
   ASSERT_TRUE(take({change(0)}));
   const std::size_t among_few = rows_after(50);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/roles/hospital/hospital_readmission.h"
+#include "test/counting_tables.h"
 
 namespace caduceus::roles {
 namespace {
@@ -152,30 +153,20 @@ TEST_F(NotificationsTest, ChannelsEndWithTheAgreement) {
 }
 
 TEST_F(NotificationsTest, ABacklogAddsNoWorkAndDelaysNoEmergency) {
-  struct Counting final : Tables {
-    [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView key) const override { return inner.get(table, key); }
-    void for_each_from(TableId table, ByteView first, const Visit& visit) const override {
-      inner.for_each_from(table, first, [&](ByteView key, ByteView value) {
-        ++rows;
-        return visit(key, value);
-      });
-    }
-    MemoryTables inner;
-    mutable std::size_t rows = 0;
-  };
   const auto rows_read = [&](int patients) {
     for (int i = 0; i < patients; ++i) {
       patient_.name.value = "p" + std::to_string(i);
       subscribe();
       deposit(Kind::record);
     }
-    Counting counting;
-    counting.inner.apply(step_);
+    MemoryTables stored;
+    stored.apply(step_);
+    const CountingTables counting(stored);
     WriteSet view(counting);
     raise_notification(view, hospital_, patient_, Kind::emergency, now_);
     EXPECT_EQ(due_notifications(view, 0, 3, now_).at(0).key.kind, Kind::emergency);
     EXPECT_EQ(due_notifications(view, 2, 3, now_).size(), 3U);
-    return counting.rows;
+    return counting.reads();
   };
   const std::size_t of_few = rows_read(20);
   EXPECT_EQ(rows_read(200), of_few);

@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_readmission.h"
+#include "core/roles/hospital/name_variants.h"
 #include "core/roles/hospital/number_table.h"
 
 namespace caduceus::roles {
@@ -28,6 +29,7 @@ NumberMatch judge_against_register(NumberedPatient member, const clinical::Perso
   clinical::Person stated = seen;
   if (is_named_by_id) known.id = stated.id = member.patient.name.value;
   const clinical::Match match = clinical::compare(known, stated, table.systems());
+  if (match == clinical::Match::other_spelling && !has_name_variant(member.name.value, seen.names)) return {NumberVerdict::other_name};
   if (!refuses(match)) return {NumberVerdict::member, std::move(member), match == clinical::Match::other_spelling};
   if (match == clinical::Match::other_birth_date) return {NumberVerdict::other_birth_date};
   return {match == clinical::Match::other_number ? NumberVerdict::other_number : NumberVerdict::other_name};

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/number_table.h"
+#include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -107,6 +108,47 @@ TEST_F(RecordNumbersTest, TheRegisterMustNotContradict) {
   EXPECT_EQ(verdict(both), NumberVerdict::two_members);
   const std::string endless(5000, '\xff');
   EXPECT_EQ(verdict({Values(99, endless), endless, {}, {{endless, endless, {}}}, endless}), NumberVerdict::no_known_system);
+}
+
+TEST_F(RecordNumbersTest, ATwinIsRefusedAndAnotherSpellingIsNot) {
+  const auto expect = [&](const std::string& registered, const Values& spellings, const Values& others) {
+    ASSERT_TRUE(name_patient(view, {ann, {{registered}, anns_name.born}}, now));
+    for (const auto& one : spellings) EXPECT_EQ(verdict(numbered("A", "1950-03-02", one)), NumberVerdict::member) << one;
+    for (const auto& one : others) EXPECT_EQ(verdict(numbered("A", "1950-03-02", one)), NumberVerdict::other_name) << one;
+  };
+  expect("Maria Holt", {"Maira Holt", "Mara Holt", "Maria Hoit", "Mrs Maria Berg", "Berg, Maria", "M. Holt", "Мария Хольт"},
+         {"Anna Holt", "Marta Holt", "HOLT Anna", "Holt, Anna", "A. Holt", "Tom Roe"});
+  expect("José Müller", {"Jose Mueller", "José Antonio Müller"}, {"Juan Müller"});
+  expect("Ana Luisa Paz", {"Ana Paz"}, {"Ana Sofia Paz"});
+  expect("Mohammed Ali", {"Muhammad Aly"}, {"Ahmed Ali"});
+  expect("Alexander Popov", {"Aleksandr Popow"}, {"Alexei Popov"});
+  expect("王丽华", {"Lihua Wang", "汪丽华", "王丽华 Wang Lihua"}, {"王丽萍", "王丽"});
+  expect("Wang Xiaoming", {"Xiao Ming Wang", "王小明"}, {"Xiaoling Wang"});
+  expect("Ann Lee", {}, {"Eve Lee"});
+  clinical::Person renamed = numbered("A", "1950-03-02", "Eve Lee");
+  renamed.names.emplace_back("Lee");
+  EXPECT_EQ(verdict(renamed), NumberVerdict::other_name);
+  renamed.names.emplace_back("Ann Lee");
+  EXPECT_EQ(verdict(renamed), NumberVerdict::member);
+  expect("Eve Lee", {"Eve Lee"}, {});
+}
+
+TEST_F(RecordNumbersTest, AnExpiredInvitationLeavesTheRegister) {
+  const Identity numbered_one = invite(toms_name, "T"), renewed = invite(toms_name, "U"), member = join("V"), plain = somebody();
+  make_code(plain, plain);
+  ASSERT_TRUE(name_patient(view, {plain, toms_name}, now));
+  make_code(somebody(), renewed, now + 1000);
+  make_code(somebody(), ann);
+  const auto named_after = [&](std::uint64_t time) {
+    forget_expired_invitations(view, now + code_life + time);
+    std::vector<Identity> all{numbered_one, plain, renewed, member, ann};
+    std::erase_if(all, [&](const Identity& one) { return !view.get(names_of_patients, one); });
+    return all;
+  };
+  EXPECT_EQ(named_after(expired_invitation_stay - 1).size(), 5U);
+  EXPECT_EQ(named_after(expired_invitation_stay), (std::vector{renewed, member, ann}));
+  EXPECT_EQ(named_after(expired_invitation_stay + 1000), (std::vector{member, ann}));
+  EXPECT_FALSE(view.get(patients_by_birth, {toms_name.born, plain}));
 }
 
 TEST_F(RecordNumbersTest, BindingIsRefusedWithAReason) {
@@ -210,29 +252,14 @@ TEST_F(RecordNumbersTest, NewKeysKeepTheNumberAndJoinAgain) {
   EXPECT_EQ(ask(ListJoined{0, 9}).patients.items.size(), 1U);
 }
 
-struct NumberReadCounter final : Tables {
-  [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView key) const override {
-    ++reads;
-    return stored.get(table, key);
-  }
-  void for_each_from(TableId table, ByteView first, const Visit& visit) const override {
-    stored.for_each_from(table, first, [&](ByteView key, ByteView value) {
-      ++reads;
-      return visit(key, value);
-    });
-  }
-
-  MemoryTables stored;
-  mutable std::size_t reads = 0;
-};
-
 TEST_F(RecordNumbersTest, WorkDoesNotGrowWithTheNumberOfMembers) {
   int members = 0;
   const auto reads_with = [&](int size) {
     for (; members < size; ++members)
       store_numbers(view, somebody(), {{{mrn(std::to_string(members))}}, {}, next_number_revision(view, now), now});
-    NumberReadCounter counter;
-    counter.stored.apply(view);
+    MemoryTables stored;
+    stored.apply(view);
+    const CountingTables counter(stored);
     WriteSet counted(counter);
     const StatedPerson member = StatedPerson::of(numbered("7")), stranger = StatedPerson::of(numbered("X"));
     for (const NumberQuestion& question :
@@ -241,7 +268,7 @@ TEST_F(RecordNumbersTest, WorkDoesNotGrowWithTheNumberOfMembers) {
       static_cast<void>(answer_numbers(counted, question, now, rng));
     }
     EXPECT_TRUE(match_person(counted, stranger.person()).member);
-    return counter.reads;
+    return counter.reads();
   };
   const std::size_t few = reads_with(500);
   EXPECT_EQ(reads_with(5000), few);

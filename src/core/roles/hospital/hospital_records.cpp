@@ -4,6 +4,7 @@
 
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_history.h"
+#include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_patients.h"
 
 namespace caduceus::roles {
@@ -89,6 +90,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   if (record->note.value == RecordNote{}) record->note = {};
   step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
   step.put(table, receipt.htxm, *record);
+  erase_intake_note(step, receipt.htxm);
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);
   // Of a record that waits for her first visit she is told then.

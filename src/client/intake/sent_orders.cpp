@@ -1,0 +1,85 @@
+#include "client/intake/sent_orders.h"
+
+#include <algorithm>
+
+#include "core/crypto/hash.h"
+#include "host/formats/hl7v2_translation.h"
+
+namespace caduceus::intake {
+namespace {
+
+namespace v2 = formats::v2;
+using clinical::is_among;
+
+bool begins_order(const v2::Segment& one) { return is_among(one.name(), {"OBR", "TXA"}); }
+
+std::string stated_values(v2::Segments order) {
+  std::string all;
+  for (const v2::Segment& one : order) {
+    if (one.name() != "OBX" || one[5].empty() || is_among(one[11].code(), {"D", "W", "X", "N"})) continue;
+    all.append(one[3].code()).append("\r").append(one[5].raw()).append("\r");
+  }
+  return all;
+}
+
+OrderMarks marks_of(const std::string& what, const std::string& time, const std::string& values, bool is_document) {
+  constexpr std::size_t to_day = 8, to_minute = 12;
+  const std::string digits = time.substr(0, std::min(to_minute, time.find_first_not_of("0123456789")));
+  OrderMarks marks;
+  marks.values = sha256(as_bytes(values));
+  if (digits.size() >= to_day) marks.day = sha256(as_bytes(digits.substr(0, to_day)));
+  // Senders pad a day with zeros.
+  if (digits.size() == to_minute && !digits.ends_with("0000")) marks.occasion = hash({as_bytes(what), as_bytes(digits)});
+  // Many patients have the same undated "negative".
+  if (is_document || digits.size() >= to_day) marks.content = hash({marks.values, as_bytes(digits)});
+  return marks;
+}
+
+std::optional<SentOrder> sent_order(const v2::Message& message, v2::Segments order, const v2::Segment& orc) {
+  const v2::Segment& head = order.front();
+  const std::string values = stated_values(order);
+  if (values.empty()) return std::nullopt;
+  if (head.name() == "OBR") {
+    const std::string number = head[3].otherwise(orc[3]).otherwise(head[2]).otherwise(orc[2]).code();
+    const std::string test = clinical::first_of({head[4].code(), head[4].code(2)});
+    if (number.empty() || is_among(head[25].code(), {"X", "D", "W"})) return std::nullopt;
+    const std::string time = head[7].otherwise(v2::first_named(order, "OBX")[14]).otherwise(v2::first_named(order, "SPM")[17][1]).code();
+    return SentOrder{{clinical::joined({"order", message.sender(), number, test, head[26].code(2)}, "\r")},
+                     marks_of(test, time, values, false)};
+  }
+  if (head[12].empty() || message.event() == "T11" || is_among(head[19].code(), {"CA", "OB"})) return std::nullopt;
+  const auto number_in = [&](const v2::Field& field) {
+    return clinical::joined({"document", message.sender(), clinical::first_of({field.code(), field.code(3)})}, "\r");
+  };
+  SentOrder document{{number_in(head[12])}, marks_of(head[2].text(), head[4].otherwise(head[6]).code(), values, true)};
+  if (is_among(message.event(), {"T09", "T10"}) && !head[13].empty()) document.numbers.push_back(number_in(head[13]));
+  return document;
+}
+
+}  // namespace
+
+SentOrders orders_in(std::string_view message) {
+  const auto parsed = v2::parse_message(message);
+  if (!parsed || !is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return {};
+  SentOrders orders;
+  orders.sent = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, clinical::seconds_of(v2::Translation(*parsed).sent).value_or(0)));
+  const v2::Segments all = parsed->segments;
+  const v2::Segment none;
+  bool is_in_order = false;
+  for (auto one = all.begin() + 1; one != all.end(); ++one) {
+    if (is_among(one->name(), {"AL1", "IAM", "DG1", "PRB", "PR1", "RXO", "RXE", "RXA", "RXD", "ZAL", "ZAM"}) ||
+        (one->name() == "OBX" && !is_in_order))
+      orders.has_more = true;
+    if (!begins_order(*one)) continue;
+    is_in_order = true;
+    const v2::Segments segments(one, std::find_if(one + 1, all.end(), begins_order));
+    if (auto order = sent_order(*parsed, segments, std::prev(one)->name() == "ORC" ? *std::prev(one) : none)) {
+      orders.all.push_back(*std::move(order));
+    } else if (parsed->type() != "MDM" || !v2::first_named(segments, "OBX").text.empty()) {
+      orders.has_more = true;
+    }
+  }
+  return orders;
+}
+
+}  // namespace caduceus::intake

@@ -1,0 +1,35 @@
+// Reads what identifies the orders and documents of an HL7 v2 message, whichever patient it names.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/base/bytes.h"
+
+namespace caduceus::intake {
+
+// Digests, each of which is zero if the message says too little.
+struct OrderMarks {
+  Bytes32 occasion{};  // of the test or the type of document, and its time to the minute
+  Bytes32 content{};   // of the values and their time
+  Bytes32 day{}, values{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.occasion, self.content, self.day, self.values); }
+};
+
+struct SentOrder {
+  std::vector<std::string> numbers{};  // its own, then that of a document that it replaces; with the sender and the test
+  OrderMarks marks{};
+};
+
+struct SentOrders {
+  std::vector<SentOrder> all{};  // without those that state no value, such as cancellations
+  bool has_more = false;         // the message has other clinical content
+  bool is_alone = true;          // no other patient came with it, who might share a specimen
+  std::uint64_t sent = 0;        // MSH-7 in seconds
+};
+
+// The result is empty for anything but one message with results or documents.
+[[nodiscard]] SentOrders orders_in(std::string_view message);
+
+}  // namespace caduceus::intake
