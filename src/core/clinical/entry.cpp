@@ -73,6 +73,13 @@ void attach_original(std::vector<Entry>& entries) {
   entries.front().attachments = std::exchange(binary.attachments, {});
   binary.kind = Kind::context;
   binary.has_unread_text = false;
+  // A message or document that only wraps one letter is shown as that letter.
+  Entry& wrapper = entries.front();
+  const auto letter = std::ranges::find(entries, std::string_view("DocumentReference"), &Entry::type);
+  if (letter == entries.end() || letter->name != wrapper.name || letter->status != Status::current || !wrapper.parts.empty()) return;
+  for (Attachment& file : std::exchange(wrapper.attachments, {})) letter->attachments.push_back(std::move(file));
+  if (letter->facts.empty()) letter->facts = wrapper.facts;
+  wrapper.kind = Kind::context;
 }
 
 // Applies what a resource says about others of its record.

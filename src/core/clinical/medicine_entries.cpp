@@ -99,6 +99,7 @@ void EntryReader::read_prescription() {
   obey(resource_["intent"], {"order", "original-order", "reflex-order", "filler-order", "instance-order", is_reported ? "plan" : "order"},
        {{"proposal", Status::planned}, {"plan", Status::planned}, {"option", Status::planned}});
   const Value& dispensing = resource_["dispenseRequest"];
+  fact("By"_t, referenced_name(resource_["requester"]));
   fact("Replaces"_t, referenced_name(resource_["priorPrescription"]));
   fact("Quantity"_t, shown_quantity(dispensing["quantity"]));
   fact("Prescription valid"_t, format_.period(dispensing["validityPeriod"]));

@@ -54,6 +54,9 @@ RecordHeading record_heading(const Formatter& format, const Source& source, std:
     }
   }
   if (topics.size() > most_topics) topics.back() = "…";
+  // A document lists a whole history, and does not say which of its entries it is about.
+  const auto is_document = [](const Entry& one) { return one.type == "Composition" && !one.parts.empty(); };
+  is_telling = is_telling || (!stored.empty() && std::ranges::any_of(entries, is_document));
   if (is_telling || topics.empty()) return {first_of({stored, source.title}), format.clauses(topics)};
   return {format.labelled(stored, topics.front()), format.clauses({topics.begin() + 1, topics.end()})};
 }

@@ -34,6 +34,14 @@ TEST(record_heading, names_what_a_visit_was_about) {
   EXPECT_EQ(heading_for("2 resources without an encounter", visit).title, "Sinusitis");
 }
 
+TEST(record_heading, leaves_a_document_its_own_title) {
+  const RecordHeading heading = heading_for(
+      "Discharge summary", {resource("Composition", "'title':'Discharge summary','section':[{'text':{'div':'<div>Fell</div>'}}]"),
+                            condition("'code':{'text':'Arthritis'},'onsetDateTime':'2011'")});
+  EXPECT_EQ(heading.title, "Discharge summary");
+  EXPECT_EQ(heading.contents, "Arthritis");
+}
+
 TEST(record_heading, does_not_make_a_fact_of_what_is_none) {
   EXPECT_EQ(heading_for("AllergyIntolerance: Penicillin", {allergy("'code':{'text':'Penicillin'}")}).title, "Penicillin allergy");
   for (const char* const code : {"refuted", "provisional", "entered-in-error"}) {

@@ -129,6 +129,16 @@ std::vector<std::size_t> entries_with_shared_labels(const Chart& chart, const Up
   return all;
 }
 
+// Returns a derived Composition, or the letter that is shown in its place.
+std::size_t shown_document(const Chart& chart, std::size_t composition) {
+  const Entry& wrapper = chart.entries[composition];
+  if (wrapper.kind != Kind::context) return composition;
+  for (std::size_t i = composition; i < chart.entries.size() && chart.entries[i].source == wrapper.source; ++i) {
+    if (chart.entries[i].type == "DocumentReference") return i;
+  }
+  return composition;
+}
+
 // Supersedes all that was derived from a document which a later one of its hospital replaces. An identifier that several
 // documents share names none. Returns each replacing document with the replaced one.
 Updates supersede_replaced(Chart& chart) {
@@ -151,7 +161,7 @@ Updates supersede_replaced(Chart& chart) {
     };
     if (named.size() != 1 || order(named.front()) >= order(i)) continue;
     is_replaced[chart.entries[named.front()].source] = true;
-    all.emplace_back(i, named.front());
+    all.emplace_back(shown_document(chart, i), shown_document(chart, named.front()));
   }
   for (std::size_t i = 0; i < chart.entries.size() && !all.empty(); ++i) {
     if (!is_replaced[chart.entries[i].source] || chart.entries[i].kind == Kind::context) continue;

@@ -330,6 +330,23 @@ TEST(hl7v2, follows_documents) {
   EXPECT_TRUE(part_of(document("T02", "Letter", "A||||||R", "Private")).derived.is_restricted);
 }
 
+TEST(hl7v2, shows_a_letter_once_with_its_original) {
+  const std::string letter = sent("MDM^T02", 10, "TXA|1|CN||||||||||A\rOBX|1|TX|||Left knee");
+  EXPECT_EQ(charted(letter).lines(Section::documents).size(), 1U);
+  const clinical::Resources record(json_in(reading_of(letter).imported.records.at(0)));
+  const auto shown = view_of(record, clinical::Formatter(Language::english), 0).sections.at(0).entries;
+  ASSERT_EQ(shown.size(), 1U);
+  EXPECT_EQ(shown[0].attachments.at(1).title, "original.hl7");
+  const clinical::Chart chart = charted(letter + sent("MDM^T10", 11, "TXA|1|^New||||||||||B|A\rOBX|1|TX|||Right knee"));
+  EXPECT_EQ(chart.lines(Section::documents).size(), 1U);
+  expect_all(clinical::ChartPresenter(chart).remarks_on("0").at(2).text, {"Changed since", "New"});
+}
+
+TEST(hl7v2, names_the_prescriber) {
+  const clinical::Chart chart = charted(sent("RDE^O11", 10, "ORC|NW|1||||||||||12^Ruiz^Ana\rRXE||^Apixaban"));
+  EXPECT_THAT(chart.entries[chart.lines(Section::medicines).at(0).entry].facts, testing::Contains(clinical::Fact{"By", "Ana Ruiz"}));
+}
+
 TEST(hl7v2, attaches_an_embedded_file_or_counts_it_as_unread) {
   const std::string pdf = to_base64(as_bytes("%PDF-1.4 a report")), obx = "OBX|1|ED|R^Report||^AP^Octet-stream^Base64^";
   for (const std::string& data : {pdf, pdf.substr(0, 8) + "\\X0D0A\\" + pdf.substr(8), pdf.substr(0, 10) + "\r" + obx + pdf.substr(10)}) {
