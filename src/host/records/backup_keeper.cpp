@@ -15,8 +15,8 @@ Checked<roles::BackupRequest> read_request(ByteView frame) {
 }  // namespace
 
 BackupKeeper::BackupKeeper(RecordContext& context, RecordEndings& endings, const std::vector<std::string>& elsewhere,
-                           std::function<bool()> has_room)
-    : context_(context), endings_(endings), has_room_(std::move(has_room)) {
+                           std::function<bool()> has_room, const roles::BackupLimits& limits)
+    : context_(context), endings_(endings), has_room_(std::move(has_room)), limits_(limits) {
   for (const std::string& address : elsewhere) name_also(address);
 }
 

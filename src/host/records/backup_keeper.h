@@ -13,7 +13,9 @@ class BackupKeeper {
  public:
   // `elsewhere` are the records ports of the other hospitals. `has_room` says whether the disk may take more. The context
   // outlives it.
-  BackupKeeper(RecordContext& context, RecordEndings& endings, const std::vector<std::string>& elsewhere, std::function<bool()> has_room);
+  BackupKeeper(RecordContext& context, RecordEndings& endings, const std::vector<std::string>& elsewhere, std::function<bool()> has_room,
+               const roles::BackupLimits& limits);
+  [[nodiscard]] const roles::BackupLimits& limits() const { return limits_; }
   // Adds the records port of a hospital that has joined to those that are named.
   void name_also(const std::string& address);
 

@@ -20,7 +20,9 @@ Bytes about_record(const TransactionHash& htxm) { return encode(std::pair(Byte{6
 
 }  // namespace
 
-void RecordAdmin::on(RecordCall call, const roles::AskRecordStatus& /*ask*/) {
+void RecordAdmin::on(RecordCall call, const roles::AskRecordStatus& /*ask*/) { context_.answer(call, status()); }
+
+roles::RecordStatus RecordAdmin::status() {
   roles::WriteSet step = context_.step();
   const roles::HospitalCounts counts = roles::counts_of(step);
   const ChainAccess::Heights heights = context_.chains().heights();
@@ -43,7 +45,7 @@ void RecordAdmin::on(RecordCall call, const roles::AskRecordStatus& /*ask*/) {
     status.votes_again = heights.abstention->until;
     status.is_another_seen = heights.abstention->is_another_seen;
   }
-  context_.answer(call, status);
+  return status;
 }
 
 void RecordAdmin::on(RecordCall call, const roles::MakeCheckpoint& /*make*/) {

@@ -16,6 +16,7 @@ class RecordAdmin {
               std::filesystem::path checkpoint)
       : context_(context), endings_(endings), letters_(letters), streams_(streams), checkpoint_(std::move(checkpoint)) {}
 
+  [[nodiscard]] roles::RecordStatus status();
   void on(RecordCall call, const roles::AskRecordStatus& ask);
   void on(RecordCall call, const roles::MakeCheckpoint& make);
   void on(RecordCall call, const roles::AskLog& ask);

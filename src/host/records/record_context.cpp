@@ -114,6 +114,12 @@ std::size_t RecordContext::received(const Identity& caller, std::size_t bytes) {
 }
 
 void RecordContext::answer(const RecordCall& call, const roles::RecordResponse& response) {
+  if (const auto* const refusal = std::get_if<Refusal>(&response)) {
+    const std::string& reason = refusal->reason.value;
+    ++(reason == name(Reject::hospital_busy) || reason == name(Reject::sup_behind) ? answer_counts_.unavailable : answer_counts_.refused);
+  } else {
+    ++answer_counts_.served;
+  }
   unanswered_.done(call.caller, call.size, *transport_);
   transport_->send(call.peer, frame_of(Channel::answer, roles::NumberedResponse{call.number, response}));
   if (!call.turn.empty()) turns_.end(call.turn);

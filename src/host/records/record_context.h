@@ -137,6 +137,11 @@ struct RecordCall {
   std::optional<Identity> sponsor{};  // the hospital that admitted the caller; none if the authority did
 };
 
+// Counts answers since the start. A request is unavailable if the same one may be served later.
+struct AnswerCounts {
+  std::uint64_t served = 0, refused = 0, unavailable = 0;
+};
+
 class RecordContext {
  public:
   // The columns of its store, in their order: of RecordStore, and the tables.
@@ -219,6 +224,7 @@ class RecordContext {
   void drop(const Identity& caller, std::size_t charge) { unanswered_.done(caller, charge, *transport_); }
   void answer(const RecordCall& call, const roles::RecordResponse& response);
   void refuse(const RecordCall& call, Reject reason) { answer(call, Refusal::of(reason)); }
+  [[nodiscard]] const AnswerCounts& answer_counts() const { return answer_counts_; }
 
   // A doctor's or hospital's registered key. Reject::account_unknown.
   [[nodiscard]] Checked<VerificationKey> key_of(const Identity& identity);
@@ -270,6 +276,7 @@ class RecordContext {
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;
   KeyedQueue turns_;
+  AnswerCounts answer_counts_;
   FlowControl<Identity> unanswered_{most_unanswered};
   std::map<Identity, std::shared_ptr<const roles::Visit>> visits_;
   std::map<Identity, roles::Party> parties_;  // an account never changes (R3)

@@ -71,7 +71,8 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       publisher_(*context_, options.publish_every),
       front_(*context_, hospitals_),
       successors_(*context_, options.successors),
-      backups_(*context_, endings_, options.elsewhere, [this] { return has_room(); }),
+      backups_(
+          *context_, endings_, options.elsewhere, [this] { return has_room(); }, options.backups),
       shares_(*context_, options.shares) {}
 
 RecordServer::~RecordServer() { context_->stop(); }
@@ -108,6 +109,17 @@ void RecordServer::meet(const Members& members) {
     const SeatAddresses* addresses = members.committees.addresses_of(seat.hospital);
     if (addresses != nullptr && seat.hospital != context_->self()) backups_.name_also(addresses->records.value);
   }
+}
+
+RecordServer::Figures RecordServer::figures() {
+  const auto held = context_->shares();
+  return {.status = admin_.status(),
+          .answers = context_->answer_counts(),
+          .callers = callers_.size(),
+          .backup_bytes = context_->step().get(roles::sealed_backup_bytes, Byte{0}).value_or(0),
+          .backup_limit = backups_.limits().bytes,
+          .is_current = context_->is_sup_current() && endings_.are_applied(),
+          .lacks_share = !held && held.error() == Reject::share_missing};
 }
 
 bool RecordServer::admits(const Caller& caller) const { return caller ? std::holds_alternative<Identity>(*caller) : backups_.has_place(); }

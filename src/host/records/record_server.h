@@ -36,6 +36,15 @@ class RecordServer final : public TransportEvents {
     NotificationSender* notifications = nullptr;  // without it the hospital offers none
     SuccessorTokens::Options successors{};
     ServiceSigners::Enrol enrol_signer{};  // without it the hospital takes no documents from patients
+    roles::BackupLimits backups{};
+  };
+  // What a monitor reads, at a cost that does not grow with the tables.
+  struct Figures {
+    roles::RecordStatus status;
+    AnswerCounts answers;
+    std::uint64_t callers = 0, backup_bytes = 0, backup_limit = 0;
+    bool is_current = false;  // requests are not refused with Reject::sup_behind
+    bool lacks_share = false;
   };
 
   // The transport's configured peers are the other hospitals, in this order. The store has RecordContext::columns. All outlive it. Failure: as
@@ -57,6 +66,7 @@ class RecordServer final : public TransportEvents {
   void register_key_of(ByteView certificate) { keys_.register_own(caller_key(certificate, certificate).tls); }
   // Adds hospitals that are new to its peers. REQUIRES: start() was called.
   void meet(const Members& members);
+  [[nodiscard]] Figures figures();
 
   void on_up(PeerId peer, const Caller& who) override;
   void on_frame(PeerId from, Bytes frame) override;
