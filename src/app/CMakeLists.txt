@@ -4,9 +4,10 @@ add_compile_options($<$<CONFIG:Release>:-O1>)
 
 caduceus_library(app
   HEADERS command_help.h command_line.h command_names.h command_reference.h commands.h party_commands.h serve_pages.h terminal.h
-          fhir_options.h
+          config_file.h fhir_options.h
   SOURCES command_help.cpp command_line.cpp command_names.cpp command_reference.cpp fhir_options.cpp serve_pages.cpp terminal.cpp
-  USES store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
+          config_file.cpp
+  USES formats store operation patient_client http CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # What the example people of `caduceus try` have in their records goes into the binary.
 set(english ${CMAKE_CURRENT_SOURCE_DIR}/try/records.en.json)
@@ -19,7 +20,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
-          hospital/mllp_options.h
+          hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
           consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
@@ -27,7 +28,8 @@ caduceus_library(commands
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
           hospital/hospital_import.cpp
-          hospital/mllp_options.cpp
+          hospital/mllp_options.cpp hospital/hospital_join.cpp hospital/hospital_monitor.cpp hospital/metrics_service.cpp
+          node/service_notifier.cpp
           node/chain_move.cpp node/chain_peers.cpp node/chain_snapshot.cpp node/chain_verify.cpp node/light.cpp node/med.cpp
           node/member_options.cpp node/serve.cpp node/sup.cpp node/verify_receipt.cpp patient/patient_commands.cpp
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
@@ -49,6 +51,7 @@ add_custom_target(api_types ALL
   DEPENDS caduceus COMMENT "Checking the web apps against the operations' types" VERBATIM)
 
 caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
+  config_file_test.cpp hospital/metrics_service_test.cpp node/service_notifier_test.cpp
   terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
   doctor/emr_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
 add_executable(app_test ${app_tests})

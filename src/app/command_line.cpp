@@ -7,6 +7,7 @@
 
 #include "app/command_help.h"
 #include "app/command_names.h"
+#include "app/config_file.h"
 #include "client/words/refusals.h"
 
 namespace caduceus {
@@ -150,6 +151,12 @@ int run_command_line(const Command& program, const std::string& version, int arg
   std::vector<std::string> words(argv + 1, argv + argc);
   Invocation invocation{language_in(words), {}};
   if (!words.empty() && words.front() == "help") words.front() = "--help";
+  auto configured = with_config_file(program, std::move(words));
+  if (!configured) {
+    std::cerr << "caduceus: " << in_words(invocation.language, configured.error()) << '\n';
+    return 2;
+  }
+  words = *std::move(configured);
   std::ranges::reverse(words);  // as CLI11 takes them
   add_commands(program.description(), "", app, invocation);
   try {

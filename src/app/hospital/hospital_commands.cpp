@@ -48,11 +48,7 @@ struct HospitalInitOptions : MemberOptions {
 // What hospital.json has stays where no option says otherwise. A hospital that an earlier release made does not ask for
 // PINs until it is told to.
 Result<HospitalConfig> config_of(const HospitalInitOptions& options, const HospitalFolder& folder) {
-  HospitalConfig config;
-  config.confirms_emergencies = true;
-  if (folder.is_made()) {
-    TRY(config, folder.config(options.spoken()));
-  }
+  TRY(HospitalConfig config, folder.config_or_new(options.spoken()));
   if (!options.confirm.empty()) config.confirms_emergencies = options.confirm == "yes";
   if (options.mines || options.mines_not) config.mines = options.mines;
   if (options.publish_seconds) config.publish_seconds = *options.publish_seconds;
@@ -135,6 +131,7 @@ void add_hospital_invite(const Command& hospital) {
 void add_hospital(const Command& app) {
   const Command hospital = app.add_group("hospital", "Run a hospital's node, and manage its patients, staff and audit log");
   add_hospital_init(hospital);
+  add_hospital_join(hospital);
   add_hospital_serve(hospital);
   add_hospital_invite(hospital);
   add_hospital_import(hospital);

@@ -232,18 +232,30 @@ void PagesOptions::declare(const Command& command) {
   chain.needs(pages).needs(secret);
   command.add_option("--doctors", doctors, "A directory with one subdirectory for each doctor who signs in here, named after the login")
       .needs(pages);
+  command.add_option("--web-connections", connections, "The most connections to the staff portal; one address may have a quarter of them")
+      .range(32, 1'000'000)
+      .shows_default()
+      .needs(pages);
+}
+
+std::uint16_t PagesOptions::local_port() const {
+  std::uint16_t port = 0;
+  const char* const end = place.data() + place.size();
+  return std::from_chars(place.data(), end, port).ptr == end ? port : std::uint16_t{0};
+}
+
+Result<void> PagesOptions::check(Language language) const {
+  if (local_port() != 0 && (!certificate.empty() || !doctors.empty())) return failure(say(language, Phrase::house_needs_address));
+  if (local_port() == 0 && !place.empty()) TRY_VOID(house_place(*this, language));
+  return {};
 }
 
 Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& options, const TrustedProxies& proxies,
                                                            const fs::path& hospital, const SecretBytes& passphrase, Language language) {
   auto made = std::make_unique<HospitalPages>();
   made->language_ = language;
-  std::uint16_t port = 0;
-  const char* const end = options.place.data() + options.place.size();
-  const bool is_port = std::from_chars(options.place.data(), end, port).ptr == end && port != 0;
-  const bool is_for_house = !options.certificate.empty() || !options.doctors.empty();
-  if (is_port && is_for_house) return failure(say(language, Phrase::house_needs_address));
-  if (is_port) {
+  TRY_VOID(options.check(language));
+  if (const std::uint16_t port = options.local_port(); port != 0) {
     TRY_VOID(remember_certificate(hospital, std::nullopt));
     TRY(made->desk_, Desk::open(hospital, passphrase, language));
     PageSettings settings;
@@ -258,6 +270,8 @@ Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& o
   settings.language = language;
   TRY(settings.place, house_place(options, language));
   settings.place.proxies = proxies;
+  settings.limits.connections = options.connections;
+  settings.limits.of_an_address = options.connections / 4;
   TRY(const Member self, load_member(MemberFolder(hospital).known()));
   settings.name = self.identity.name.value;
   const auto words = std::make_shared<const SecretBytes>(passphrase.expose());

@@ -18,8 +18,13 @@ namespace caduceus {
 struct PagesOptions {
   std::string place;
   std::filesystem::path certificate, key, doctors;
+  std::size_t connections = HouseSettings().limits.connections;
 
   void declare(const Command& command);
+  // Returns the admin console's local port, or 0 if `place` is anything else.
+  [[nodiscard]] std::uint16_t local_port() const;
+  // Errors: the address is malformed, or the options do not go together.
+  [[nodiscard]] Result<void> check(Language language) const;
 };
 
 class HospitalPages {

@@ -4,6 +4,7 @@
 
 #include "app/fhir_options.h"
 #include "app/hospital/hospital_commands.h"
+#include "app/hospital/hospital_monitor.h"
 #include "app/hospital/hospital_pages.h"
 #include "app/hospital/mllp_options.h"
 #include "app/hospital/notification_options.h"
@@ -30,6 +31,49 @@ namespace {
 // The threads for a service on another machine, for which they wait most of their time.
 constexpr std::size_t wait_for_blobs = 8;
 
+// Overrides what `hospital init` has stored, so that the configuration file can have every setting that may change.
+struct InitOverrides {
+  std::string mine, confirm;
+  std::optional<std::uint64_t> publish_seconds;
+
+  void declare(const Command& command) {
+    command.add_option("--mine", mine, "Whether to mine blocks of the public chain (MED); by default as set by init").one_of({"yes", "no"});
+    command.add_option("--publish-seconds", publish_seconds, "How many seconds to collect new records for MED; by default as set by init")
+        .range(1, HospitalConfig::longest_publish);
+    command.add_option("--confirm-emergencies", confirm, "Whether emergency access needs the doctor's PIN; by default as set by init")
+        .one_of({"yes", "no"});
+  }
+
+  [[nodiscard]] Result<HospitalConfig> config_of(const HospitalFolder& folder) const {
+    TRY(HospitalConfig config, folder.config());
+    if (!mine.empty()) config.mines = mine == "yes";
+    if (!confirm.empty()) config.confirms_emergencies = confirm == "yes";
+    config.publish_seconds = publish_seconds.value_or(config.publish_seconds);
+    return config;
+  }
+};
+
+struct CapacityOptions {
+  std::optional<std::uint64_t> clients;
+  std::uint64_t backups_gib = roles::BackupLimits().bytes >> 30U;
+
+  void declare(const Command& command) {
+    command.add_option("--max-clients", clients, "The most client connections at each of the node's three ports").range(16, 1'000'000);
+    command.add_option("--recovery-backups-gib", backups_gib, "The space for patients' recovery backups, in GiB")
+        .range(1, 1'000'000)
+        .shows_default();
+  }
+
+  // Lets each hospital's patients reserve more places as the space grows, and never fewer than by default.
+  [[nodiscard]] roles::BackupLimits backups() const {
+    roles::BackupLimits limits;
+    const std::uint64_t places_a_gib = limits.reserved_by_sponsor / (limits.bytes >> 30U);
+    limits.reserved_by_sponsor = std::max(limits.reserved_by_sponsor, static_cast<std::uint32_t>(backups_gib * places_a_gib));
+    limits.bytes = backups_gib << 30U;
+    return limits;
+  }
+};
+
 struct HospitalServeOptions : LanguageOption {
   std::filesystem::path directory;
   std::size_t threads = 1;
@@ -41,11 +85,18 @@ struct HospitalServeOptions : LanguageOption {
   MllpOptions mllp;
   NotificationOptions notifications;
   std::vector<std::string> proxies;
+  std::string metrics;
+  InitOverrides overrides;
+  CapacityOptions capacity;
+  std::filesystem::path config_file;  // app/config_file.h has read it by now
+  bool only_checks = false;
   PassphraseOptions passphrase;
   bool json = false;
 
   void declare(const Command& command) {
     command.add_option("--dir", directory, "The hospital's data directory, set up by caduceus hospital init").required();
+    command.add_option("--config", config_file, "A file that sets these options, as lines of name = value; the command line overrides it");
+    command.add_flag("--check", only_checks, "Check the options and the configuration file, and exit");
     command.add_option("--threads", threads, "The number of worker threads for each chain and for the records service")
         .range(1, 256)
         .shows_default();
@@ -63,6 +114,10 @@ struct HospitalServeOptions : LanguageOption {
         .add_option("--trusted-proxy", proxies,
                     "The addresses or CIDR ranges of reverse proxies whose X-Forwarded-For is believed, separated by commas")
         .delimiter(',');
+    command.add_option("--metrics", metrics,
+                       "Serve /metrics, /healthz and /readyz at this ADDRESS:PORT, or PORT on loopback; off by default");
+    overrides.declare(command);
+    capacity.declare(command);
     passphrase.declare(command);
     declare_language(command);
     command.add_flag("--json", json, "Print one JSON object once the server is listening");
@@ -128,13 +183,34 @@ Result<std::unique_ptr<FeedServer>> open_feed(const HospitalServeOptions& option
   return FeedServer::open(place, HospitalFolder(options.directory), network, passphrase, language_of(options.language));
 }
 
+Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions& options, const Member& self) {
+  HospitalMonitor::Setup setup{options.directory, self.identity.name.value, self.certificate.value, {}};
+  setup.certificates = {{"web", options.pages.certificate},
+                        {"gateway", options.door.certificate},
+                        {"fhir", options.fhir.certificate},
+                        {"mllp", options.mllp.certificate}};
+  return HospitalMonitor::open(options.metrics, std::move(setup));
+}
+
+// Opens no port and writes nothing, so the node may be running.
+Result<void> check_listeners(const HospitalServeOptions& options) {
+  if (!options.metrics.empty()) TRY_VOID(metrics_place(options.metrics));
+  if (options.fhir.is_on()) TRY_VOID(options.fhir.place(options));
+  TRY_VOID(options.door.check(options));
+  TRY_VOID(options.pages.check(language_of(options.language)));
+  TRY_VOID(options.mllp.check());
+  show(options.json, {{"valid", "", true}, {"", "", options.say(Phrase::settings_are_valid)}});
+  return {};
+}
+
 Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
   TRY(const TrustedProxies proxies, TrustedProxies::parse(options.proxies));
+  if (options.only_checks) return check_listeners(options);
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const Network network, folder.network(genesis));
-  TRY(const HospitalConfig config, folder.config());
+  TRY(const HospitalConfig config, options.overrides.config_of(folder));
   TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
   TRY(MemberSecrets secrets, MemberFolder(options.directory).open(passphrase));
   TRY_VOID(check_sup_member(secrets, genesis));
@@ -149,6 +225,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
 
+  TRY(const auto monitor, open_monitor(options, secrets.known));
   TRY(const auto mllp, options.mllp.open(network, secrets));
   TRY(const auto feed, open_feed(options, network, passphrase));
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it
@@ -183,6 +260,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key());
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);
+  record_options.backups = options.capacity.backups();
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
@@ -194,12 +272,14 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
       {"records_", {credentials(), ports.records, std::move(record_peers_of_ours), admits, RecordServer::limits(), {}}, *records});
   listeners.back().options.limits.owner = self;
   for (ServedPort& port : listeners) {
+    port.options.limits.clients = options.capacity.clients.value_or(port.options.limits.clients);
     port.options.accepts_key = [&](const Identity& who, const CallerKey& key) { return may_be_genuine(chains.sup(), self, who, key); };
   }
   std::vector<Shown> shown = shown_of_node(options, self, ports, *node);
   shown.push_back({"mining", options.say(Phrase::mining), config.mines});
   shown.push_back({"blobs", options.say(Phrase::bytes_are_in), to_string(config.blobs, folder.blobs())});
   shown.push_back({"network", options.say(Phrase::network), to_hex(genesis.network())});
+  if (monitor) shown.push_back({"metrics", "Prometheus", monitor->link()});
   if (mllp) shown.push_back(options.mllp.shown(*mllp));
   if (feed) shown.push_back({"fhir", options.say(Phrase::fhir_served), feed->address()});
   if (pages) shown.push_back(pages->shown());
@@ -211,6 +291,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->start(*transports[2]);
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
+        if (monitor) monitor->watch(loop, *node, *records);
         if (mllp) mllp->start();
         if (feed) feed->start();
         if (pages) pages->start(sup_store, med_store, committees);

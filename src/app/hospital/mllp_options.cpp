@@ -20,11 +20,16 @@ void MllpOptions::declare(const Command& command) {
                   .needs(chain));
 }
 
+Result<void> MllpOptions::check() const {
+  if (place.empty() || parse_listen_address(mllp_address(place))) return {};
+  return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
+}
+
 Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network, const MemberSecrets& hospital) const {
   constexpr std::size_t workers = 4;
   if (place.empty()) return nullptr;
+  TRY_VOID(check());
   auto at = parse_listen_address(mllp_address(place));
-  if (!at) return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
   if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {

@@ -12,6 +12,8 @@ struct MllpOptions {
   std::filesystem::path certificate, key, client_ca;
 
   void declare(const Command& command);
+  // Errors: the address is malformed.
+  [[nodiscard]] Result<void> check() const;
   // Returns null without --mllp.
   [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital) const;
   [[nodiscard]] Shown shown(const mllp::Listener& listener) const;

@@ -23,8 +23,7 @@ std::size_t raise_open_files() {
 }
 
 // One address may be a waiting room, in which each phone opens six connections. Half of the files stay for the node.
-HttpLimits gateway_limits(std::size_t open_files) {
-  constexpr std::size_t most = 4096;
+HttpLimits gateway_limits(std::size_t most, std::size_t open_files) {
   HttpLimits limits;
   limits.connections = std::min(most, open_files / 2);
   limits.of_an_address = limits.connections / 2;
@@ -74,14 +73,24 @@ void DoorOptions::declare(const Command& command) {
       .add_option("--door-url", url,
                   "The gateway's public URL, as https://NAME; it then serves the browser wallet, and invitations link to it")
       .needs(door);
+  command.add_option("--gateway-connections", connections, "The most connections to the gateway; one address may have half of them")
+      .range(16, 1'000'000)
+      .shows_default()
+      .needs(door);
+}
+
+Result<void> DoorOptions::check(const LanguageOption& words) const {
+  if (!place.empty() && !parse_listen_address(place)) return words.fail(Phrase::door_wants_place, {place});
+  if (!url.empty() && !wallet_link_at(url)) return words.fail(Phrase::door_wants_url, {url});
+  return {};
 }
 
 Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options, const TrustedProxies& proxies,
                                                      const Explorer::Source& source, const Network& network, TlsCredentials hospital,
                                                      const LanguageOption& words) {
   if (options.place.empty()) return nullptr;
+  TRY_VOID(options.check(words));
   auto place = parse_listen_address(options.place);
-  if (!place) return words.fail(Phrase::door_wants_place, {options.place});
   if (!options.certificate.empty()) {
     place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
   }
@@ -90,12 +99,10 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
   std::unique_ptr<PublicDoor> door(new PublicDoor(source));
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
-    const auto link = wallet_link_at(options.url);
-    if (!link) return words.fail(Phrase::door_wants_url, {options.url});
-    door->wallet_link_ = *link;
+    door->wallet_link_ = *wallet_link_at(options.url);
     service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
   }
-  auto server = HttpServer::listen(*place, *service, gateway_limits(raise_open_files()));
+  auto server = HttpServer::listen(*place, *service, gateway_limits(options.connections, raise_open_files()));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
   door->server_ = *std::move(server);
   const std::string address = options.place.substr(0, options.place.rfind(':'));

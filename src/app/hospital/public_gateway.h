@@ -14,8 +14,11 @@ namespace caduceus {
 struct DoorOptions {
   std::string place, url;
   std::filesystem::path certificate, key;
+  std::size_t connections = 4096;
 
   void declare(const Command& command);
+  // Errors: the address or the URL is malformed.
+  [[nodiscard]] Result<void> check(const LanguageOption& words) const;
 };
 
 class PublicDoor {

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <thread>
 
+#include "app/node/service_notifier.h"
 #include "app/terminal.h"
 #include "client/network/consensus_keys.h"
 #include "host/runtime/door_sessions.h"
@@ -62,8 +63,10 @@ Result<void> serve_until_stopped(boost::asio::io_context& loop, std::vector<Serv
   }
   start(transports);
 
+  ServiceNotifier systemd(loop, ServiceNotifier::Manager::from_environment());
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
   signals.async_wait([&](const boost::system::error_code& /*error*/, int /*signal*/) {
+    systemd.stopping();
     for (const auto& transport : transports) transport->stop();
     loop.stop();
   });

@@ -13,6 +13,9 @@ constexpr std::chrono::seconds patience{15};
 
 constexpr std::chrono::seconds front_patience{30};
 
+constexpr std::string_view waits_for_members =
+    "{0} is waiting for the members' approval. Read this fingerprint out to their operators: {1}\nEach of them approves with: caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\nThen run this command again";
+
 // Pending is what the newcomer makes itself.
 struct Pending {
   sup::Authority authority;  // the authority that the keys are for
@@ -174,9 +177,7 @@ Result<threshold::MemberKeys> FrontClient::keys(const SecretKey& token, const ro
     TRY(const roles::NewcomerAnswer answer, call(newcomer.request(token)));
     const auto* const refusal = std::get_if<Refusal>(&answer);
     if (refusal != nullptr && refusal->reason.value == name(Reject::admission_waits)) {
-      return failure(
-          "{0} is waiting for the members' approval. Read this fingerprint out to their operators: {1}\nEach of them approves with: caduceus hospital admit --hospital {0} --fingerprint \"{1}\"\nThen run this command again",
-          {self.name.value, admission_fingerprint(newcomer.admission().seal())});
+      return failure(waits_for_members, {self.name.value, admission_fingerprint(newcomer.admission().seal())});
     }
     const auto* const issued = std::get_if<roles::IssuedParts>(&answer);
     if (issued == nullptr) return unexpected(answer);
@@ -204,6 +205,11 @@ Result<AggregateKey> enrol_for_signing(const EnrolmentToken& token, const roles:
 }
 
 std::string admission_fingerprint(const Bytes32& seal) { return in_groups(to_hex(ByteView(seal).first(16))); }
+
+std::optional<std::string> awaited_fingerprint(const Failure& of_enrolment) {
+  if (of_enrolment.pattern != waits_for_members) return std::nullopt;
+  return std::get<std::string>(of_enrolment.values.at(1));
+}
 
 Enrolment enrolment_in(const MemberFolder& folder) {
   const bool has_keys = std::filesystem::exists(folder.keystore()), is_pending = std::filesystem::exists(folder.pending());

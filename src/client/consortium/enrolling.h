@@ -69,6 +69,8 @@ class FrontClient {
 
 // Returns what a new hospital's operator reads out to the members: 128 bits of its admission's seal, in groups.
 [[nodiscard]] std::string admission_fingerprint(const Bytes32& seal);
+// Returns that fingerprint if enrol() failed only because the members have not approved yet.
+[[nodiscard]] std::optional<std::string> awaited_fingerprint(const Failure& of_enrolment);
 
 enum class Enrolment : std::uint8_t { none, begun, done };
 // Says how far somebody has enrolled in a folder.

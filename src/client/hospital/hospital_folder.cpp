@@ -65,6 +65,10 @@ Result<HospitalConfig> HospitalFolder::config(Language language) const {
   return config;
 }
 
+Result<HospitalConfig> HospitalFolder::config_or_new(Language language) const {
+  return is_made() ? config(language) : HospitalConfig{.confirms_emergencies = true, .blobs = {}};
+}
+
 Result<void> HospitalFolder::keep_wallet_link(const std::string& link) const {
   return link == wallet_link() ? Result<void>() : write_durably(folder_ / "wallet-link", as_bytes(link), IfExists::replace);
 }

@@ -58,6 +58,8 @@ class HospitalFolder {
   [[nodiscard]] Result<Network> network(const sup::Genesis& genesis) const { return load_network(folder_ / "network.json", genesis); }
   // Reads DIR/hospital.json; what it does not say is as in HospitalConfig.
   [[nodiscard]] Result<HospitalConfig> config(Language language = language_of({})) const;
+  // Does the same, or returns the settings of a new hospital if the folder is not made yet.
+  [[nodiscard]] Result<HospitalConfig> config_or_new(Language language) const;
 
   // Keep and return the link that invitations of patients begin with. Empty: the hospital serves no wallet.
   [[nodiscard]] Result<void> keep_wallet_link(const std::string& link) const;

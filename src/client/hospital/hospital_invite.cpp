@@ -224,6 +224,7 @@ Reported<MadeInvitation> report_of(const InviteInput& input, const Identity& new
   Reported report(MadeInvitation{input.out.string(), to_string(newcomer), expires, {}, {}, {}});
   if (text.empty()) {
     report.say(speaker.say(Phrase::desk_invited, {to_string(newcomer), to_text(expires), input.out.string()}));
+    if (newcomer.role == Role::hospital) report.say(speaker.say(Phrase::join_invited));
     return report;
   }
   const std::string& person = input.person.known_as.value;

@@ -192,11 +192,6 @@ Result<Reported<ConsortiumMembers>> members(Desk& desk, const NoInput& /*input*/
   return report;
 }
 
-struct MemberApplication {
-  std::string file, fingerprint;
-  CADUCEUS_KEYS(MemberApplication, file, fingerprint);
-};
-
 // A hospital that has lost the key of its seat applies as a newcomer does, with a new one.
 Result<Reported<MemberApplication>> apply(Desk& desk, const ApplyInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
@@ -345,6 +340,8 @@ Result<Reported<MasterShares>> shares(Desk& desk, const NoInput& /*input*/) {
 }
 
 }  // namespace
+
+Result<Reported<MemberApplication>> apply_for_seat(Desk& desk, const std::filesystem::path& out) { return apply(desk, {out}); }
 
 void add_members(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "members", "List current and pending members, and past membership changes",

@@ -18,6 +18,14 @@ namespace caduceus {
 // Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
 [[nodiscard]] Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there);
 
+struct MemberApplication {
+  std::string file, fingerprint;
+  CADUCEUS_KEYS(MemberApplication, file, fingerprint);
+};
+
+// Writes the hospital's application, which stays the same while its key and addresses do.
+[[nodiscard]] Result<Reported<MemberApplication>> apply_for_seat(Desk& desk, const std::filesystem::path& out);
+
 struct MemberVote {
   std::string hospital;
   std::vector<std::string> approvers;

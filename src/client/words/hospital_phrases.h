@@ -179,6 +179,23 @@
   X(seat_quorum, "members in a quorum")                                                                                                                                                                       \
   X(seat_rotates, "its key rotates on")                                                                                                                                                                       \
   X(seat_approvals, "the members' approvals")                                                                                                                                                                 \
+  X(join_invited, "Its operator continues with caduceus hospital join.")                                                                                                                                      \
+  X(join_not_for_hospital, "this invitation is not for a hospital: ask a member to run caduceus hospital invite --role hospital")                                                                             \
+  X(join_bad_host, "--host takes the name or IP address that others connect to, without a port: h5.example, 192.0.2.5 or [2001:db8::5]")                                                                      \
+  X(join_first_approval,                                                                                                                                                                                      \
+    "Step 1 of 3: read the fingerprint to the members' operators by telephone. A quorum must approve your keys with:")                                                                                        \
+  X(join_needs_network_id,                                                                                                                                                                                    \
+    "Ask a member that did not invite you for the network's id, which caduceus consortium show prints. Add at least its first 32 digits to this command, as --network-id.")                                   \
+  X(join_waits, "waiting for the members' approval: run this command again when they have given it")                                                                                                          \
+  X(join_other_network,                                                                                                                                                                                       \
+    "--network-id is not the id of the network that you were invited to. Check the digits; if they are right, do not join, and tell the members")                                                             \
+  X(join_needs_files,                                                                                                                                                                                         \
+    "this token is from the enrolment authority: get the genesis and the network file from a member, and add --genesis and --network")                                                                        \
+  X(join_start_node, "Step 2 of 3: open TCP ports {0} to {1} in your firewall, and start the node:")                                                                                                          \
+  X(join_second_approval,                                                                                                                                                                                     \
+    "Step 3 of 3: send the application to the members, and read them its new fingerprint. A quorum must approve with:")                                                                                       \
+  X(join_then_member, "The node then becomes a member by itself. caduceus hospital members shows the progress.")                                                                                              \
+  X(settings_are_valid, "The settings are valid. Certificates and ports are opened when the node starts.")                                                                                                    \
   X(seat_application, "the application")                                                                                                                                                                      \
   X(seat_fingerprint, "its fingerprint")                                                                                                                                                                      \
   X(seat_joined, "{0} has joined.")                                                                                                                                                                           \
@@ -188,7 +205,7 @@
   X(seat_join_stands, "{0} has applied. Approved so far by {1}; {2} approvals are needed.")                                                                                                                   \
   X(seat_expulsion_stands, "{0} is to be expelled. Approved so far by {1}; {2} approvals are needed.")                                                                                                        \
   X(seat_waits_for_node, "{0} is approved, and joins as soon as its node runs and has caught up with both chains.")                                                                                           \
-  X(seat_gets_keys, "{0} is approved to receive its keys: its operator can continue with caduceus enrol.")                                                                                                    \
+  X(seat_gets_keys, "{0} is approved to receive its keys: its operator can now repeat caduceus hospital join, or caduceus enrol.")                                                                            \
   X(seat_withdrawn, "This hospital's approval concerning {0} is withdrawn.")                                                                                                                                  \
   X(seat_none, "this hospital is not a voting member of the consortium yet: see caduceus hospital apply")                                                                                                     \
   X(seat_gone, "this hospital has left the consortium, or was expelled: it can come back only under another name")                                                                                            \

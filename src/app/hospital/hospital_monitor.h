@@ -1,0 +1,44 @@
+// Collects a hospital's metrics (docs/monitoring.md). Each is a total that is already kept, so a sample walks no table.
+// Labels have fixed values or name hospitals, and never a patient, a doctor or a record.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <filesystem>
+#include <map>
+#include <memory>
+
+#include "app/hospital/metrics_service.h"
+#include "host/hospital/hospital_node.h"
+#include "host/records/record_server.h"
+
+namespace caduceus {
+
+// Reads the value of --metrics.
+[[nodiscard]] Result<HttpPlace> metrics_place(const std::string& text);
+
+class HospitalMonitor {
+ public:
+  struct Setup {
+    std::filesystem::path folder;
+    std::string hospital;
+    Bytes member_certificate;
+    std::map<std::string, std::filesystem::path> certificates;  // PEM files by listener; an empty path is left out
+  };
+
+  // Listens and answers at once, so a long start is reported. Returns null if `address` is empty.
+  [[nodiscard]] static Result<std::unique_ptr<HospitalMonitor>> open(const std::string& address, Setup setup);
+
+  // Takes a sample every second. REQUIRES: the loop runs only while this object and both servers exist.
+  void watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records);
+  [[nodiscard]] const std::string& link() const { return link_; }
+
+ private:
+  explicit HospitalMonitor(Setup setup);
+
+  MetricsService service_;
+  std::unique_ptr<HttpServer> server_;
+  std::string link_;
+  std::chrono::duration<double> delay_{};  // by which all samples together came late
+};
+
+}  // namespace caduceus
