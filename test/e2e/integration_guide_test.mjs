@@ -1,7 +1,7 @@
 // Runs the commands of docs/integration.md, and looks at the patient's phone. Only ports and paths are replaced.
 //   node integration_guide_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { ndjson, patientOf, writeFiles } from './import/exports.mjs';
@@ -11,7 +11,7 @@ const net = new Devnet(forTest('integration'));
 net.origin = `http://127.0.0.1:${net.port + 48}`;
 const guide = readFileSync(new URL('../../docs/integration.md', import.meta.url), 'utf8')
   .replace(/\b(7090|2575|8080)\b/g, (port) => net.port + { 7090: 46, 2575: 47, 8080: 48 }[port])
-  .replace('--door-url https://h1.example', `--door-url ${net.origin}`)
+  .replace('gateway-url = https://h1.example', `gateway-url = ${net.origin}`)
   .replace('/srv/export', 'export');
 const blocks = [...guide.matchAll(/^```sh\n(.*?)^```/gms)].map((match) => match[1]);
 
@@ -31,7 +31,8 @@ async function seeOnThePhone(tab, title, value) {
 }
 
 await runAndReset(net, async () => {
-  net.serveOptions.h1 = /^OPTIONS=(.*)$/m.exec(guide)[1].split(' ');
+  writeFileSync(net.path('h1.conf'), /^```ini\n([^`]*)/m.exec(guide)[1]);
+  net.serveOptions.h1 = ['--config', net.path('h1.conf')];
   await net.up();
   await runNextBlock();
   const [link] = /http:\S+\/wallet\S+/.exec(await runNextBlock());

@@ -12,11 +12,11 @@ const guide = join(dirname(fileURLToPath(import.meta.url)), '../../docs/operatio
 const names = ['pkg', 'h1', 'h2', 'h3', 'h4', 'm1', 'doctor', 'patient', 'h5'];
 const hospitals = names.slice(1, 5);
 
-// ```sh on=h1,h2 after=lost
+// ```sh on=h1,h2 after=lost status=1
 function blocksOf(text) {
   return [...text.matchAll(/^```sh ([^\n]*)\n([\s\S]*?)^```$/gm)].map(([, words, script]) => {
     const word = Object.fromEntries(words.split(' ').map((one) => one.split('=')));
-    return { on: word.on.split(','), after: word.after ?? '', script };
+    return { on: word.on.split(','), after: word.after ?? '', status: Number(word.status ?? 0), script };
   });
 }
 
@@ -30,10 +30,12 @@ const blocks = blocksOf(readFileSync(guide, 'utf8'));
 function expect(condition, what) {
   if (!condition) throw new Error(what);
 }
-async function on(name, script) {
+// What operators last read to each other from their screens.
+const telephone = {};
+async function on(name, script, status = 0) {
   const known = existsSync(net.root(name, 'root/caduceus.sh')) ? '. /root/caduceus.sh\n' : '';
-  const done = await net.on(name, known + script, { NAME: name, DEVNET: '1' });
-  if (done.status !== 0) throw new Error(`on ${name}:\n${script}\n→ ${done.out.slice(-1500)}${done.err.slice(-3000)}`);
+  const done = await net.on(name, known + script, { NAME: name, DEVNET: '1', ...telephone });
+  if (done.status !== status) throw new Error(`on ${name}:\n${script}\n→ ${done.out.slice(-1500)}${done.err.slice(-3000)}`);
   return done;
 }
 async function follow(after) {
@@ -42,7 +44,9 @@ async function follow(after) {
   for (const block of chosen) {
     for (const name of block.on) {
       console.log(`${name}: ${block.script.split('\n').find((line) => !line.startsWith('. '))}`);
-      await on(name, block.script);
+      const { out } = await on(name, block.script, block.status);
+      telephone.FINGERPRINT = /--fingerprint "(.*)"/.exec(out)?.[1] ?? telephone.FINGERPRINT;
+      telephone.NETWORK = /^network: +(\w+)/m.exec(out)?.[1] ?? telephone.NETWORK;
     }
   }
 }
@@ -73,7 +77,7 @@ async function main() {
   expect(fetched.length === 1 && fetched[0].verified && fetched[0].state === 'anchored', JSON.stringify(fetched));
   expect((await on('h1', 'as hospital log --dir $DIR --json')).json.entries.length === 1, 'the log has not the one access');
   const listeners = (await net.on('h1', "ss -Htnl | awk '{print $4}'")).out.trim().split('\n').sort();
-  expect(listeners.length === 3 && listeners.every((one) => /^\*:700[123]$/.test(one)), `h1 listens on ${listeners}`);
+  expect(listeners.join() === '*:7001,*:7002,*:7003,127.0.0.1:7009', `h1 listens on ${listeners}`);
 
   // The machine of h2 burns; its backup, which another user has on the next one, and the paper with the passphrase do not.
   const before = await status('h2');
@@ -123,8 +127,13 @@ async function main() {
   await inStep();
   await follow('watch');
 
+  const typed = blocks.filter((one) => one.after === 'joins' && one.on.includes('h5')).flatMap((one) => one.script.trim().split(/(?<!\\)\n/));
+  expect(typed.length <= 5, `a new hospital needs ${typed.length} commands`);
+  await follow('joins');
+  await until('h5 is a member', async () => (await on('h1', 'as hospital members --dir $DIR --json')).json.members.includes('h5'));
   await on('h5', blocks[0].script);
-  for (const change of ['joins', 'rotates', 'closes']) await follow(change);
+  await until('h5 votes', async () => (await on('h5', 'as hospital members --dir $DIR --json')).json.votes);
+  for (const change of ['rotates', 'closes']) await follow(change);
   await until('the patient has her record at h5', async () => {
     const { records } = (await on('patient', 'as patient sync --dir $DIR; as patient records --dir $DIR --verify --json')).json;
     return records.some((one) => one.hospital === 'h5' && one.state === 'anchored');

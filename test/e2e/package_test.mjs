@@ -38,6 +38,7 @@ await step('it depends on the package of each library that it asks for', `
 await step('it has the program, the units, the manual and the guide, and nothing of the laboratory', `dpkg-deb --contents ${deb}`, (out) =>
   ['usr/bin/caduceus\n', 'systemd/system/caduceus-hospital@.service', 'caduceus-backup@.timer', 'sysusers.d/caduceus.conf', 'man1/caduceus.1.gz',
     'man1/caduceus-patient.1.gz', 'man1/caduceus-doctor.1.gz', 'man1/caduceus-hospital.1.gz', 'bash-completion/completions/caduceus\n',
+    'share/caduceus/hospital.conf', 'share/caduceus/monitoring/alerts.yml', 'share/caduceus/monitoring/dashboard.json',
     'doc/caduceus/operations.md', 'doc/caduceus/copyright', 'doc/caduceus/changelog.gz'].every((one) => `${out}`.includes(one)) && !/lab|_test/.test(out));
 await step('it has the notices of what is compiled into it', `dpkg-deb --fsys-tarfile ${deb} | tar -xO ./usr/share/doc/caduceus/copyright`, (out) =>
   ['blst', 'valijson', 'cli11', 'nlohmann-json', 'boost', 'tl-expected'].every((one) => out.includes(`Files: ${one}\n`)));

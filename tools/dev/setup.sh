@@ -33,8 +33,10 @@ install_missing() {
   local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0)
   "${apt[@]}" update || die 'apt-get update failed: is there a network, and may you use sudo?'
   "${apt[@]}" install -y --no-install-recommends "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
-  # Debian starts nginx on port 80 of every interface. The tests run their own.
-  if [[ " ${missing[*]} " == *' nginx '* && -d /run/systemd/system ]]; then "${as_root[@]}" systemctl disable --now nginx; fi
+  # Debian starts these servers on every interface. The tests run their own.
+  for package in nginx prometheus; do
+    if [[ " ${missing[*]} " == *" $package "* && -d /run/systemd/system ]]; then "${as_root[@]}" systemctl disable --now "$package"; fi
+  done
 }
 
 # Prints the packages whose headers our sources include, though no package of base_packages brings them: a fresh machine lacks them.

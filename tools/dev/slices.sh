@@ -23,6 +23,7 @@ define_slice custody processes "src/(app/consortium|client/consortium|core/roles
 define_slice faults processes "src/(app/hospital|client/import|core/roles|core/sup|host|mllp)/|$devnet_paths"
 define_slice chains processes 'src/(app/node|core/(chain|med|sup|trie)|host/(hospital|med|net|runtime|sup))/|test/(e2e/).*\.(cpp|h)$'
 define_slice package processes 'src/app/|packaging/|cmake/|(src.*)?CMakeLists.txt|(tools|web)/package-lock.json|tools/dev/setup.sh|docs/operations.md|test/e2e/(machines/|operations|package)'
+define_slice monitoring processes 'src/app/(config_file|hospital/(hospital_(monitor|serve)|metrics)|node/serv)|packaging/(hospital.conf|monitoring/)|docs/monitoring.md|test/e2e/(alert_rules|monitoring)'
 define_slice benchmarks processes 'bench/|src/app/lab/'
 define_slice ceph processes 'src/host/store/|test/(ceph|store)/|tools/ceph/'
 define_slice vectors computing '(test|tools)/vectors/|tools/package-lock.json'
@@ -39,6 +40,7 @@ define_slice servers-tsan sanitized "$server_paths"
 server_programs=(fhir store net runtime threads sup_node med_node records hospital http explorer fhir_service)
 
 run_slice() {
+  if [[ $1 == monitoring ]]; then check 'install Prometheus' install_missing prometheus; fi
   case $1 in
     vectors) check vectors ./dev vectors ;;
     core-asan)
