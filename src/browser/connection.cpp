@@ -92,6 +92,9 @@ Result<Client> Client::connect(const ClientOptions& options, std::chrono::millis
   return Client(std::move(state));
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): a computer's client keeps the options
+Client::Pending Client::connect_ahead(ClientOptions /*options*/, std::chrono::milliseconds /*timeout*/) { return {}; }
+
 Result<Bytes> Client::call(ByteView request, std::chrono::milliseconds timeout) {
   const auto answer = state_->ask(request, timeout);
   if (!answer || answer->size() == 0)

@@ -26,12 +26,19 @@ NodeClient::NodeClient(TlsCredentials self, std::vector<PeerAddress> nodes, std:
   CHECK(!nodes_.empty());
 }
 
+ClientOptions NodeClient::options_for_first() const {
+  const PeerAddress& node = nodes_.front();
+  return {node.address, self_.copy(), Subject(node.identity), answer_limit_, {}, false, is_abandoned_};
+}
+
+void NodeClient::connect_ahead() {
+  if (!client_ && !pending_) pending_ = Client::connect_ahead(options_for_first(), connecting);
+}
+
 Result<void> NodeClient::connect_to_first() {
   if (client_) return {};
-  const PeerAddress& node = nodes_.front();
-  TlsCredentials self = self_.copy();
-  TRY(client_,
-      Client::connect({node.address, std::move(self), Subject(node.identity), answer_limit_, {}, false, is_abandoned_}, connecting));
+  const Client::Pending pending = std::exchange(pending_, nullptr);
+  TRY(client_, pending ? pending() : Client::connect(options_for_first(), connecting));
   return {};
 }
 
@@ -43,6 +50,7 @@ void NodeClient::prefer(const Identity& node) {
   const auto found = std::ranges::find(nodes_.begin() + 1, nodes_.end(), node, &PeerAddress::identity);
   if (found == nodes_.end()) return;
   client_.reset();
+  pending_ = nullptr;
   std::ranges::rotate(nodes_, found);
 }
 
@@ -96,7 +104,12 @@ Result<bool> RecordsClient::has_protocol_3(const Identity& hospital) {
   if (upgraded_.contains(hospital)) return true;
   TRY(NodeClient* const client, client_of(hospital));
   // A hospital that is down costs one attempt to connect, and not three.
-  if (const auto connected = client->protocol(); !connected) return failure("{0}: {1}", {to_string(hospital), connected.error()});
+  const auto protocol = client->protocol();
+  if (!protocol) return failure("{0}: {1}", {to_string(hospital), protocol.error()});
+  if (*protocol >= 3) {
+    upgraded_.insert(hospital);
+    return true;
+  }
   TRY(const roles::RecordResponse response, exchange(hospital, roles::protocol_probe()));
   if (std::holds_alternative<roles::ProtocolNumber>(response)) upgraded_.insert(hospital);
   return upgraded_.contains(hospital);

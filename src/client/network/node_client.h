@@ -63,6 +63,8 @@ class NodeClient {
     return answers;
   }
 
+  // Begins to connect to the first one, and does not wait. The next request reports a failure.
+  void connect_ahead();
   // Of the first one (Client::protocol()). Connects to it.
   [[nodiscard]] Result<unsigned> protocol();
   // The address of the first one: of whoever answered last.
@@ -78,6 +80,7 @@ class NodeClient {
  private:
   using Take = std::function<bool(ByteView answer)>;
   Result<void> exchange(const Frame& request, std::chrono::milliseconds patience, const Take& take);
+  [[nodiscard]] ClientOptions options_for_first() const;
   Result<void> connect_to_first();
   // Of the first node, until all answers are there or none comes for a while.
   void pipeline(const std::vector<Frame>& requests, std::chrono::seconds quiet, const Take& take);
@@ -87,6 +90,7 @@ class NodeClient {
   std::vector<PeerAddress> nodes_;
   std::size_t answer_limit_;
   std::optional<Client> client_;  // of the first node
+  Client::Pending pending_;  // the same, while connect_ahead() makes it
   std::uint64_t number_ = 0;
   std::function<bool()> is_abandoned_;
 };
@@ -115,6 +119,11 @@ class RecordsClient {
   // Does exchange() with requests of one type, which are under way together. REQUIRES: they do not need protocol 3.
   [[nodiscard]] Result<std::vector<roles::RecordResponse>> exchange_all(const Identity& hospital,
                                                                         std::vector<roles::RecordRequest> requests);
+
+  // Does NodeClient::connect_ahead().
+  void connect_ahead(const Identity& hospital) {
+    if (const auto client = client_of(hospital)) (*client)->connect_ahead();
+  }
 
   // Sends the protocol probe once. Returns nothing if the hospital runs an earlier release. Failure: no answer in time.
   [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);

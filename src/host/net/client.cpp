@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <future>
 #include <system_error>
 #include <thread>
 
@@ -192,6 +193,31 @@ Result<Client> Client::connect(const ClientOptions& options, std::chrono::millis
   return Client(std::move(state));
 }
 
+Client::Pending Client::connect_ahead(ClientOptions options, std::chrono::milliseconds timeout) {
+  struct Attempt {
+    ClientOptions options;
+    std::promise<Result<Client>> outcome;
+    std::jthread thread;  // ends first
+  };
+  const auto attempt = std::make_shared<Attempt>();
+  const std::function<bool()> is_abandoned = options.is_abandoned;
+  attempt->options = std::move(options);
+  attempt->thread = std::jthread([own = attempt.get(), is_abandoned, timeout](const std::stop_token& stop) {
+    own->options.is_abandoned = [&] { return stop.stop_requested() || (is_abandoned && is_abandoned()); };
+    Result<Client> client = connect(own->options, timeout);
+    own->options.is_abandoned = is_abandoned;
+    if (client) client->state_->is_abandoned = is_abandoned;
+    own->outcome.set_value(std::move(client));
+  });
+  return [attempt, timeout, began = Clock::now()]() -> Result<Client> {
+    auto outcome = attempt->outcome.get_future();
+    const bool was_over = outcome.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    Result<Client> client = outcome.get();
+    if (was_over && (!client || Clock::now() > began + 2 * timeout)) return connect(attempt->options, timeout);
+    return client;
+  };
+}
+
 Result<void> Client::send(ByteView frame, std::chrono::milliseconds timeout) {
   CHECK(!frame.empty());
   const auto deadline = Clock::now() + timeout;
@@ -229,7 +255,10 @@ Result<Bytes> Client::call(ByteView request, std::chrono::milliseconds timeout) 
   return *std::move(answer);
 }
 
-unsigned Client::protocol() const { return state_->session->purpose() == Purpose::client ? 2 : 1; }
+unsigned Client::protocol() const {
+  if (state_->session->purpose() != Purpose::client) return 1;
+  return state_->session->server_version().empty() ? 2 : 3;
+}
 
 std::string Client::server_version() const {
   const std::string& named = state_->session->server_version();

@@ -32,6 +32,10 @@ class Client {
   // Connects. The time counts from when the look-up of the address has ended. Failure: nobody is there; it is not who
   // was expected; a certificate was refused. The message says which address, and what to do.
   [[nodiscard]] static Result<Client> connect(const ClientOptions& options, std::chrono::milliseconds timeout);
+  // Begins connect() on another thread, and returns what waits for it, once. Dropping that abandons the attempt. An attempt
+  // that has failed or grown old before anybody waits is made again. A browser has no threads, and returns null.
+  using Pending = std::function<Result<Client>()>;
+  [[nodiscard]] static Pending connect_ahead(ClientOptions options, std::chrono::milliseconds timeout);
 
   // Sends one request and returns its answer. REQUIRES: the request has 1 byte or more. Failure: no answer in time; an
   // answer longer than the limit; a connection that broke. The client is of no use after a failure.
@@ -41,7 +45,8 @@ class Client {
   [[nodiscard]] Result<void> send(ByteView frame, std::chrono::milliseconds timeout);
   [[nodiscard]] Result<std::optional<Bytes>> receive(std::chrono::milliseconds timeout);
 
-  // Returns 1 if the server is of release 0.1.0, and knows no newer messages, and else 2.
+  // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 if the handshake has shown it to be of 0.2.0
+  // or later; and else 2.
   [[nodiscard]] unsigned protocol() const;
   // Returns the version that the server says it runs, as full_version() writes it. The two releases that name none are
   // told apart by their protocol.

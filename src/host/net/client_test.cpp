@@ -56,6 +56,19 @@ TEST_F(client, learns_the_version_of_the_server) {
   const auto connected = run([&] { return Client::connect(with, 30s); });
   ASSERT_TRUE(connected) << connected.error().message;
   EXPECT_EQ(connected->server_version(), full_version());
+  EXPECT_EQ(connected->protocol(), 3U);
+}
+
+TEST_F(client, a_connection_made_ahead_is_checked_and_outlives_its_attempt) {
+  const auto ask = [&](const Subject& expected) {
+    ClientOptions with = options(enrol(world.authority, doctor(1)), expected);
+    return run([&]() -> Result<Bytes> {
+      TRY(Client one, Client::connect_ahead(std::move(with), 30s)());
+      return one.call(as_bytes("x"), 30s);
+    });
+  };
+  EXPECT_EQ(ask(server).value(), Bytes{'x'});
+  EXPECT_FALSE(ask(Subject(hospital(2))));
 }
 
 TEST_F(client, asks_and_is_answered) {
