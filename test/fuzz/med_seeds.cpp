@@ -76,6 +76,7 @@ void add_requests(const Corpus& corpus, const MedChain& chain) {
       {"status", med::AskStatus{}},
       {"newest", med::AskBlock{}},
       {"block", med::AskBlock{Height(2)}},
+      {"anchored_states", med::AskAnchoredStates{{{Blob<1, most_trie_key>{{1}}}}}},
       {"place", med::AskPlace{hash_of(proof.terms)}},
       {"anchor", med::Question(med::AskAnchor{Height(3)})},
   };

@@ -26,15 +26,21 @@ AnchoredClient::AnchoredClient(const LightClient::Trust& trust, const MblockHead
 
 Result<std::optional<CommitProof>> AnchoredClient::certificate(const Ask& ask, Height most) {
   TRY(auto proof, reply_to<CommitProof>(ask, AskAnchor{most}));
-  if (!proof || proof == verified_) return proof;
-  for (CommitteeChain& committees = trust_.committees; committees.lacks(*proof);) {
+  if (proof) TRY_VOID(check_certificate(ask, *proof));
+  return proof;
+}
+
+Result<void> AnchoredClient::check_certificate(const Ask& ask, const CommitProof& proof) {
+  if (proof == verified_) return {};
+  for (CommitteeChain& committees = trust_.committees; committees.lacks(proof);) {
     const EpochNumber before = committees.epoch();
     TRY(const auto ends, reply_to<EpochEnds>(ask, AskEpochs{before}));
     if (const auto holds = committees.add(ends.value_or(EpochEnds())); !holds) return lied(holds.error());
     if (committees.epoch() == before) return lied(Reject::epoch_unknown);
   }
-  if (const auto holds = trust_.committees.verify(*proof); !holds) return lied(holds.error());
-  return verified_ = std::move(proof);
+  if (const auto holds = trust_.committees.verify(proof); !holds) return lied(holds.error());
+  verified_ = proof;
+  return {};
 }
 
 Result<std::optional<CommitProof>> AnchoredClient::certificate_above(const Ask& ask, Height height) {
@@ -123,6 +129,26 @@ Result<std::optional<Bytes>> AnchoredClient::state(const Ask& ask, const Bytes& 
   auto value = verify(known_.state, key, *proof);
   if (!value) return lied(value.error());
   return *std::move(value);
+}
+
+Result<std::vector<std::optional<Bytes>>> AnchoredClient::states(const Ask& ask, const AskAnchoredStates& asked, const Response& response) {
+  std::vector<std::optional<Bytes>> values;
+  const auto* const shown = std::get_if<AnchoredStates>(&response);
+  if (shown == nullptr) return values;
+  TRY_VOID(check_certificate(ask, shown->certificate));
+  const Block anchor = Block::anchored_by(shown->certificate);
+  if (mblock_hash(shown->anchor) != anchor.hash) return lied(Reject::mblock_below_root);
+  if (shown->proofs.items.size() != asked.keys.items.size()) return lied(Reject::reply_kind);
+  if (anchor.height < anchor_.height) return values;
+  for (std::size_t i = 0; i < asked.keys.items.size(); ++i) {
+    auto value = verify(shown->anchor.state, asked.keys.items[i].value, shown->proofs.items[i]);
+    if (!value) return lied(value.error());
+    values.push_back(*std::move(value));
+  }
+  as_of_ = std::max(as_of_, shown->certificate.block.time);
+  anchor_ = anchor;
+  known_ = shown->anchor;
+  return values;
 }
 
 }  // namespace caduceus::med

@@ -29,6 +29,9 @@ class AnchoredClient {
   [[nodiscard]] Result<std::optional<Place>> find(const Ask& ask, const TransactionHash& htxm);
   // Reads what stands under a key after the newest anchor.
   [[nodiscard]] Result<std::optional<Bytes>> state(const Ask& ask, const Bytes& key);
+  // Checks a node's response to `asked`, moves on to its anchor, and returns what stands under the keys. Returns no values
+  // if the node shows no anchor, or one older than the client's.
+  [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states(const Ask& ask, const AskAnchoredStates& asked, const Response& response);
   // Returns the newest anchor whose state was read.
   [[nodiscard]] const MblockHeader& known() const { return known_; }
   // Returns the time of the newest Sblock that a node has shown to advance().
@@ -48,6 +51,7 @@ class AnchoredClient {
 
  private:
   [[nodiscard]] Result<std::optional<CommitProof>> certificate(const Ask& ask, Height most);
+  [[nodiscard]] Result<void> check_certificate(const Ask& ask, const CommitProof& proof);
   [[nodiscard]] Result<void> prove_final(const Ask& ask, const Block& block);
 
   LightClient::Trust trust_;

@@ -87,5 +87,26 @@ TEST_F(anchored_client, no_node_takes_it_back_to_an_older_state) {
   EXPECT_EQ(returned.known().height, Height(6000));
 }
 
+TEST_F(anchored_client, states_that_come_with_their_anchor_load_no_headers_and_are_checked_in_full) {
+  const AskAnchoredStates asked{{{Blob<1, most_trie_key>{{1}}}}};
+  const AnchoredStates good{node.anchors.back(), node.chain[6000], {{node.state.prove(Bytes{1})}}};
+  const auto refusal = [&](const AnchoredStates& shown) {
+    const auto values = client.states(ask, asked, shown);
+    return values ? "" : values.error().reason;
+  };
+  EXPECT_EQ(refusal({TestCommittee(2).anchor(net, good.anchor, Height(6000)), good.anchor, good.proofs}), "multi_signature_invalid");
+  EXPECT_EQ(refusal({good.certificate, node.chain[6001], good.proofs}), "mblock_below_root");
+  EXPECT_EQ(refusal({good.certificate, good.anchor, {}}), "reply_kind");
+  MblockHeader other = good.anchor;
+  other.state = {1};
+  EXPECT_NE(refusal({hospitals.anchor(net, other, Height(6000)), other, good.proofs}), "");
+  EXPECT_EQ(client.known(), miner.genesis);
+
+  EXPECT_EQ(client.states(ask, asked, good).value(), std::vector<std::optional<Bytes>>(1));
+  EXPECT_EQ(loaded, 0U);
+  EXPECT_TRUE(client.states(ask, asked, AnchoredStates{node.anchors.front(), node.chain[1000], good.proofs}).value().empty());
+  EXPECT_EQ(client.known(), node.chain[6000]);
+}
+
 }  // namespace
 }  // namespace caduceus::med

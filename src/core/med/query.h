@@ -95,8 +95,15 @@ struct AskPlace {
   TransactionHash htxm{};
   static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
+// AskAnchoredStates asks what stands under these keys after the node's anchor, whichever that is. Releases before 0.2.0
+// ban the asker.
+struct AskAnchoredStates {
+  static constexpr std::size_t most = 32;
+  List<Blob<1, most_trie_key>, most, 1> keys;
+  static auto fields(auto& self, auto visit) { return visit(self.keys); }
+};
 // Request is what a node does for whoever is enrolled.
-using Request = std::variant<Submit, AskStatus, AskBlock, AskPlace, Question>;
+using Request = std::variant<Submit, AskStatus, AskBlock, AskPlace, Question, AskAnchoredStates>;
 
 struct Taken {
   ItemId id;
@@ -127,7 +134,14 @@ struct Place {
 
   static auto fields(auto& self, auto visit) { return visit(self.header, self.above, self.is_final, self.proof); }
 };
-using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply>;
+struct AnchoredStates {
+  CommitProof certificate;
+  MblockHeader anchor;
+  List<TrieProof, AskAnchoredStates::most, 1> proofs;  // in the order of the keys
+
+  static auto fields(auto& self, auto visit) { return visit(self.certificate, self.anchor, self.proofs); }
+};
+using Response = std::variant<Refusal, Taken, Status, MedBlock, Place, Reply, AnchoredStates>;
 
 // ClientRequest and ClientResponse have the same number, which the asker chose.
 struct ClientRequest {

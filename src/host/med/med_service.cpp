@@ -96,6 +96,21 @@ med::Response MedService::respond(const med::AskStatus& /*asked*/) const {
   return status;
 }
 
+med::Response MedService::respond(const med::AskAnchoredStates& asked) const {
+  const med::HeldHeader& anchor = node_.node().chain().anchor();
+  const med::Reply newest = node_.node().answer(med::AskAnchor{Height(UINT64_MAX)});
+  const auto* const certificate = std::get_if<CommitProof>(&newest);
+  if (certificate == nullptr || certificate->block.roots.anchor != anchor.hash) return med::Reply(med::NotHeld{});
+  med::AnchoredStates states{*certificate, anchor.header, {}};
+  for (const auto& key : asked.keys.items) {
+    med::Reply reply = node_.node().answer(med::AskState{anchor.hash, key});
+    auto* const proof = std::get_if<TrieProof>(&reply);
+    if (proof == nullptr) return reply;
+    states.proofs.items.push_back(std::move(*proof));
+  }
+  return states;
+}
+
 std::optional<MblockHeader> MedService::header_at(Height height) const {
   const med::Chain& chain = node_.node().chain();
   if (height <= chain.anchor().height()) return node_.store().header_at(height);
