@@ -282,5 +282,31 @@ TEST_F(BusyAgent, older_data_is_indexed_and_other_patients_cost_nothing) {
   EXPECT_LE(rows_for_one_patient(), few + 8) << "a range ends at its neighbour's first row, if it has a neighbour";
 }
 
+TEST_F(BusyAgent, an_id_leads_to_its_patient_without_reading_the_others) {
+  const Policy policy = granted();
+  write([&](WriteSet& writes) {
+    writes.put(roles::written_records, {her(), TransactionHash{255}}, {});
+    roles::complete_patient_index(writes, world.rng);
+  });
+  fetch(policy, policy.records.items[0], "{}");
+  const AgentView whole = seen();
+  std::vector<ServedResource> all = audit_events(whole);
+  all.push_back(consents(whole).at(0));
+  for (const ReadableRecord& one : whole.records) all.push_back(document_reference(whole, one));
+  ASSERT_EQ(all.size(), 8U);
+  for (const Byte others : {Byte{20}, Byte{200}}) {
+    add_others(policy, 0, others);
+    const Counted counted(tables);
+    const WriteSet rows(counted);
+    const AgentView agent{rows, self.identity(), "http://a", Language::english, now, token, {}};
+    for (const ServedResource& one : all) EXPECT_EQ(scope_of_id(agent, one.type, one.id), std::set{her()}) << one.address();
+    EXPECT_EQ(roles::grant_ids_under(rows, policy.id), std::vector{policy.id});
+    EXPECT_LE(counted.rows, 4 * all.size());
+    EXPECT_EQ(scope_of_id(agent, "DocumentReference", "unknown"), std::set<Identity>());
+  }
+  token.patients.items = {self.identity()};
+  EXPECT_EQ(scope_of_id(seen(), "DocumentReference", all.back().id), std::set<Identity>());
+}
+
 }  // namespace
 }  // namespace caduceus

@@ -7,6 +7,7 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/presentation.h"
 #include "core/crypto/answer.h"
+#include "core/crypto/hash.h"
 #include "fhir_service/fhir_reader.h"
 #include "fhir_service/record_resources.h"
 #include "host/fhir/bundle.h"
@@ -79,6 +80,17 @@ ServedEntries served_entries(const DoctorChart& made, const std::string& patient
     }
   }
   return all;
+}
+
+std::optional<PersonCache::Person> person_in_chart(const DoctorChart& made, const std::string& patient, const std::string& base) {
+  const clinical::Entry* const entry = patient_entry(made.chart);
+  if (entry == nullptr) return std::nullopt;
+  const ReadableRecord& record = made.records[entry->source];
+  for (ServedResource& one : resources_in(made.json_of(entry->source), {record.id, patient, record.since, base})) {
+    if (one.position == entry->position && one.type == "Patient")
+      return PersonCache::Person{one.since, std::move(one.meta), std::move(one.members)};
+  }
+  return std::nullopt;
 }
 
 bool is_away(const ReadableRecord& record) { return record.file.empty() && record.fetch_by; }
@@ -223,14 +235,17 @@ std::vector<ServedResource> FhirChart::patients() const {
     if (one.file.extension() == ".json") wanted.insert(patient_id(one.patient));
   }
   std::vector<ServedResource> found;
+  std::set<std::string> in_emergency;  // their charts also depend on the case
+  for (const Identity& patient : emergency_patients(view_)) in_emergency.insert(patient_id(patient));
   for (const std::string& patient : wanted) {
-    const DoctorChart made = chart_of(patient);
-    const clinical::Entry* const entry = patient_entry(made.chart);
-    if (entry == nullptr) continue;
-    const ReadableRecord& record = made.records[entry->source];
-    for (ServedResource& resource : resources_in(made.json_of(entry->source), {record.id, patient, record.since, request_.base})) {
-      if (resource.position == entry->position) found.push_back(std::move(resource));
+    std::string key = request_.base;
+    for (auto [next, end] = by_patient_.equal_range(patient); next != end; ++next) {
+      const ReadableRecord& one = view_.records[next->second];
+      key.append(one.id).append(std::to_string(one.since.value())).append(cache_key(one));
     }
+    const auto make = [&] { return person_in_chart(chart_of(patient), patient, request_.base); };
+    auto person = in_emergency.contains(patient) ? make() : session_.persons.get(patient, sha256(as_bytes(key)), make);
+    if (person) found.push_back({"Patient", patient, patient, person->since, std::move(person->meta), std::move(person->members), {}});
   }
   return caduceus::patients(view_, found);
 }

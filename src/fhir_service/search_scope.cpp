@@ -1,5 +1,7 @@
 #include "fhir_service/search_scope.h"
 
+#include <charconv>
+
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/number_request.h"
@@ -47,6 +49,27 @@ PatientScope scope_of_filter(const AgentView& view, const std::string& type, con
   return all;
 }
 
+// Looks up whom a resource is about that the agent makes itself. REQUIRES: roles::has_patient_index().
+std::set<Identity> subjects_of_own(const roles::WriteSet& tables, const std::string& type, const std::string& id) {
+  std::set<Identity> all;
+  if (type == "AuditEvent") {
+    std::uint64_t when = 0;
+    std::from_chars(id.data(), id.data() + id.size(), when);
+    if (const auto access = tables.get(roles::doctor_accesses, Time(when))) all.insert(access->patient);
+  } else if (type == "Consent") {
+    const Bytes key = from_hex(id).value_or(Bytes());
+    if (const auto named = decode<roles::QuestionId>(key)) {
+      if (const auto request = tables.get(roles::doctor_questions, *named)) all.insert(request->patient);
+    }
+    if (const auto named = decode<roles::GrantId>(key)) {
+      if (const auto grant = tables.get(roles::doctor_grants, *named)) all.insert(grant->content.grant.policy.patient);
+    }
+  } else {
+    std::ranges::move(roles::possible_subjects(tables, id), std::inserter(all, all.end()));
+  }
+  return all;
+}
+
 }  // namespace
 
 PatientScope scope_of(const AgentView& view, const std::string& type, const std::vector<SearchFilter>& filters) {
@@ -65,9 +88,13 @@ PatientScope scope_of_id(const AgentView& view, const std::string& type, const s
     if (const auto patient = patient_with_id(view, id)) all.insert(*patient);
     return all;
   }
+  const bool is_indexed = roles::has_patient_index(view.tables);
+  if (is_indexed && is_made_by_agent(type)) all = subjects_of_own(view.tables, type, id);
+  std::erase_if(all, [&](const Identity& one) { return !view.token.is_for(one); });
+  if (!all.empty()) return all;
   all = known_patients(view);
   std::erase_if(all, [&](const Identity& one) { return !id.starts_with(id_prefix(patient_id(one))); });
-  if (all.empty() && is_made_by_agent(type)) return std::nullopt;
+  if (all.empty() && !is_indexed && is_made_by_agent(type)) return std::nullopt;
   return all;
 }
 

@@ -23,4 +23,16 @@ void ChartCache::expire(Time now) {
   kept_.remove_if([&](const Kept& one) { return distance(one.made, now) >= life; });
 }
 
+std::optional<PersonCache::Person> PersonCache::get(const std::string& patient, const Bytes32& key,
+                                                    const std::function<std::optional<Person>()>& make) {
+  std::unique_lock lock(mutex_);
+  if (const auto found = kept_.find(patient); found != kept_.end() && found->second.first == key) return found->second.second;
+  kept_.erase(patient);
+  lock.unlock();
+  std::optional<Person> made = make();
+  lock.lock();
+  if (!made || made->meta.size() + made->members.size() <= longest) kept_[patient] = {key, made};
+  return made;
+}
+
 }  // namespace caduceus

@@ -4,10 +4,13 @@
 
 #include <functional>
 #include <list>
+#include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 
+#include "core/base/bytes.h"
 #include "core/base/number.h"
 
 namespace caduceus {
@@ -33,6 +36,25 @@ class ChartCache {
   };
   std::mutex mutex_;
   std::list<Kept> kept_;  // the newest first
+};
+
+// PersonCache keeps the Patient resource of each chart, so that a search by name parses only the charts that have changed.
+// Several threads may use it.
+class PersonCache {
+ public:
+  static constexpr std::size_t longest = 16U << 10U;  // bytes; a resource with a photograph is not kept
+  struct Person {
+    Time since;
+    std::string meta, members;  // JSON
+  };
+
+  // Returns what was made under this key, or else makes it. Nothing: the chart has no Patient.
+  [[nodiscard]] std::optional<Person> get(const std::string& patient, const Bytes32& key,
+                                          const std::function<std::optional<Person>()>& make);
+
+ private:
+  std::mutex mutex_;
+  std::map<std::string, std::pair<Bytes32, std::optional<Person>>> kept_;
 };
 
 }  // namespace caduceus

@@ -57,5 +57,27 @@ TEST(chart_cache, a_brief_chart_is_as_long_for_ten_times_the_visits) {
   EXPECT_EQ(size_for(1000), size_for(100) + 1);  // one more digit in the count
 }
 
+TEST(person_cache, a_search_parses_only_the_chart_that_changed_however_many_there_are) {
+  for (const int patients : {20, 200}) {
+    PersonCache cache;
+    const auto parsed_by_search = [&](Byte version_of_first) {
+      int parsed = 0;
+      for (int i = 0; i < patients; ++i) {
+        const Bytes32 key{i == 0 ? version_of_first : Byte{0}};
+        const std::string name = std::to_string(i) + to_hex(key);
+        const auto make = [&] {
+          ++parsed;
+          return PersonCache::Person{{}, {}, name};
+        };
+        EXPECT_EQ(cache.get(std::to_string(i), key, make).value().members, name);
+      }
+      return parsed;
+    };
+    EXPECT_EQ(parsed_by_search(0), patients);
+    EXPECT_EQ(parsed_by_search(0), 0);
+    EXPECT_EQ(parsed_by_search(1), 1);
+  }
+}
+
 }  // namespace
 }  // namespace caduceus

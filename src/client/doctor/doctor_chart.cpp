@@ -98,13 +98,6 @@ void read_missing(const DoctorChart& made, const clinical::ChartInput& input, Re
   for (std::future<void>& one : others) one.get();
 }
 
-// Describes all that a chart takes from a record, without reading its file.
-std::string cache_key(const ReadableRecord& one) {
-  const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
-  return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
-         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
-}
-
 std::shared_ptr<const DoctorChart> cached_chart(DoctorSession& session, const Identity& patient, const std::string& scope,
                                                 std::vector<ReadableRecord> records, std::vector<clinical::Coverage> coverage) {
   const Language language = session.language();
@@ -183,6 +176,12 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
 }
 
 }  // namespace
+
+std::string cache_key(const ReadableRecord& one) {
+  const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
+  return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
+         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
+}
 
 std::string DoctorChart::json_of(std::size_t source) const {
   const auto bytes = read_unchanged(records[source]);

@@ -19,6 +19,9 @@ struct DoctorChart {
   [[nodiscard]] std::string json_of(std::size_t source) const;
 };
 
+// Describes all that a chart takes from a record, without reading its file.
+[[nodiscard]] std::string cache_key(const ReadableRecord& one);
+
 // Files that an `earlier` chart has read are not read again. REQUIRES: the records are one patient's.
 [[nodiscard]] DoctorChart chart_of(std::vector<ReadableRecord> records, Language language, Time now,
                                    std::vector<clinical::Coverage> coverage = {}, const DoctorChart* earlier = nullptr);

@@ -56,11 +56,35 @@ Result<void> upload(DoctorSession& session, const roles::RecordDraft& record, Re
   return {};
 }
 
+// Sends the short records at the beginning of the list in one round trip. Returns how many of them, in a row, have arrived.
+Result<std::size_t> upload_together(DoctorSession& session, std::span<const roles::RecordDraft> records, Progress& progress) {
+  constexpr std::size_t at_once = 32;  // a hospital keeps at most 64 unfinished uploads of one doctor
+  std::vector<roles::RecordRequest> requests;
+  std::uint64_t size = 0;
+  for (const roles::RecordDraft& record : records.first(std::min(at_once, records.size()))) {
+    size += record.size;
+    if (size > roles::Upload::most_bytes) break;
+    TRY(RecordFile file, RecordFile::open(session, file_of(session, record), record.size));
+    TRY(const SecretBytes whole, file.read(session, 0, roles::Upload::most_bytes));
+    const ByteView bytes = whole.expose();
+    requests.emplace_back(roles::Upload{record.upload, record.salt, record.size, 0, {{bytes.begin(), bytes.end()}}});
+  }
+  if (requests.size() < 2) return 0;
+  TRY(const auto responses, session.hospitals().exchange_all(session.self().hospital(), std::move(requests)));
+  std::size_t arrived = 0;
+  while (arrived < responses.size() && std::holds_alternative<roles::Uploaded>(responses[arrived])) progress.add(records[arrived++].size);
+  return arrived;
+}
+
 Result<void> upload_all(DoctorSession& session, const roles::PendingDelivery& pending) {
   Progress progress(session, size_of(pending));
-  for (const roles::RecordDraft& record : pending.drafts.items) {
-    TRY(RecordFile file, RecordFile::open(session, file_of(session, record), record.size));
-    TRY_VOID(upload(session, record, std::move(file), progress));
+  for (std::span<const roles::RecordDraft> rest = pending.drafts.items; !rest.empty();) {
+    TRY(const std::size_t arrived, upload_together(session, rest, progress));
+    if (arrived == 0) {
+      TRY(RecordFile file, RecordFile::open(session, file_of(session, rest.front()), rest.front().size));
+      TRY_VOID(upload(session, rest.front(), std::move(file), progress));
+    }
+    rest = rest.subspan(std::max<std::size_t>(arrived, 1));
   }
   return {};
 }

@@ -27,6 +27,23 @@ Result<roles::ReceivedGrant> grant_of(DoctorSession& session, const roles::Grant
   return *std::move(grant);
 }
 
+// Begins the handshakes of a fetch side by side.
+void connect_for_fetch(DoctorSession& session, const Policy& policy) {
+  session.hospitals().connect_ahead(policy.hospital);
+  session.med().connect_ahead(policy.hospital);
+  session.med().connect_ahead(session.self().hospital());
+  if (const auto card = session.step().get(roles::doctor_patients, policy.patient)) session.hospitals().connect_ahead(card->relay);
+}
+
+// Tells the patient of a request that the hospital has answered. Failure: the disk fails.
+Result<void> tell_patient(DoctorSession& session, const GrantRequest& request) {
+  roles::WriteSet change = session.step();
+  roles::report_access(change, session.self(), request, session.now(), session.random());
+  TRY_VOID(session.write(change));
+  if (const auto posted = session.post(); !posted) session.tell(session.say(posted.error()));
+  return {};
+}
+
 // Sends this request of a grant, which is on disk, and keeps what it brought.
 Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant& grant, roles::GrantFetch& fetch,
                              const std::filesystem::path& out) {
@@ -34,13 +51,15 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
   RecordsRequest request{
       policy.patient, policy.hospital, fetch.sealed, {}, [&](const G1& t_a) { return fetch.requester.record_keys(t_a); }};
   for (const RecordPlace& place : fetch.requester.request().records.items) request.wanted.push_back({place, title_of(grant, place), {}});
+  Result<void> told;
+  request.meanwhile = [&] { told = tell_patient(session, fetch.requester.request()); };
   TRY(std::vector<ReceivedRecords> all, ask_hospitals(session, {std::move(request)}, out));
+  TRY_VOID(told);
   ReceivedRecords& received = all.front();
   roles::WriteSet change = session.step();
   if (received.refusal) roles::refuse_fetch(change, policy.id, *received.refusal);
   if (received.answer) {
     roles::count_use(change, fetch);
-    roles::report_access(change, session.self(), fetch.requester.request(), session.now(), session.random());
     std::vector<roles::FetchedFile> files;
     files.reserve(received.records.size());
     for (const FetchedRecord& one : received.records) files.push_back(one.file);
@@ -48,13 +67,13 @@ Result<ReceivedRecords> send(DoctorSession& session, const roles::ReceivedGrant&
     if (!received.is_cut) roles::finish_fetch(change, fetch, *received.answer);
   }
   TRY_VOID(session.write(change));
-  if (const auto posted = received.answer ? session.post() : Result<void>(); !posted) session.tell(session.say(posted.error()));
   return std::move(received);
 }
 
 Result<ReceivedRecords> fetch_these(DoctorSession& session, const roles::ReceivedGrant& grant, const RecordPlaces& wanted,
                                     const std::filesystem::path& out) {
   const Policy& policy = grant.content.grant.policy;
+  connect_for_fetch(session, policy);
   TRY(const MemberAccount account, session.account_of(policy.hospital));
   roles::WriteSet change = session.step();
   auto fetch =
@@ -154,9 +173,9 @@ struct FetchInput {
 };
 
 Result<roles::GrantId> grant_named(const DoctorSession& session, const std::string& text) {
-  std::vector<roles::GrantId> known;
-  for (const roles::ReceivedGrant& grant : roles::received_grants(session.step())) known.push_back(grant.content.grant.policy.id);
-  const auto id = choose_id(text, known);
+  const std::string digits = trimmed_id(text);
+  const Bytes prefix = from_hex(digits.substr(0, digits.size() / 2 * 2)).value_or(Bytes());
+  const auto id = choose_id(text, roles::grant_ids_under(session.step(), prefix));
   if (!id) return session.refused(session.say(Phrase::the_grant, {one_line(text)}), Reject::grant_unknown);
   return *id;
 }
@@ -205,7 +224,9 @@ Reported<FetchOutput> with_reading(const DoctorSession& session, const Reading& 
 Result<std::optional<Reading>> look_in_folder(DoctorSession& session, const FetchInput& input, const roles::GrantId& id,
                                               const std::optional<RecordPlaces>& places, Report& report) {
   if (input.is_new || !session.step().get(roles::doctor_grant_histories, id)) return std::nullopt;
-  check_rights(session, session.step().get(roles::doctor_grants, id)->content.grant.policy.patient, report.troubles);
+  const Policy policy = session.step().get(roles::doctor_grants, id)->content.grant.policy;
+  connect_for_fetch(session, policy);
+  check_rights(session, policy.patient, report.troubles);
   return fetched_before(session, id, places, input.out);
 }
 

@@ -75,6 +75,7 @@ class DoctorSession final : public Session {
   [[nodiscard]] Result<std::size_t> collect();
 
   ChartCache charts;
+  PersonCache persons;
   Time statuses_asked;  // when a round of sync last looked for statuses that are out of date
   Time rights_asked;  // the same for rights that have ended, and for renewals
   std::map<Identity, Time> silent_since;  // of hospitals that did not answer about rights

@@ -71,6 +71,7 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
   Reported<WrittenRows> report;
   input.deliver_first(session, report);
   const auto all = roles::written_for(session.step(), card.patient.identity);
+  const roles::WrittenIndex index(all);
   const auto place_of = [&](const roles::Written& one) {
     return one.record.place ? to_text(*one.record.place) : session.say(Phrase::place_waits);
   };
@@ -78,13 +79,12 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
   for (const roles::Written& one : all) {
     WrittenRow record{one.record.place ? std::optional(to_text(*one.record.place)) : std::nullopt, to_hex(one.htxm), one.record.title.value,
                       one.record.written};
-    if (const auto* const later = roles::successor_of(all, one.htxm)) {
+    if (const auto* const later = index.successor_of(one.htxm)) {
       (later->record.withdraws ? record.withdrawn_by : record.replaced_by) = place_of(*later);
     }
-    const auto earlier = std::ranges::find_if(all, [&](const roles::Written& other) { return other.htxm == one.record.replaces; });
     if (one.record.replaces) {
-      (one.record.withdraws ? record.withdraws : record.replaces) =
-          earlier == all.end() ? to_hex(*one.record.replaces) : place_of(*earlier);
+      const roles::Written* const earlier = index.find(*one.record.replaces);
+      (one.record.withdraws ? record.withdraws : record.replaces) = earlier == nullptr ? to_hex(*one.record.replaces) : place_of(*earlier);
     }
     rows.push_back({place_of(one), one_line(one.record.title.value), relation(session, record)});
     report.output.records.push_back(std::move(record));
@@ -152,7 +152,7 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
     found.title = one_line(known->record.title.value);
     if (known->record.place) found.place = to_text(*known->record.place);
   }
-  if (const auto* const later = roles::successor_of(all, found.htxm)) {
+  if (const auto* const later = roles::WrittenIndex(all).successor_of(found.htxm)) {
     const std::string by = later->record.place ? to_text(*later->record.place) : session.say(Phrase::place_waits);
     return session.fail(later->record.withdraws ? Phrase::withdrawn_already : Phrase::replaced_already, {found.place, by});
   }

@@ -1,6 +1,8 @@
 #include "client/doctor/doctor_writing.h"
 
 #include <algorithm>
+#include <future>
+#include <set>
 
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
@@ -71,16 +73,6 @@ WrittenRow shown(const std::optional<RecordPlace>& place, const TransactionHash&
   return record;
 }
 
-// Finds the record of this patient that has these bytes. One that was withdrawn does not count: it may have been so by
-// mistake.
-std::optional<roles::Written> written_before(const std::vector<roles::Written>& all, const Bytes32& digest) {
-  const auto found = std::ranges::find_if(all, [&](const roles::Written& one) {
-    const roles::Written* const later = roles::successor_of(all, one.htxm);
-    return one.record.digest == digest && (later == nullptr || !later->record.withdraws);
-  });
-  return found == all.end() ? std::nullopt : std::optional(*found);
-}
-
 Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, std::vector<PlannedRecord> fresh) {
   std::vector<roles::RecordDraft> drafts;
   std::vector<Bytes32> digests;
@@ -131,14 +123,15 @@ void release_moved_numbers(DoctorSession& session, const Identity& patient, std:
 }  // namespace
 
 Result<ReservedSlot> take_slot(DoctorSession& session) {
+  const SlotMark mark = session.step().get(roles::doctor_slots, Byte{0}).value_or(SlotMark{});
+  auto on_med = std::async(std::launch::async, [&] { return newest_slot(session, mark); });
   // The hospital's account is proved by the newest committed block: its time is what the clock is held against.
   // The ledger judges its age, so that a doctor can still write while SUP pauses.
   const sup::AskProof account{sup::SnapshotTrie::state, {sup::StateKey::account(session.self().hospital())}};
   TRY(const Proven newest, session.chains().sup().client().prove(account, Height(0)));
   const SlotRules rules{.net = session.self().net, .epoch_length = session.chains().genesis().med.epoch_length, .run = 1};
-  const SlotMark mark = session.step().get(roles::doctor_slots, Byte{0}).value_or(SlotMark{});
   SlotLedger ledger(rules, session.self().licence.licence.device, mark);
-  TRY(const auto seen, newest_slot(session, mark));
+  TRY(const auto seen, on_med.get());
   if (seen) ledger.seen_on_chain(*seen, session.now());
   for (int turn = 0; turn < 2; ++turn) {
     roles::WriteSet change = session.step();
@@ -162,6 +155,9 @@ Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const 
   const Identity& patient = card.patient.identity;
   const std::string given = one_line(input.patient_name);
   if (given.size() > 256) return session.fail(Phrase::text_too_long, {"--patient-name", "256"});
+  // take_slot() will ask both chains.
+  session.chains().sup().client().connect_ahead();
+  session.med().connect_ahead(session.self().hospital());
   ask_register(session, patient);
   roles::WriteSet view = session.step();  // which is not written
   if (const auto good = roles::meet(view, session.self(), card); !good) return session.refused(Phrase::the_card, good.error());
@@ -219,14 +215,14 @@ Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Id
                                                 Repeats repeats) {
   const auto salt = roles::digest_salt(session.chains().member().table_key(), patient);
   const std::vector<roles::Written> before = roles::written_for(session.step(), patient);
+  const roles::WrittenIndex index(before);
+  std::set<Bytes32> seen;
   std::vector<PlannedRecord> all;
   for (const RecordSource& source : sources) {
     TRY(PlannedRecord planned, read_record(session, source, salt));
     if (repeats == Repeats::left_out) {
-      planned.before = written_before(before, planned.digest);
-      const bool is_twice = !planned.before &&
-                            std::ranges::any_of(all, [&](const PlannedRecord& one) { return !one.before && one.digest == planned.digest; });
-      if (is_twice) continue;
+      if (const roles::Written* const same = index.with_digest(planned.digest)) planned.before = *same;
+      if (!planned.before && !seen.insert(planned.digest).second) continue;
     }
     all.push_back(std::move(planned));
   }

@@ -107,8 +107,11 @@ void look_up(RecordsClient& hospital, MedReader& med, const RecordsRequest& requ
     const auto htxm = talk.records[i] ? arrived.emplace_back(talk.records[i]->head.htxm) : request.wanted[i].htxm;
     if (htxm && !is_cut) all.push_back(*htxm);
   }
-  const std::jthread asking([&] { talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, all); });
-  if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
+  const std::jthread finding([&] {
+    if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
+  });
+  talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, all);
+  if (request.meanwhile) request.meanwhile();
 }
 
 Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, const Destination& out) {
@@ -313,11 +316,7 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
 
 Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals) : session_(session), watch_(session.chains(), hospitals) {
   for (const Identity& hospital : hospitals) {
-    readers_[hospital] = std::async(std::launch::async, [&session, hospital] {
-      MedReader reader(session.folder(), session.chains());
-      reader.connect_to(hospital);
-      return reader;
-    });
+    readers_.try_emplace(hospital, session.folder(), session.chains()).first->second.connect_ahead(hospital);
   }
 }
 
@@ -329,7 +328,7 @@ Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsReque
   std::vector<std::jthread> threads;
   for (auto& keeper : readers_) {
     threads.emplace_back([&] {
-      MedReader med = keeper.second.get();
+      MedReader& med = keeper.second;
       for (std::size_t i = 0; i < requests.size(); ++i) {
         if (requests[i].hospital == keeper.first) done.add(i, talk_to(watch_.lease(keeper.first).client, med, requests[i], to));
       }

@@ -57,6 +57,8 @@ struct RecordsRequest {
   // Returns what opens the records of an answer with this T_a. It may run on another thread, and must not use the
   // session.
   std::function<Checked<std::vector<SecretKey>>(const G1& t_a)> keys;
+  // Runs once the hospital has answered, while MED is asked about the records. It must not use MED's reader.
+  std::function<void()> meanwhile{};
 };
 // What came of a request. Each of its records is in one of the lists.
 struct ReceivedRecords {
@@ -142,7 +144,7 @@ class Keepers {
  private:
   DoctorSession& session_;
   HospitalWatch watch_;
-  std::map<Identity, std::future<MedReader>> readers_;
+  std::map<Identity, MedReader> readers_;
 };
 
 }  // namespace caduceus

@@ -21,11 +21,7 @@ namespace {
 
 using Key = std::tuple<Identity, Identity, RecordPlace>;  // patient, hospital
 
-// A record's hash is not known before it was fetched, and an id stays as it is.
-std::string id_of(const Key& key) {
-  const auto& [patient, hospital, place] = key;
-  return to_hex(hash({as_bytes("FHIR id"), encode(patient), encode(hospital), encode(place)})).substr(0, 32);
-}
+std::string id_of(const Key& key) { return std::apply(roles::served_record_id, key); }
 
 bool is_as_fetched(const roles::FetchedFile& file, ByteView bytes) {
   RecordHasher hasher(file.salt, static_cast<std::uint32_t>(bytes.size()));
@@ -134,6 +130,7 @@ class Shelf {
 
   void add_written(const Identity& patient) {
     const std::vector<roles::Written> all = roles::written_for(view_, patient);
+    const roles::WrittenIndex index(all);
     for (const roles::Written& one : all) {
       ReadableRecord record;
       record.id = to_hex(one.htxm);
@@ -149,7 +146,7 @@ class Shelf {
       record.written = one.record.written;
       record.is_withdrawal = one.record.withdraws;
       record.status = clinical::RecordStatus::current;
-      if (const roles::Written* const later = roles::successor_of(all, one.htxm)) {
+      if (const roles::Written* const later = index.successor_of(one.htxm)) {
         record.status = later->record.withdraws ? clinical::RecordStatus::withdrawn : clinical::RecordStatus::corrected;
         if (!later->record.withdraws) record.corrected_by = later->htxm;
       }

@@ -84,8 +84,8 @@ class MedReader {
   // Finds the blocks that have these records. `keeper`, which gave them, is asked first: if it proves them final, no other
   // hospital learns what was read. A block that is not final is one hospital's word. Errors: nobody answers.
   [[nodiscard]] Result<std::vector<std::optional<med::Place>>> find(std::span<const TransactionHash> records, const Identity& keeper);
-  // Connects ahead of that find().
-  void connect_to(const Identity& keeper);
+  // Begins to connect to a hospital that these two will ask, and does not wait.
+  void connect_ahead(const Identity& hospital);
 
   // Return what a receipt needs, as AnchoredClient does. Errors: nobody shows it.
   [[nodiscard]] Result<CommitProof> certificate_above(Height height);
@@ -120,7 +120,13 @@ class MedReader {
   [[nodiscard]] Result<void> ask_around(const Step& step);
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
   [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
-  [[nodiscard]] Result<void> connect(Node& node);
+  [[nodiscard]] NodeClient& client_of(Node& node) const;
+  // Returns the node's protocol.
+  [[nodiscard]] Result<unsigned> connect(Node& node);
+  // Reads the state after the node's anchor in one round trip. Returns fewer values than keys if the node cannot do that.
+  [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states_at_once(const Asker& node, std::span<const Bytes> keys);
+  [[nodiscard]] Result<std::vector<std::optional<Bytes>>> states_in_steps(std::span<const Bytes> keys);
+  [[nodiscard]] bool is_anchor_fresh() const;
   // Runs tasks 0 to count − 1, with their requests under way together.
   [[nodiscard]] Result<void> run_together(Node& node, std::size_t count, const Task& task);
   void prefer(const std::optional<Identity>& hospital);

@@ -43,26 +43,42 @@ class Wave {
   std::size_t misses_ = 0;
 };
 
+// Asks for the headers above a record's block in the same wave as for the certificate that they lead to.
+void ask_headers_early(const med::AnchoredClient::Ask& ask, const TransactionHash& htxm) {
+  const auto response = ask(med::AskPlace{htxm});
+  const auto* const place = response ? std::get_if<med::Place>(&*response) : nullptr;
+  if (place != nullptr && place->is_final) static_cast<void>(ask(med::Question(med::AskHeaders{{{mblock_hash(place->header)}}})));
+}
+
 }  // namespace
 
-Result<void> MedReader::connect(Node& node) {
+NodeClient& MedReader::client_of(Node& node) const {
   if (!node.client) node.client.emplace(chains_.member().credentials(), std::vector{node.where}, med::most_message_bytes);
-  const auto connected = node.client->protocol();
-  if (connected) return {};
+  return *node.client;
+}
+
+Result<unsigned> MedReader::connect(Node& node) {
+  const auto connected = client_of(node).protocol();
+  if (connected) return *connected;
   node.client.reset();
   node.is_silent = true;
   return tl::unexpected(connected.error());
 }
 
-void MedReader::connect_to(const Identity& keeper) {
+void MedReader::connect_ahead(const Identity& hospital) {
   if (!client_) begin();
-  prefer(keeper);
-  if (!nodes_.empty()) static_cast<void>(connect(nodes_.front()));
+  for (Node& node : nodes_) {
+    if (node.where.identity == hospital && !node.is_silent && !node.has_lied) client_of(node).connect_ahead();
+  }
 }
 
 Result<std::vector<med::ClientResponse>> MedReader::ask_all(Node& node, const std::vector<med::ClientRequest>& requests) {
   // A node that does not answer costs one attempt to connect.
   TRY_VOID(connect(node));
+  if (requests.size() == 1) {
+    TRY(med::Response response, ask(node, requests.front().request));
+    return std::vector{med::ClientResponse{0, std::move(response)}};
+  }
   auto answers = node.client.value().ask_all<med::ClientResponse>(requests, std::chrono::seconds(10));
   if (!answers) node.client.reset();
   node.is_silent = !answers;
@@ -98,17 +114,50 @@ void MedReader::prefer(const std::optional<Identity>& hospital) {
   if (found != nodes_.end()) std::rotate(nodes_.begin(), found, found + 1);
 }
 
+bool MedReader::is_anchor_fresh() const { return client_.value().as_of() + request_window >= wall_clock(); }
+
 Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Bytes> keys) {
   if (!client_) begin();
   prefer(chains_.home());
+  const Height before = client_.value().known().height;
+  std::vector<std::optional<Bytes>> values;
+  const Step at_once = [&](const Asker& node) -> Result<bool> {
+    TRY(values, states_at_once(node, keys));
+    return false;
+  };
+  TRY_VOID(ask_around(at_once));
+  if (values.size() != keys.size() || (!has_advanced_ && !is_anchor_fresh())) {
+    TRY(values, states_in_steps(keys));
+  }
+  TRY_VOID(keep_anchor(before));
+  return values;
+}
+
+Result<std::vector<std::optional<Bytes>>> MedReader::states_at_once(const Asker& node, std::span<const Bytes> keys) {
+  std::vector<std::optional<Bytes>> values;
+  TRY(const unsigned protocol, connect(node.node));
+  if (protocol < 3) return values;
+  std::vector<med::ClientRequest> requests;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (i % med::AskAnchoredStates::most == 0) requests.push_back({0, med::AskAnchoredStates{}});
+    std::get<med::AskAnchoredStates>(requests.back().request).keys.items.push_back({keys[i]});
+  }
+  TRY(const auto answers, ask_all(node.node, requests));
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    TRY(auto some, client_.value().states(node, std::get<med::AskAnchoredStates>(requests[i].request), answers[i].response));
+    std::ranges::move(some, std::back_inserter(values));
+  }
+  return values;
+}
+
+Result<std::vector<std::optional<Bytes>>> MedReader::states_in_steps(std::span<const Bytes> keys) {
   if (!std::exchange(has_advanced_, true)) {
     const Step advance = [&](const Asker& node) -> Result<bool> {
       TRY_VOID(client_.value().advance(node));
-      return client_.value().as_of() + request_window < wall_clock();
+      return !is_anchor_fresh();
     };
     TRY_VOID(ask_around(advance));
   }
-  const Height before = client_.value().known().height;
   std::vector<std::optional<Bytes>> values(keys.size());
   const Task read = [&](std::size_t i, const med::AnchoredClient::Ask& ask) -> Result<void> {
     auto value = client_.value().state(ask, keys[i]);
@@ -121,7 +170,6 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
     return false;
   };
   TRY_VOID(ask_around(step));
-  TRY_VOID(keep_anchor(before));
   return values;
 }
 
@@ -133,7 +181,9 @@ Result<std::vector<std::optional<med::Place>>> MedReader::find(std::span<const T
   const auto is_final = [](const std::optional<med::Place>& place) { return place && place->is_final; };
   const Task look = [&](std::size_t i, const med::AnchoredClient::Ask& ask) -> Result<void> {
     if (is_final(places[i])) return {};
-    TRY(auto shown, client_.value().find(ask, records[i]));
+    auto found = client_.value().find(ask, records[i]);
+    if (!found && found.error().reason.empty()) ask_headers_early(ask, records[i]);
+    TRY(auto shown, std::move(found));
     if (shown) places[i] = std::move(shown);
     return {};
   };

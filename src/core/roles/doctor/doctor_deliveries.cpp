@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus::roles {
@@ -102,6 +103,7 @@ void remember_signed(WriteSet& step, const DoctorSelf& self, const PendingDelive
     record.digest = digests[i];
     step.put(written_digests, record.digest, hashes[i]);
     step.put(written_records, {delivery.deliver.patient, hashes[i]}, record);
+    index_written(step, delivery.deliver.patient, hashes[i]);
   }
 }
 
@@ -112,6 +114,7 @@ void remember_delivered(WriteSet& step, const DoctorSelf& self, const PendingDel
     WrittenRecord record = step.get(written_records, key).value_or(record_of(delivery, i));
     record.place = RecordPlace{delivered.batch, static_cast<std::uint32_t>(i + 1)};
     step.put(written_records, key, record);
+    index_written(step, key.first, key.second);
   }
   forget_delivery(step, self, delivery);
 }
@@ -143,9 +146,20 @@ std::vector<Written> written_for(const WriteSet& step, const Identity& patient) 
   return all;
 }
 
-const Written* successor_of(std::span<const Written> all, const TransactionHash& htxm) {
-  const auto found = std::ranges::find_if(all, [&](const Written& one) { return one.record.replaces == htxm; });
-  return found == all.end() ? nullptr : &*found;
+WrittenIndex::WrittenIndex(std::span<const Written> all) {
+  for (const Written& one : all) {
+    records_.emplace(one.htxm, &one);
+    if (one.record.replaces) successors_.emplace(*one.record.replaces, &one);
+  }
+  for (const Written& one : all) {
+    const Written* const later = successor_of(one.htxm);
+    if (later == nullptr || !later->record.withdraws) digests_.emplace(one.record.digest, &one);
+  }
+}
+
+const Written* WrittenIndex::in(const Map& map, const Bytes32& key) {
+  const auto found = map.find(key);
+  return found == map.end() ? nullptr : found->second;
 }
 
 }  // namespace caduceus::roles

@@ -104,7 +104,24 @@ struct Written {
 };
 // Lists what was written for a patient: what was delivered by place, then what waits.
 [[nodiscard]] std::vector<Written> written_for(const WriteSet& step, const Identity& patient);
-// Finds the record that corrects or withdraws this one, if there is one.
-[[nodiscard]] const Written* successor_of(std::span<const Written> all, const TransactionHash& htxm);
+
+// WrittenIndex answers questions about such a list without searching it. Each answer is null if there is no such record.
+class WrittenIndex {
+ public:
+  // REQUIRES: the list outlives the index.
+  explicit WrittenIndex(std::span<const Written> all);
+
+  [[nodiscard]] const Written* find(const TransactionHash& htxm) const { return in(records_, htxm); }
+  // Finds the record that corrects or withdraws this one.
+  [[nodiscard]] const Written* successor_of(const TransactionHash& htxm) const { return in(successors_, htxm); }
+  // Finds the first record that has these bytes. One that was withdrawn does not count: that may have been a mistake.
+  [[nodiscard]] const Written* with_digest(const Bytes32& digest) const { return in(digests_, digest); }
+
+ private:
+  using Map = std::map<Bytes32, const Written*>;
+  [[nodiscard]] static const Written* in(const Map& map, const Bytes32& key);
+
+  Map records_, successors_, digests_;
+};
 
 }  // namespace caduceus::roles

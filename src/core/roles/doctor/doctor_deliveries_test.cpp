@@ -101,10 +101,21 @@ TEST_F(DoctorWritten, a_correction_is_found_by_what_it_replaces) {
   const PendingDelivery second = write({"better"}, {{{}, wrong, false}});
   ASSERT_TRUE(second.deliver.notes.value);
   const auto all = written_for(view(), patient);
-  const Written* const successor = successor_of(all, wrong);
+  const WrittenIndex index(all);
+  const Written* const successor = index.successor_of(wrong);
   ASSERT_NE(successor, nullptr);
   EXPECT_EQ(successor->record.title.value, "better");
-  EXPECT_EQ(successor_of(all, successor->htxm), nullptr);
+  EXPECT_EQ(index.successor_of(successor->htxm), nullptr);
+  EXPECT_EQ(index.with_digest(digest("one"))->htxm, wrong);
+}
+
+TEST_F(DoctorWritten, the_bytes_of_a_withdrawn_record_can_be_written_again) {
+  const TransactionHash wrong = record_hashes(self.hospital(), write({"one"}).deliver.group.group)[0];
+  write({"withdrawn"}, {{{}, wrong, true}});
+  const auto all = written_for(view(), patient);
+  const WrittenIndex index(all);
+  EXPECT_EQ(index.with_digest(digest("one")), nullptr);
+  EXPECT_EQ(index.find(wrong)->record.title.value, "one");
 }
 
 // A hospital was down for longer than a slot can be used.

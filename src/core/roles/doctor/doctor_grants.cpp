@@ -51,6 +51,7 @@ struct Reading {
     if (known && known->content.grant.policy.patient != patient()) return reject(Reject::request_unknown);
     static_cast<void>(answer(content.question, AnswerState::granted, {}));  // she may give unasked
     index_row(step, doctor_grants, policy.id, policy.patient);
+    index_records(step, policy);
     step.put(doctor_grants, policy.id, ReceivedGrant{std::move(content), now});
     return known ? Received::repeat : Received::grant;
   }
@@ -149,6 +150,15 @@ std::vector<ReceivedGrant> received_grants(const WriteSet& step) {
   return all;
 }
 
+std::vector<GrantId> grant_ids_under(const WriteSet& step, ByteView prefix) {
+  std::vector<GrantId> all;
+  step.for_each_bytes(doctor_grants.id, prefix, prefix, [&](ByteView key, ByteView /*grant*/) {
+    all.push_back(decode<GrantId>(key).value());
+    return true;
+  });
+  return all;
+}
+
 std::vector<std::pair<QuestionId, AskedQuestion>> asked_questions(const WriteSet& step) {
   std::vector<std::pair<QuestionId, AskedQuestion>> all;
   step.for_each_under(doctor_questions, {}, [&](const QuestionId& id, AskedQuestion asked) {
@@ -235,12 +245,20 @@ void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal) {
 }
 
 void expire_fetches(WriteSet& step, Time now) {
-  std::vector<GrantId> old;
+  constexpr std::uint64_t answered_life = 3'600'000;  // ms
+  std::vector<std::pair<GrantId, bool>> old;  // and whether it was answered
   step.for_each_under(doctor_fetches, {}, [&](const GrantId& id, const GrantFetch& fetch) {
-    if (!fetch.opened && distance(fetch.requester.request().time, now) > request_window) old.push_back(id);
+    const bool is_answered = fetch.opened.has_value();
+    if (distance(fetch.requester.request().time, now) > (is_answered ? answered_life : request_window)) old.emplace_back(id, is_answered);
     return true;
   });
-  for (const GrantId& id : old) step.erase(doctor_fetches, id);
+  for (const auto& [id, is_answered] : old) {
+    step.erase(doctor_fetches, id);
+    GrantHistory history = step.get(doctor_grant_histories, id).value_or(GrantHistory{});
+    if (!is_answered || history.used > 0) continue;
+    history.used = 1;  // release 0.1.0 counted no uses
+    step.put(doctor_grant_histories, id, history);
+  }
 }
 
 Checked<void> check_record(const Bytes32& record, const Identity& hospital, const RecordTerms& on_chain) {
@@ -251,6 +269,7 @@ Checked<void> check_record(const Bytes32& record, const Identity& hospital, cons
 void note_access(WriteSet& step, Time when, const DoctorAccess& access) {
   while (step.get(doctor_accesses, when)) ++when;
   index_row(step, doctor_accesses, when, access.patient);
+  index_records(step, access);
   step.put(doctor_accesses, when, access);
 }
 

@@ -123,6 +123,8 @@ enum class Received : std::uint8_t { agreement, grant, denial, repeat, status, r
 [[nodiscard]] Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const Envelope& envelope, Time now, Rng& rng);
 
 [[nodiscard]] std::vector<ReceivedGrant> received_grants(const WriteSet& step);
+// Returns the ids that begin with these bytes, and decodes no grant.
+[[nodiscard]] std::vector<GrantId> grant_ids_under(const WriteSet& step, ByteView prefix);
 // All requests to patients, the newest first.
 [[nodiscard]] std::vector<std::pair<QuestionId, AskedQuestion>> asked_questions(const WriteSet& step);
 
@@ -156,7 +158,7 @@ void note_refusal(WriteSet& step, const GrantId& id, const Refusal& refusal);
 // does.
 void refuse_fetch(WriteSet& step, const GrantId& id, const Refusal& refusal);
 
-// Erases b of requests that no hospital takes any more.
+// Erases b of requests that no hospital takes any more. Answered requests go after an hour.
 void expire_fetches(WriteSet& step, Time now);
 
 // Checks that what a hospital gave, of this hEMR, is the record that MED has under its htxM: what its doctor signed,

@@ -122,6 +122,20 @@ TEST_F(DoctorFetches, a_request_that_no_hospital_takes_any_more_leaves_no_secret
   EXPECT_FALSE(view().get(doctor_fetches, policy.id));
 }
 
+TEST_F(DoctorFetches, answered_requests_do_not_pile_up_and_their_use_stays_counted) {
+  begin(now);
+  GrantFetch fetch = kept();
+  step([&](WriteSet& writes) {
+    finish_fetch(writes, fetch, {1});
+    expire_fetches(writes, now + 3'600'000);
+    EXPECT_TRUE(writes.get(doctor_fetches, policy.id));
+    expire_fetches(writes, now + 3'600'001);
+    return true;
+  });
+  EXPECT_FALSE(view().get(doctor_fetches, policy.id));
+  EXPECT_EQ(standing_of(view(), policy, now).uses_left, policy.uses - 1);
+}
+
 TEST_F(DoctorFetches, a_request_is_kept_while_the_hospital_has_no_time) {
   const auto refuse = [&](Reject reason) {
     return step([&](WriteSet& writes) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/crypto/hash.h"
+#include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus::roles {
@@ -65,7 +66,31 @@ void complete_patient_index(WriteSet& step, Rng& rng) {
   index_whole_table(step, doctor_questions);
   index_whole_table(step, doctor_accesses);
   for (const auto& [value, patient] : all_number_values(step)) index_number(step, value, patient);
+  for (const ReceivedGrant& grant : received_grants(step)) index_records(step, grant.content.grant.policy);
+  for (const auto& [when, access] : accesses_since(step, Time(0))) index_records(step, access);
+  for (const Identity& patient : met_among(step, {})) {
+    for (const Written& one : written_for(step, patient)) index_written(step, patient, one.htxm);
+  }
 }
+
+// A record's hash is not known before it was fetched, and an id stays as it is.
+std::string served_record_id(const Identity& patient, const Identity& hospital, const RecordPlace& place) {
+  return to_hex(hash({as_bytes("FHIR id"), encode(patient), encode(hospital), encode(place)})).substr(0, 32);
+}
+
+void index_records(WriteSet& step, const Policy& granted) {
+  for (const RecordPlace& place : granted.records.items)
+    index_number(step, served_record_id(granted.patient, granted.hospital, place), granted.patient);
+}
+
+void index_records(WriteSet& step, const DoctorAccess& access) {
+  for (const FetchedFile& file : access.files.items)
+    index_number(step, served_record_id(access.patient, access.hospital, file.place), access.patient);
+}
+
+void index_written(WriteSet& step, const Identity& patient, const TransactionHash& htxm) { index_number(step, to_hex(htxm), patient); }
+
+std::vector<Identity> possible_subjects(const WriteSet& view, std::string_view record_id) { return possible_holders(view, record_id); }
 
 void index_number(WriteSet& step, std::string_view value, const Identity& patient) {
   const auto salt = step.get(patient_index_salt, Byte{0});

@@ -16,7 +16,7 @@ inline constexpr Table<std::pair<Bytes32, Identity>, Byte> patients_by_number{24
 inline constexpr Table<TransactionHash, Blob<0, 255>> copy_endings{249};
 
 [[nodiscard]] bool has_patient_index(const WriteSet& view);
-// Adds whatever the index lacks of the grants, requests, accesses and numbers.
+// Adds whatever the index lacks of the grants, requests, accesses, numbers and records.
 void complete_patient_index(WriteSet& step, Rng& rng);
 
 // Both belong in the step that adds the row or the number.
@@ -26,6 +26,15 @@ void index_row(WriteSet& step, const Table<K, V>& table, const K& key, const Ide
   if (has_patient_index(step) && !step.get(rows_by_patient<K>, entry)) step.put(rows_by_patient<K>, entry, Byte{0});
 }
 void index_number(WriteSet& step, std::string_view value, const Identity& patient);
+
+// Returns the id under which another author's record is served. That of the doctor's own record is its htxM.
+[[nodiscard]] std::string served_record_id(const Identity& patient, const Identity& hospital, const RecordPlace& place);
+// These index the ids of records as if they were numbers of their patients.
+void index_records(WriteSet& step, const Policy& granted);
+void index_records(WriteSet& step, const DoctorAccess& access);
+void index_written(WriteSet& step, const Identity& patient, const TransactionHash& htxm);
+// Returns everybody who may have a record with this id. REQUIRES: has_patient_index().
+[[nodiscard]] std::vector<Identity> possible_subjects(const WriteSet& view, std::string_view record_id);
 
 // Returns everybody who may have a number with this value, in any system. The caller checks their numbers.
 [[nodiscard]] std::vector<Identity> possible_holders(const WriteSet& view, std::string_view value);
