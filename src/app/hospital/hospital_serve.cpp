@@ -79,6 +79,7 @@ struct HospitalServeOptions : LanguageOption {
   std::size_t threads = 1;
   std::uint64_t keep_blocks = 0;
   unsigned share = 100;
+  std::size_t cache_mb = 64;
   FhirOptions fhir;
   PagesOptions pages;
   DoorOptions door;
@@ -105,6 +106,7 @@ struct HospitalServeOptions : LanguageOption {
                     "How many recent SUP blocks to keep; all by default. SUP's state and MED are never pruned")
         .range(std::uint64_t{1}, ~std::uint64_t{0});
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
+    command.add_option("--cache-mb", cache_mb, "The size of the databases' read cache, in MiB").range(1, 1'048'576).shows_default();
     fhir.declare(command);
     pages.declare(command);
     door.declare(command);
@@ -233,6 +235,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
     TRY(pages, HospitalPages::open(options.pages, proxies, options.directory, passphrase, language_of(options.language)));
   }
 
+  store::set_rocks_cache(options.cache_mb << 20U);
   TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, store::open_rocks_store(folder.records(), RecordContext::columns));

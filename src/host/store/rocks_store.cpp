@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <rocksdb/cache.h>
+#include <rocksdb/convenience.h>
 #include <rocksdb/db.h>
 #include <rocksdb/env.h>
 #include <rocksdb/filter_policy.h>
@@ -12,6 +13,9 @@
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
+#include <condition_variable>
+#include <iostream>
+#include <thread>
 
 #include "host/store/batch_number.h"
 #include "host/store/durable_file.h"
@@ -54,13 +58,19 @@ rocksdb::DBOptions database_options() {
   return options;
 }
 
-rocksdb::ColumnFamilyOptions column_options() {
-  // All columns of a process share one cache.
+const std::shared_ptr<rocksdb::Cache>& shared_cache() {
   static const auto cache = rocksdb::NewLRUCache(8 * mebibyte);
+  return cache;
+}
+
+rocksdb::ColumnFamilyOptions column_options() {
   rocksdb::BlockBasedTableOptions table;
-  table.block_cache = cache;
+  table.block_cache = shared_cache();
   table.cache_index_and_filter_blocks = true;
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
+  // A read that misses the cache loads 4 KiB of a table's index and filter, and not a megabyte.
+  table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
+  table.partition_filters = true;
 
   rocksdb::ColumnFamilyOptions options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
@@ -96,6 +106,26 @@ Failure trouble(const std::filesystem::path& folder, const std::string& what, co
   return Failure("store {0}: " + what + ": {1}", {folder.string(), reason_of(status)});
 }
 
+rocksdb::Status verify_table(const std::string& file) {
+  rocksdb::ReadOptions everything;
+  everything.fill_cache = false;
+  everything.readahead_size = mebibyte;
+  return rocksdb::VerifySstFileChecksum(rocksdb::Options(database_options(), {}), {}, everything, file);
+}
+
+std::vector<rocksdb::LiveFileMetaData> tables_of(rocksdb::DB& database) {
+  std::vector<rocksdb::LiveFileMetaData> tables;
+  database.GetLiveFilesMetaData(&tables);
+  return tables;
+}
+
+// Returns false if it was stopped.
+bool sleep_unless_stopped(const std::stop_token& stop, std::chrono::milliseconds time) {
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  return !std::condition_variable_any().wait_for(lock, stop, time, [&] { return stop.stop_requested(); });
+}
+
 struct Close {
   void operator()(rocksdb::DB* database) const {
     // Every batch is in the log, so nothing is lost if this fails.
@@ -123,8 +153,11 @@ struct Database {
 
 class RocksStore final : public Store {
  public:
-  RocksStore(std::filesystem::path folder, Database database, BatchMark mark)
-      : folder_(std::move(folder)), database_(std::move(database)), mark_(std::move(mark)) {}
+  RocksStore(std::filesystem::path folder, Database database, BatchMark mark, std::chrono::milliseconds scrub_after)
+      : folder_(std::move(folder)),
+        database_(std::move(database)),
+        mark_(std::move(mark)),
+        scrubber_([this, scrub_after](const std::stop_token& stop) { scrub(stop, scrub_after); }) {}
 
   [[nodiscard]] Result<std::optional<Bytes>> get(Column column, ByteView key) const override { return get({}, column, key); }
   [[nodiscard]] Result<void> for_each_from(Column column, ByteView first, const Visit& visit) const override {
@@ -210,6 +243,23 @@ class RocksStore final : public Store {
     return {};
   }
 
+  void scrub(const std::stop_token& stop, std::chrono::milliseconds pause) const {
+    constexpr std::size_t bytes_per_ms = 32'000;
+    for (; sleep_unless_stopped(stop, pause); pause = std::chrono::weeks(1)) {
+      for (const auto& table : tables_of(*database_.rocks)) {
+        const std::string file = table.db_path + table.name;
+        const auto status = verify_table(file);
+        // A compaction may have replaced the table.
+        if (std::error_code ignored; !status.ok() && std::filesystem::exists(file, ignored)) {
+          const Failure found = trouble(file, "cannot read", status);
+          std::clog << found.message + "\n";
+          if (status.IsCorruption()) fail(found);
+        }
+        if (!sleep_unless_stopped(stop, std::chrono::milliseconds(table.size / bytes_per_ms))) return;
+      }
+    }
+  }
+
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Column column) const {
     const std::size_t number = static_cast<std::size_t>(column) + 1;
     CHECK(number < database_.families.size());
@@ -232,6 +282,7 @@ class RocksStore final : public Store {
   std::filesystem::path folder_;
   Database database_;
   BatchMark mark_;
+  std::jthread scrubber_;  // ends first
 };
 
 class RocksSnapshot final : public Store {
@@ -267,8 +318,8 @@ std::vector<rocksdb::ColumnFamilyDescriptor> descriptors(std::span<const std::st
   return families;
 }
 
-// Opens the database of a store that was there before. Checks every byte of its tables, and changes no file.
-Result<Database> open_to_look(const std::filesystem::path& folder, std::span<const std::string_view> columns) {
+// Opens the database of a store that was there before. Checks every byte of a small one, and changes no file.
+Result<Database> open_to_look(const std::filesystem::path& folder, std::span<const std::string_view> columns, std::uint64_t small) {
   const std::string path = folder / "rocksdb";
   TRY_VOID(check_manifest(path));
   std::vector<std::string> found;
@@ -286,6 +337,9 @@ Result<Database> open_to_look(const std::filesystem::path& folder, std::span<con
   status = rocksdb::DB::OpenForReadOnly(database_options(), path, descriptors(names), &database.families, &rocks);
   if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
   database.rocks.reset(rocks);
+  std::uint64_t bytes = 0;
+  for (const auto& table : tables_of(*rocks)) bytes += table.size;
+  if (bytes > small) return database;
   rocksdb::ReadOptions everything;
   everything.fill_cache = false;
   everything.readahead_size = std::size_t{1} << 20U;
@@ -306,13 +360,15 @@ Result<std::uint64_t> check_batches(const std::filesystem::path& folder, const D
   return damaged("batches after number " + std::to_string(*newest) + " are missing, up to number " + std::to_string(marked));
 }
 
-Result<Database> open_database(const std::filesystem::path& folder, bool is_new, std::span<const std::string_view> columns) {
+Result<Database> open_database(const std::filesystem::path& folder, bool is_new, std::span<const std::string_view> columns, bool compacts) {
   const std::string path = folder / "rocksdb";
   auto options = database_options();
   options.create_if_missing = is_new;
+  auto families = descriptors(columns);
+  for (auto& family : families) family.options.disable_auto_compactions = !compacts;
   Database database;
   rocksdb::DB* rocks = nullptr;
-  const auto status = rocksdb::DB::Open(options, path, descriptors(columns), &database.families, &rocks);
+  const auto status = rocksdb::DB::Open(options, path, families, &database.families, &rocks);
   if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
   database.rocks.reset(rocks);
   return database;
@@ -321,14 +377,19 @@ Result<Database> open_database(const std::filesystem::path& folder, bool is_new,
 }  // namespace
 
 Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& folder, std::span<const std::string_view> columns) {
+  return open_rocks_store(folder, columns, {});
+}
+
+Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& folder, std::span<const std::string_view> columns,
+                                                const RocksOptions& options) {
   const auto mark_path = folder / "newest_batch";
   TRY_VOID(make_folder(folder));
   TRY(auto mark, BatchMark::open(mark_path));
   if (mark) {
-    TRY(const auto database, open_to_look(folder, columns));
+    TRY(const auto database, open_to_look(folder, columns, options.checked_on_opening));
     TRY_VOID(check_batches(folder, database, mark->number()));
   }
-  TRY(auto database, open_database(folder, !mark, columns));
+  TRY(auto database, open_database(folder, !mark, columns, options.compacts));
   TRY(const auto newest, check_batches(folder, database, mark ? mark->number() : 0));
   if (!mark) {
     if (newest > 0) return failure("store {0}: is damaged: {1}", {folder.string(), mark_path.string() + " is gone"});
@@ -336,7 +397,14 @@ Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& fol
     mark.emplace(std::move(created));
   }
   TRY_VOID(mark->raise(newest));
-  return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark));
+  return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark), options.scrub_after);
 }
+
+Result<void> verify_rocks_table(const std::filesystem::path& file) {
+  if (const auto status = verify_table(file); !status.ok()) return tl::unexpected(trouble(file, "cannot read", status));
+  return {};
+}
+
+void set_rocks_cache(std::size_t bytes) { shared_cache()->SetCapacity(bytes); }
 
 }  // namespace caduceus::store

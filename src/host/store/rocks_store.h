@@ -7,11 +7,12 @@
 // end.) The numbers of the batches show, before anything is touched, if the log ends too early or a file of RocksDB is
 // not the newest: batch_number.h.
 //
-// Opening reads all that is there, and checks every checksum, which takes some seconds a GiB. Later, a block whose
-// checksum does not fit fails the read that needs it. (RocksDB as Debian builds it has its assertions on: some damage
-// aborts the process while it opens a table.)
+// A block whose checksum does not fit fails the read that needs it. A thread checks all tables, soon after opening and then
+// weekly; damage that it finds fails the next write. Only a small store is read whole on opening. (RocksDB as Debian
+// builds it has its assertions on: some damage aborts the process while it opens a table.)
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <span>
@@ -25,5 +26,19 @@ namespace caduceus::store {
 // not among these; anything that was written is missing or changed.
 [[nodiscard]] Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& folder,
                                                               std::span<const std::string_view> columns);
+
+struct RocksOptions {
+  std::uint64_t checked_on_opening = 4U << 20U;    // a store with at most so many bytes of tables is small
+  std::chrono::milliseconds scrub_after{600'000};  // when the thread begins
+  bool compacts = true;                            // false for a copy that is only looked at
+};
+[[nodiscard]] Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& folder,
+                                                              std::span<const std::string_view> columns, const RocksOptions& options);
+
+// Checks every checksum of one .sst file.
+[[nodiscard]] Result<void> verify_rocks_table(const std::filesystem::path& file);
+
+// Sizes the cache that all stores of this process share. It has 8 MiB at first.
+void set_rocks_cache(std::size_t bytes);
 
 }  // namespace caduceus::store

@@ -11,9 +11,11 @@
 #include <csignal>
 #include <fstream>
 #include <map>
+#include <thread>
 
 #include "core/base/rng.h"
 #include "host/store/durable_file.h"
+#include "test/bytes_moved.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::store {
@@ -56,7 +58,7 @@ Result<Entries> read_entries(const Store& store) {
 // Returns what somebody finds who opens a store with these files.
 Result<Entries> entries_of(const std::filesystem::path& folder, const Files& files) {
   write_files(folder, files);
-  TRY(const auto store, open_rocks_store(folder, rocks_columns));
+  TRY(const auto store, open_rocks_store(folder, rocks_columns, {.checked_on_opening = 0}));
   return read_entries(*store);
 }
 
@@ -186,7 +188,7 @@ Files in_tables(const std::filesystem::path& folder, SeededRng& rng) {
 // On some changes of the number at the end of a table's properties, RocksDB, with the assertions that Debian leaves in,
 // aborts while it opens the table. That is a halt, too, but no test survives it.
 bool aborts_when_changed(const std::string& name, const std::string& bytes, std::size_t place) {
-  const std::size_t end = bytes.find("fullfilter.rocksdb.") - 3;
+  const std::size_t end = bytes.find("partitionedfilter.rocksdb.") - 3;
   return name.ends_with(".sst") && place >= end - 9 && place < end - 5;
 }
 
@@ -233,6 +235,43 @@ TEST_F(rocks_store, a_damaged_table_is_refused_on_opening) {
       EXPECT_NE(store.error().message.find(": cannot open: Corruption: "), std::string::npos) << store.error().message;
     }
   }
+}
+
+TEST_F(rocks_store, damage_in_a_large_store_is_found_in_the_background_and_named) {
+  Files files = in_tables(folder, rng);
+  auto& [name, bytes] =
+      *std::ranges::max_element(files, {}, [](const auto& one) { return one.first.ends_with(".sst") ? one.second.size() : 0; });
+  EXPECT_TRUE(verify_rocks_table(folder / name));
+  const RocksOptions large{.checked_on_opening = 0, .scrub_after = {}, .compacts = false};
+  const std::size_t properties = bytes.find("is.delta.encoded");
+  bytes[properties] ^= 1;
+  write_files(folder, files);
+  EXPECT_FALSE(open_rocks_store(folder, rocks_columns, large)) << "this table would be misread";
+  bytes[properties] ^= 1;
+  bytes[10] ^= 1;
+  write_files(folder, files);
+  EXPECT_FALSE(verify_rocks_table(folder / name));
+  const auto store = open_rocks_store(folder, rocks_columns, large).value();
+  for (int i = 0; i < 6000 && store->write({}); ++i) std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  const auto written = store->write({});
+  ASSERT_FALSE(written);
+  EXPECT_NE(written.error().message.find(name + ": cannot read: Corruption"), std::string::npos) << written.error().message;
+}
+
+TEST_F(rocks_store, opening_and_a_read_cost_the_same_at_ten_times_the_size) {
+  const auto cost_of = [&](std::uint32_t rows) {
+    folder = temporary.path() / std::to_string(rows);
+    Batch batch;
+    for (std::uint32_t n = 0; n < rows; ++n) batch.put(blocks_column, big_endian(n), Bytes(1000));
+    EXPECT_TRUE(open()->write(batch));
+    EXPECT_TRUE(open()->destroy(blocks_column, big_endian(7U)));  // compacts
+    const std::uint64_t before = test::bytes_moved();
+    EXPECT_TRUE(open()->get(blocks_column, big_endian(rows / 2)).value());
+    return test::bytes_moved() - before;
+  };
+  const std::uint64_t small = cost_of(5000), large = cost_of(50'000);
+  EXPECT_LT(2 * large, 3 * small);
+  RecordProperty("bytes", std::to_string(small) + " " + std::to_string(large));
 }
 
 TEST_F(rocks_store, a_table_of_a_later_rocksdb_is_called_so) {
