@@ -78,7 +78,7 @@ add_subdirectory(sim)
 caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cpp node/record_store_cases.cpp
   store/blob_store_cases.cpp)
 add_executable(ceph_test ${of_ceph})
-target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk caduceus_flags GTest::gtest_main)
+target_link_libraries(ceph_test PRIVATE hospital consortium faulty_disk doctor_roles threshold_world caduceus_flags GTest::gtest_main)
 target_include_directories(ceph_test PRIVATE ${CMAKE_SOURCE_DIR})
 target_compile_definitions(ceph_test PRIVATE CADUCEUS_CEPH_SCRIPT="${CMAKE_SOURCE_DIR}/tools/ceph/cluster.sh")
 target_compile_options(ceph_test PRIVATE ${test_optimisation})

@@ -1,6 +1,7 @@
 // A hospital's records with their bytes on Ceph.
 #include "host/store/s3_client.h"
 #include "test/ceph/cluster.h"
+#include "test/node/long_value_world.h"
 #include "test/node/record_store_world.h"
 #include "test/node/records_world.h"
 
@@ -31,18 +32,38 @@ TEST_F(records_on_ceph, a_changed_or_missing_object_is_named_and_nothing_of_it_g
   bytes.pop_back();
   EXPECT_EQ(found_with(bytes), "record " + to_hex(id) + ": its body has 200070 bytes, not 200071");
   ASSERT_TRUE(blobs->erase(id));
-  EXPECT_EQ(get(id).error().message, "record " + to_hex(id) + ": its body is gone");
+  EXPECT_EQ(get(id).error().message, "no such record");
+}
+
+std::unique_ptr<store::BlobPlace> impatient_bucket() {
+  auto bucket = std::make_unique<ceph::BucketOfBlobs>();
+  bucket->service.patience = std::chrono::milliseconds(10'000);
+  return bucket;
+}
+
+class keyslots_on_ceph : public LongValueWorld {
+ protected:
+  keyslots_on_ceph() : LongValueWorld(&impatient_bucket) {}
+};
+
+TEST_F(keyslots_on_ceph, move_encrypted_open_and_are_deleted_when_replaced) { expect_life_of_a_slot(); }
+
+TEST_F(keyslots_on_ceph, are_brought_by_the_doctor_while_the_service_is_gone) {
+  move_slot();
+  ceph::cluster("kill rgw");
+  EXPECT_EQ(refusal(1, patient(), own_slot()), name(Reject::hospital_busy));
+  expect_opening();
+  ceph::cluster("start");
+  pass();
+  holder(1).restart();
+  EXPECT_FALSE(stored_slot().value);
+  EXPECT_TRUE(gives_slot());
 }
 
 class hospital_on_ceph : public RecordsWorld {
  protected:
-  hospital_on_ceph() : RecordsWorld(place()) {}
+  hospital_on_ceph() : RecordsWorld(impatient_bucket()) {}
 
-  static std::unique_ptr<store::BlobPlace> place() {
-    auto bucket = std::make_unique<ceph::BucketOfBlobs>();
-    bucket->service.patience = std::chrono::milliseconds(10'000);
-    return bucket;
-  }
   // Both records of the first batch, the second of which is long.
   void expect_both(const GrantRequester& requester, const std::string& shorter, const std::string& longer) {
     const auto streamed = get<roles::StreamedAnswer>(guest().identity(), sealed(requester.request()));

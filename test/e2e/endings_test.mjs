@@ -2,7 +2,7 @@
 // works again.
 //   node endings_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { Devnet, forTest, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
@@ -11,7 +11,9 @@ import { untilPublished, writeNote } from './notes.mjs';
 const net = new Devnet(forTest('endings'));
 const restored = ['h1', 'h2'];
 const grantOf = (patient, { place }) => share(net, { patient, hospital: 'h1', records: [place] });
-const blobs = () => readdirSync(net.path('h1', 'blobs'), { recursive: true, withFileTypes: true }).filter((one) => one.isFile()).length;
+// Counts the short blobs, which are the notes. Recovery backups become blobs at any time.
+const isNote = (path) => /\/[0-9a-f]{64}$/.test(path) && statSync(net.path('h1', 'blobs', path), { throwIfNoEntry: false })?.size < 16_384;
+const blobs = () => readdirSync(net.path('h1', 'blobs'), { recursive: true }).filter(isNote).length;
 const recover = (folder, code) => {
   writeFileSync(net.path('code'), code, { mode: 0o600 });
   return net.of(folder, 'patient', 'recover', '--code-file', net.path('code'), '--at', net.network.hospitals.h1.records);

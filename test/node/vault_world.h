@@ -8,10 +8,12 @@
 #include "core/roles/doctor/vault_opening.h"
 #include "core/roles/hospital/hospital_shares.h"
 #include "core/sup/transition.h"
+#include "host/records/long_value_mover.h"
 #include "host/records/record_vault.h"
 #include "host/store/memory_store.h"
 #include "test/node/consortium.h"
 #include "test/store/blob_store_world.h"
+#include "test/store/faulty_disk.h"
 #include "test/threshold_world.h"
 
 namespace caduceus {
@@ -39,12 +41,14 @@ struct SharedChains final : ChainAccess {
 // SteppedHolder is its own runtime and transport.
 class SteppedHolder final : Runtime, Transport {
  public:
-  SteppedHolder(const sup::Genesis& genesis, const SupWorld::Member& member, SharedChains& chains, Rng& rng)
-      : genesis_(genesis), member_(member), chains_(chains), rng_(rng) {
+  SteppedHolder(const sup::Genesis& genesis, const SupWorld::Member& member, SharedChains& chains, Rng& rng, store::MakeBlobPlace place)
+      : genesis_(genesis), member_(member), chains_(chains), rng_(rng), place_(place()) {
     restart();
   }
 
   bool is_disk_stalled = false;
+  std::optional<std::uint64_t> most_retired;  // with it, long values move from the next restart on
+  store::BeforeOpening before_opening;
   std::shared_ptr<const roles::HeldShares> shares;
 
   // Loses what is not on disk.
@@ -63,6 +67,7 @@ class SteppedHolder final : Runtime, Transport {
     letters_.emplace(*context_, peers_);
     vault_.emplace(*context_, *letters_, [] { return true; });
     vault_->start();
+    if (most_retired) mover_.emplace(*context_, *most_retired).start();
   }
   // Returns nothing if no answer leaves.
   std::optional<roles::RecordResponse> ask(const Identity& caller, roles::AskVaultHolder request) {
@@ -71,9 +76,14 @@ class SteppedHolder final : Runtime, Transport {
     run();
     return std::exchange(answer_, std::nullopt);
   }
-  // Does all that is due.
-  void run() {
-    while (true) {
+  roles::RecordResponse ask_mail(const Identity& caller, const auto& request) {
+    letters_->on({PeerId(9), caller, 0, context_->received(caller, 0), {}}, request);
+    run();
+    return std::exchange(answer_, std::nullopt).value();
+  }
+  // Does all that is due, or so many jobs of it.
+  void run(std::size_t most = SIZE_MAX) {
+    for (; most > 0; --most) {
       while (!timers_.empty() && timers_.begin()->first <= now()) jobs_.push_back(std::move(timers_.extract(timers_.begin()).mapped()));
       while (!is_disk_stalled && !writes_.empty()) jobs_.push_back(next_of(writes_));
       if (jobs_.empty()) return;
@@ -82,6 +92,8 @@ class SteppedHolder final : Runtime, Transport {
   }
   [[nodiscard]] const Identity& identity() const { return member_.identity(); }
   [[nodiscard]] RecordContext& context() { return *context_; }
+  [[nodiscard]] store::BlobStore& blobs() { return *blobs_; }
+  [[nodiscard]] const store::BlobPlace& blob_place() const { return *place_; }
   [[nodiscard]] std::uint64_t log_size() {
     roles::WriteSet step = context_->step();
     return roles::AccessLog(step).head().number;
@@ -126,8 +138,8 @@ class SteppedHolder final : Runtime, Transport {
   SharedChains& chains_;
   Rng& rng_;
   store::MemoryStore store_{RecordContext::columns.size()};
-  std::unique_ptr<store::BlobPlace> place_ = store::FolderOfBlobs::make();
-  std::unique_ptr<store::BlobStore> blobs_ = place_->open().value();
+  std::unique_ptr<store::BlobPlace> place_;
+  std::unique_ptr<store::BlobStore> blobs_ = std::make_unique<store::WatchedBlobs>(place_->open().value(), before_opening);
   std::vector<Identity> peers_;
   std::deque<Then> jobs_;
   std::deque<Then> writes_;
@@ -136,6 +148,7 @@ class SteppedHolder final : Runtime, Transport {
   std::unique_ptr<RecordContext> context_;
   std::optional<RecordLetters> letters_;
   std::optional<RecordVault> vault_;
+  std::optional<LongValueMover> mover_;
 };
 
 class VaultWorld : public testing::Test {
@@ -149,13 +162,13 @@ class VaultWorld : public testing::Test {
     [[nodiscard]] const Identity& identity() const { return member.identity(); }
   };
 
-  VaultWorld() {
+  explicit VaultWorld(store::MakeBlobPlace place = &store::FolderOfBlobs::make) {
     world().move_to(consortium_.genesis.network());
     patient_.emplace(world().enrol_patient());
     chains_.account = patient_->known.account.identity;
     for (const SupTransaction& one : world().registrations()) commit(one);
     commit(world().registration(patient_->known));
-    for (std::size_t i = 0; i < 4; ++i) holders_.emplace_back(consortium_.genesis, world().hospital(i), chains_, rng());
+    for (std::size_t i = 0; i < 4; ++i) holders_.emplace_back(consortium_.genesis, world().hospital(i), chains_, rng(), place);
     hand_out(dealt_);
     slot_ = make_slot();
     chains_.named = {roles::hash_of_slot(slot_)};

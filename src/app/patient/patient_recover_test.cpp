@@ -43,7 +43,10 @@ class BackupPort final : public TransportEvents {
  private:
   roles::BackupAnswer answer_to(const roles::BackupRequest& request) {
     roles::WriteSet step(tables_);
-    if (const auto* const ask = std::get_if<roles::AskBackup>(&request)) return roles::FoundBackup{backup_at(step, ask->locator), {}};
+    if (const auto* const ask = std::get_if<roles::AskBackup>(&request)) {
+      const auto held = step.get(roles::sealed_backups, ask->locator);
+      return roles::FoundBackup{held ? std::optional(held->value->backup) : std::nullopt, {}};
+    }
     const roles::SealedBackup& backup = std::get<roles::KeepBackup>(request).backup;
     CHECK(verify(backup).has_value());
     const auto kept = keep_backup(step, {}, backup, wall_clock());

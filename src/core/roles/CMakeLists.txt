@@ -1,5 +1,5 @@
 caduceus_library(roles
-  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h mailbox.h newcomer.h
+  HEADERS access_log.h consent_request.h directory.h emergency_reasons.h handover_request.h history_request.h letter.h logged_entry.h long_value.h mailbox.h newcomer.h
           notification_request.h
           replica.h
           error_report.h patient_document.h record_origin.h

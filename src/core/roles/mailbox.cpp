@@ -38,26 +38,26 @@ Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<I
   if (account.count == 0) step_.put(mail_since, owner, now);
   account = {number + 1, account.bytes + size, account.count + 1};
   step_.put(mail_accounts, owner, account);
-  step_.put(mail, {owner, number}, {now, std::move(envelope)});
+  put_long(step_, mail, {owner, number}, Mail{now, std::move(envelope)});
   return number;
 }
 
-std::vector<NumberedEnvelope> Mailbox::collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const {
-  std::vector<NumberedEnvelope> found;
+std::vector<NumberedMail> Mailbox::collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const {
+  std::vector<NumberedMail> found;
   if (after == std::numeric_limits<std::uint64_t>::max()) return found;
   std::uint64_t bytes = 0;
   const Bytes first = encode(std::pair(owner, after + 1));
-  step_.for_each_from(mail, encode(owner), first, [&](const std::pair<Identity, std::uint64_t>& key, Mail one) {
-    bytes += size_of(one.envelope);
+  step_.for_each_from(mail, encode(owner), first, [&](const std::pair<Identity, std::uint64_t>& key, StoredMail one) {
+    bytes += one.summary.size;
     if (bytes > most_bytes && !found.empty()) return false;
-    found.push_back({key.second, std::move(one.envelope)});
+    found.push_back({key.second, std::move(one)});
     return found.size() < most_collected;
   });
   return found;
 }
 
 void Mailbox::discard(const Identity& owner, std::uint64_t up_to) {
-  erase_while(owner, [up_to](std::uint64_t number, const Mail& /*one*/) { return number <= up_to; });
+  erase_while(owner, [up_to](std::uint64_t number, const MailSummary& /*one*/) { return number <= up_to; });
 }
 
 // They stand in the order of arrival.
@@ -66,7 +66,7 @@ void Mailbox::expire(const Identity& owner, Time now) {
   const auto since = step_.get(mail_since, owner);
   if (since && *since + limits_.life > now) return;
   std::optional<Time> oldest;  // of those that stay
-  erase_while(owner, [&](std::uint64_t /*number*/, const Mail& one) {
+  erase_while(owner, [&](std::uint64_t /*number*/, const MailSummary& one) {
     if (one.arrived + limits_.life <= now) return true;
     oldest = one.arrived;
     return false;
@@ -93,11 +93,11 @@ std::optional<Bytes> Mailbox::sweep(const Bytes& place, std::size_t owners, Time
   return next;
 }
 
-void Mailbox::erase_while(const Identity& owner, const std::function<bool(std::uint64_t number, const Mail& one)>& goes) {
+void Mailbox::erase_while(const Identity& owner, const std::function<bool(std::uint64_t number, const MailSummary& one)>& goes) {
   std::vector<std::pair<std::uint64_t, std::uint64_t>> gone;  // numbers and sizes
-  step_.for_each_under(mail, encode(owner), [&](const std::pair<Identity, std::uint64_t>& key, const Mail& one) {
-    if (!goes(key.second, one)) return false;
-    gone.emplace_back(key.second, size_of(one.envelope));
+  step_.for_each_under(mail, encode(owner), [&](const std::pair<Identity, std::uint64_t>& key, const StoredMail& one) {
+    if (!goes(key.second, one.summary)) return false;
+    gone.emplace_back(key.second, one.summary.size);
     return true;
   });
   if (gone.empty()) return;
@@ -105,7 +105,7 @@ void Mailbox::erase_while(const Identity& owner, const std::function<bool(std::u
   for (const auto& [number, size] : gone) {
     account.bytes -= size;
     --account.count;
-    step_.erase(mail, {owner, number});
+    erase_long(step_, mail, {owner, number});
     for (const auto& [payers, shares] : {std::pair(mail_from, mail_shares), std::pair(mail_sponsors, sponsored_shares)}) {
       const auto from = step_.get(payers, {owner, number});
       if (!from) continue;

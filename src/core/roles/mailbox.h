@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/crypto/sealing_key.h"
+#include "core/roles/long_value.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
@@ -37,6 +38,20 @@ struct Mail {
 
   static auto fields(auto& self, auto visit) { return visit(self.arrived, self.envelope); }
 };
+struct MailSummary {
+  Time arrived;
+  std::uint64_t size = 0;
+
+  static auto fields(auto& self, auto visit) { return visit(self.arrived, self.size); }
+  static MailSummary of(const Mail& one) { return {one.arrived, one.envelope.sealed.sealed.value.size()}; }
+  // Doctors collect their mail soon, and their grants must not wait for a blob store.
+  static bool should_move(const Mail& one) { return one.envelope.to.role == Role::patient && of(one).size >= least_long_value; }
+};
+using StoredMail = LongValue<Mail, MailSummary>;
+struct NumberedMail {
+  std::uint64_t number = 0;
+  StoredMail stored;
+};
 struct NumberedEnvelope {
   std::uint64_t number = 0;
   Envelope envelope;
@@ -53,7 +68,7 @@ struct MailShare {
 };
 
 // Tables 1 to 5.
-inline constexpr Table<std::pair<Identity, std::uint64_t>, Mail> mail{1};
+inline constexpr Table<std::pair<Identity, std::uint64_t>, StoredMail> mail{1};
 inline constexpr Table<Identity, MailAccount> mail_accounts{2};
 inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_from{3};  // by whom an envelope was left
 inline constexpr Table<Identity, MailShare> mail_shares{4};
@@ -77,7 +92,7 @@ class Mailbox {
                                                const std::optional<Identity>& sponsor = {});
   // The owner's envelopes above this number, in their order, together at most so many bytes and most_collected, but one at least if there
   // is one.
-  [[nodiscard]] std::vector<NumberedEnvelope> collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const;
+  [[nodiscard]] std::vector<NumberedMail> collect(const Identity& owner, std::uint64_t after, std::size_t most_bytes) const;
   // The owner has what it needs of all up to this one.
   void discard(const Identity& owner, std::uint64_t up_to);
   // What has been here for too long goes.
@@ -87,7 +102,7 @@ class Mailbox {
 
  private:
   [[nodiscard]] bool has_room(std::uint64_t bytes, std::uint64_t count, std::uint64_t size) const;
-  void erase_while(const Identity& owner, const std::function<bool(std::uint64_t number, const Mail& one)>& goes);
+  void erase_while(const Identity& owner, const std::function<bool(std::uint64_t number, const MailSummary& one)>& goes);
 
   const MailLimits& limits_;
   WriteSet& step_;

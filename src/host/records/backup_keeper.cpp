@@ -53,17 +53,24 @@ bool BackupKeeper::may_cost(PeerId peer, std::uint64_t bytes) { return budget_.t
 
 void BackupKeeper::on(PeerId peer, const roles::AskBackup& ask) {
   if (!may_cost(peer, least_cost)) return refuse(peer, Reject::hospital_busy);
-  auto found = roles::backup_at(context_.step(), ask.locator);
-  if (found && !may_cost(peer, found->sealed.value.size())) return refuse(peer, Reject::hospital_busy);
-  answer(peer, roles::FoundBackup{std::move(found), elsewhere_});
+  auto found = context_.step().get(roles::sealed_backups, ask.locator);
+  if (!found) return answer(peer, roles::FoundBackup{std::nullopt, elsewhere_});
+  if (!may_cost(peer, found->summary.size)) return refuse(peer, Reject::hospital_busy);
+  if (found->value) return answer(peer, roles::FoundBackup{std::move(found->value->backup), elsewhere_});
+  const auto give = [this, peer](const LongValueReader::Values& values) {
+    if (values.empty()) return refuse(peer, Reject::hospital_busy);
+    if (!values.front()) return answer(peer, roles::FoundBackup{std::nullopt, elsewhere_});
+    answer(peer, roles::FoundBackup{decode<roles::HeldBackup>(values.front()->expose()).value().backup, elsewhere_});
+  };
+  context_.long_values().read({{found->blob}, give});
 }
 
 void BackupKeeper::on(PeerId peer, roles::KeepBackup& keep) {
   if (!may_cost(peer, keep.backup.sealed.value.size())) return refuse(peer, Reject::hospital_busy);
   if (!has_room_()) return refuse(peer, Reject::backups_full);
   roles::WriteSet step = context_.step();
-  const auto before = roles::backup_at(step, keep.backup.locator());
-  const std::size_t size = keep.backup.sealed.value.size(), growth = size - std::min(size, before ? before->sealed.value.size() : 0);
+  const auto before = step.get(roles::sealed_backups, keep.backup.locator());
+  const std::size_t size = keep.backup.sealed.value.size(), growth = size - std::min(size, before ? before->summary.size : 0);
   const auto kept = roles::keep_backup(step, limits_, std::move(keep.backup), context_.now());
   if (!kept) return refuse(peer, kept.error());
   if (!growth_.take(callers_.at(peer), growth, context_.now())) return refuse(peer, Reject::hospital_busy);
@@ -80,8 +87,8 @@ void BackupKeeper::on(const RecordCall& call, const roles::ReserveBackup& reques
 void BackupKeeper::on(const RecordCall& call, const roles::CancelCode& request) {
   if (!endings_.has_room_for(call.caller)) return context_.refuse(call, Reject::hospital_busy);
   roles::WriteSet step = context_.step();
-  if (const auto empty = roles::backup_at(step, request.locator))
-    roles::queue_ending(step, roles::CodeCancelled{request.locator, empty->number});
+  if (const auto empty = step.get(roles::sealed_backups, request.locator))
+    roles::queue_ending(step, roles::CodeCancelled{request.locator, empty->summary.number});
   endings_.acknowledge(call, step, roles::Done{});
 }
 

@@ -51,6 +51,23 @@ class backup_keeper : public RecordsWorld {
   BackupKeys keys_ = BackupKeys::of(roles::RecoveryCode({1, 2, 3}));
 };
 
+TEST_F(backup_keeper, a_backup_in_the_blob_store_is_given_compared_and_replaced) {
+  const roles::SealedBackup second = backup(2), third = backup(3);
+  const roles::BackupRequest ask = roles::AskBackup{keys_.locator()};
+  const auto down = [] { return Result<void>(failure("no answer")); };
+  (void)get_nameless<roles::BackupKept>(roles::KeepBackup{second});
+  restart();
+  before_opening_.set(down);
+  ASSERT_TRUE(until([&] { return std::holds_alternative<Refusal>(ask_nameless(encode(ask)).value()); }));
+  EXPECT_EQ(reason_of(encode(ask)), name_of(Reject::hospital_busy));
+  EXPECT_EQ(reason_of(encode(roles::BackupRequest(roles::KeepBackup{backup(1)}))), name_of(Reject::backup_older));
+  before_opening_.set({});
+  EXPECT_EQ(get_nameless<roles::FoundBackup>(ask).backup, second);
+  (void)get_nameless<roles::BackupKept>(roles::KeepBackup{second});
+  (void)get_nameless<roles::BackupKept>(roles::KeepBackup{third});
+  EXPECT_EQ(get_nameless<roles::FoundBackup>(ask).backup, third);
+}
+
 TEST_F(backup_keeper, reading_does_not_use_up_what_a_network_may_add_in_a_day) {
   (void)get_nameless<roles::BackupKept>(roles::KeepBackup{*seal_backup(keys_, 1, Bytes(200'000, 7), world().rng)});
   Client client = Client::connect({records_port(), std::nullopt, Anybody{}, roles::most_backup_answer, {}}, patience).value();

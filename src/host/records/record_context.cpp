@@ -35,7 +35,9 @@ Result<RecordStore> open_records(SealedTables& tables, store::Store& store, stor
     if (doubt == roles::Doubt::erasure) on_order.insert(body);
     return true;
   });
-  TRY(RecordStore records, RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt));
+  // Every blob is noted in the tables before it is stored or erased, so only a restore leaves unknown ones.
+  const auto orphans = roles::position_in_journal(step).is_restored ? RecordStore::Orphans::erase : RecordStore::Orphans::ignore;
+  TRY(RecordStore records, RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt, orphans));
   for (const RecordId& body : on_order) TRY_VOID(records.erase(body));  // of their keys no file may have a trace
   for (const RecordId& body : in_doubt) step.erase(roles::bodies_in_doubt, body);
   if (!in_doubt.empty()) TRY_VOID(tables.write(step));

@@ -23,6 +23,7 @@
 #include "core/sup/query.h"
 #include "core/sup/rules.h"
 #include "core/sup/state.h"
+#include "host/records/long_value_reader.h"
 #include "host/records/record_store.h"
 #include "host/runtime/channel.h"
 #include "host/runtime/flow_control.h"
@@ -144,8 +145,7 @@ struct AnswerCounts {
 
 class RecordContext {
  public:
-  // The columns of its store, in their order: of RecordStore, and the tables.
-  static constexpr std::array<std::string_view, 3> columns{"meta", "records", "tables"};
+  static constexpr auto columns = RecordStore::columns;
   static constexpr store::Column tables_column{2};
 
   // What a thread of the pool has of its own.
@@ -172,6 +172,7 @@ class RecordContext {
   [[nodiscard]] const G1& ppub() const { return genesis_.authority.parameters.signing; }
   [[nodiscard]] ChainAccess& chains() { return chains_; }
   [[nodiscard]] RecordStore& records() { return records_; }
+  [[nodiscard]] LongValueReader& long_values() { return long_values_; }
   [[nodiscard]] AnswerMasks& answer_masks() { return answer_masks_; }
   [[nodiscard]] Transport& transport() { return *transport_; }
   [[nodiscard]] Time now() const { return runtime_.now(); }
@@ -272,6 +273,7 @@ class RecordContext {
   ChainAccess& chains_;
   store::Store& store_;
   RecordStore records_;
+  LongValueReader long_values_{runtime_, records_};
   SealedTables tables_;
   AnswerMasks answer_masks_;
   Transport* transport_ = nullptr;

@@ -58,6 +58,22 @@ Checked<roles::LetterContent> content_of(RecordContext& context, const Known& kn
   return std::get<roles::DisputeReply>(known);
 }
 
+// Leaves out what is lost, and stops at what was not read, since the owner discards all mail up to a number. Returns the
+// number that it got to, or 0.
+std::uint64_t add_envelopes(roles::MailList& list, std::vector<roles::NumberedMail>& page, const LongValueReader::Values& values) {
+  std::uint64_t last = 0;
+  auto next = values.begin();
+  for (auto& [number, stored] : page) {
+    if (!stored.value) {
+      if (next == values.end()) break;
+      if (const auto& value = *next++) stored.value = decode<roles::Mail>(value->expose()).value();
+    }
+    if (stored.value) list.envelopes.items.push_back({number, std::move(stored.value->envelope)});
+    last = number;
+  }
+  return last;
+}
+
 }  // namespace
 
 struct RecordLetters::Draft {
@@ -115,13 +131,23 @@ void RecordLetters::on(RecordCall call, roles::Deposit deposit) {
 void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
   if (!keeps_mail_of(call.caller)) return context_.refuse(call, Reject::account_hospital);
   roles::WriteSet step = context_.step();
-  roles::MailList list{{mailbox(step).collect(call.caller, collect.after, most_mail)}, true};
-  if (!list.envelopes.items.empty()) {
-    const auto account = step.get(roles::mail_accounts, call.caller);
-    CHECK(account.has_value());
-    list.is_all = list.envelopes.items.back().number + 1 == account->next;
+  std::vector<roles::NumberedMail> found = mailbox(step).collect(call.caller, collect.after, most_mail);
+  if (found.empty()) return context_.answer(call, roles::MailList{{}, true});
+  std::vector<roles::BlobReference> blobs;
+  for (const roles::NumberedMail& one : found) {
+    if (!one.stored.value) blobs.push_back(one.stored.blob);
   }
-  context_.answer(call, list);
+  const std::uint64_t end = step.get(roles::mail_accounts, call.caller).value().next;
+  auto give = [this, call, end, page = std::move(found)](const LongValueReader::Values& values) mutable {
+    roles::MailList list;
+    const std::uint64_t last = add_envelopes(list, page, values);
+    if (last == 0) return context_.refuse(call, Reject::hospital_busy);
+    // An empty list would hide the mail behind lost messages.
+    if (list.envelopes.items.empty()) return on(call, roles::Collect{last});
+    list.is_all = last + 1 == end;
+    context_.answer(call, list);
+  };
+  context_.long_values().read({std::move(blobs), std::move(give)});
 }
 
 void RecordLetters::on(RecordCall call, const roles::Discard& discard) {

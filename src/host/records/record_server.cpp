@@ -99,6 +99,7 @@ void RecordServer::start(Transport& transport) {
   deliveries_.start();
   answers_.start();
   vault_.start();
+  mover_.start();
   publisher_.start();
   shares_.start();
 }

@@ -6,6 +6,7 @@
 #include "host/records/directory_exchange.h"
 #include "host/records/enrolment_front.h"
 #include "host/records/level_announcer.h"
+#include "host/records/long_value_mover.h"
 #include "host/records/patient_submissions.h"
 #include "host/records/record_admin.h"
 #include "host/records/record_answers.h"
@@ -122,6 +123,7 @@ class RecordServer final : public TransportEvents {
   EnrolmentFront front_;
   SuccessorTokens successors_;
   BackupKeeper backups_;
+  LongValueMover mover_{*context_};
   ShareKeeper shares_;
 };
 

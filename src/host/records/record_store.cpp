@@ -65,10 +65,15 @@ Checked<void> MediaType::check() const {
 }
 
 Result<RecordStore> RecordStore::open(store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng,
-                                      const std::set<RecordId>& in_doubt) {
+                                      const std::set<RecordId>& in_doubt, Orphans orphans) {
   RecordStore opened(store, blobs, std::move(record_key), rng);
   TRY_VOID(opened.find_mark());
-  TRY_VOID(opened.erase_orphans(in_doubt));
+  TRY_VOID(opened.log_->open(opened.mark_));
+  if (orphans == Orphans::erase) TRY_VOID(opened.erase_orphans(in_doubt));
+  for (const RecordId& id : in_doubt) {
+    TRY(const auto key, store.get(Columns::records, id));
+    TRY_VOID(key ? opened.erase(id) : blobs.erase(id));
+  }
   return opened;
 }
 
@@ -76,16 +81,17 @@ Result<RecordStore> RecordStore::open(store::Store& store, store::BlobStore& blo
 // record, sealed like one.
 Result<void> RecordStore::find_mark() {
   TRY(const auto sealed, store_->get(Columns::meta, as_bytes(mark_key)));
-  TRY(const bool no_blobs, is_empty(*blobs_));
   if (sealed) {
     const auto opened = caduceus::open(record_key_, as_bytes(mark_key), *sealed);
     if (!opened || opened->size() != mark_.size()) return failure("records: the record key is not the one that this store was made with");
     std::ranges::copy(opened->expose(), mark_.begin());
     TRY(const auto there, blobs_->open(mark_));
     if (there) return {};
+    TRY(const bool no_blobs, is_empty(*blobs_));
     TRY(const bool no_records, is_empty(*store_, Columns::records));
     if (!no_blobs || !no_records) return failure("records: the blobs are not those of this store");
   } else {
+    TRY(const bool no_blobs, is_empty(*blobs_));
     if (!no_blobs) return failure("records: there are blobs, but the store with their keys is new: it was lost, or is another one");
     mark_ = rng_->bytes<sizeof mark_>();
     store::Batch batch;
@@ -119,10 +125,6 @@ Result<void> RecordStore::erase_orphans(const std::set<RecordId>& in_doubt) {
     return failure("records: " + std::to_string(orphans.size()) +
                    " blobs have no key, more than a crash leaves: is the store an older copy?");
   }
-  for (const RecordId& id : in_doubt) {
-    TRY(const auto key, store_->get(Columns::records, id));
-    TRY_VOID(key ? erase(id) : blobs_->erase(id));
-  }
   for (const store::BlobId& id : orphans) TRY_VOID(erase(id));
   return {};
 }
@@ -148,10 +150,8 @@ Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const 
   if (!opened) return bad_record(id, "its key in the store is damaged: " + std::string(explain(opened.error())));
   auto kept = decode<KeptRecord>(opened->expose());
   if (!kept) return bad_record(id, "its stored entry cannot be decoded: " + std::string(explain(kept.error())));
-  TRY(auto blob, blobs_->open(id));
+  TRY(auto blob, open_blob(id));
   if (!blob) {
-    TRY(const auto mark, blobs_->open(mark_));
-    if (!mark) return bad_record(id, "its body is not there, nor are others");
     std::clog << "record " << to_hex(id) << ": its body is lost\n";
     return std::nullopt;
   }
@@ -165,7 +165,44 @@ Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const 
 
 Result<void> RecordStore::erase(const RecordId& id) {
   if (id == mark_) return {};  // no record
+  TRY_VOID(erase_key(id));
   TRY_VOID(store_->destroy(Columns::records, id));
+  return blobs_->erase(id);
+}
+
+Result<void> RecordStore::erase_key(const RecordId& id) {
+  store::Batch keys;
+  keys.erase(Columns::records, id);
+  return keep(keys);
+}
+
+Result<std::unique_ptr<store::BlobReader>> RecordStore::open_blob(const RecordId& id) const {
+  TRY(auto blob, blobs_->open(id));
+  if (blob) return blob;
+  TRY(const auto mark, blobs_->open(mark_));
+  if (!mark) return bad_record(id, "its body is not there, nor are others");
+  return nullptr;
+}
+
+Result<void> RecordStore::put_opaque(const store::BlobId& id, ByteView bytes) {
+  TRY(const auto blob, blobs_->create(id));
+  TRY_VOID(blob->append(bytes));
+  TRY_VOID(blob->commit());
+  store::Batch keys;
+  keys.put(Columns::records, id, {});
+  return keep(keys);
+}
+
+Result<Bytes> RecordStore::read_opaque(const store::BlobId& id, std::size_t size) const {
+  TRY(const auto blob, open_blob(id));
+  if (!blob || blob->size() != size) return Bytes();
+  Bytes bytes(size);
+  TRY_VOID(blob->read(bytes));
+  return bytes;
+}
+
+Result<void> RecordStore::erase_opaque(const store::BlobId& id) {
+  TRY_VOID(erase_key(id));
   return blobs_->erase(id);
 }
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/crypto/answer.h"
+#include "host/records/blob_changes.h"
 #include "host/store/blob_store.h"
 #include "host/store/store.h"
 
@@ -94,41 +95,53 @@ class RecordReader {
 // Any thread may call it, if any thread may call its Rng; a writer and a reader are used by one thread at a time, and do not outlive it.
 class RecordStore {
  public:
-  // The columns of its store, in their order.
-  static constexpr std::array<std::string_view, 2> columns{"meta", "records"};
+  // The columns of its store, in their order. `tables` is RecordContext's.
+  static constexpr std::array<std::string_view, 4> columns{"meta", "records", "tables", "changes"};
   struct Columns {
-    static constexpr store::Column meta{0}, records{1};
+    static constexpr store::Column meta{0}, records{1}, changes{3};
   };
+  // Says whether open() lists all blobs to find those that have no key and are not in doubt.
+  enum class Orphans : std::uint8_t { erase, ignore };
 
   // Store, blobs and rng outlive it. Records in doubt go, with a key or without, however many they are; those without cost the store nothing.
   // Failure: the record key, or the blobs, are not those of this store; or it is an older copy, so that many other blobs have no key. Then
   // nothing was erased.
   [[nodiscard]] static Result<RecordStore> open(store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng,
-                                                const std::set<RecordId>& in_doubt = {});
+                                                const std::set<RecordId>& in_doubt = {}, Orphans orphans = Orphans::erase);
 
   // A new record, under a random id. Its salt is the doctor's, who signs hEMR; so many bytes will come.
   [[nodiscard]] Result<RecordWriter> create(const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type);
   // Does the same under a random id that the caller chose.
   [[nodiscard]] Result<RecordWriter> create(const RecordId& id, const Secret<Bytes32>& salt, std::uint32_t size, MediaType media_type);
   // Makes the keys of many records durable with one sync.
-  [[nodiscard]] Result<void> keep(const store::Batch& keys) { return store_->write(keys); }
+  [[nodiscard]] Result<void> keep(const store::Batch& keys) { return log_->write(keys); }
   // Nothing where there is no such record, or it was erased, or its body alone was lost, which the log has then: nobody need ask again.
   [[nodiscard]] Result<std::optional<RecordReader>> read(const RecordId& id) const;
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.
   // What was copied from the store before is out of its reach.
   [[nodiscard]] Result<void> erase(const RecordId& id);
 
+  // These keep a blob that its owner has encrypted. It has an empty entry in the place of a key.
+  [[nodiscard]] Result<void> put_opaque(const store::BlobId& id, ByteView bytes);
+  // Returns no bytes if the blob is lost or has another size.
+  [[nodiscard]] Result<Bytes> read_opaque(const store::BlobId& id, std::size_t size) const;
+  [[nodiscard]] Result<void> erase_opaque(const store::BlobId& id);
+
  private:
   friend class RecordWriter;
   RecordStore(store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng)
-      : store_(&store), blobs_(&blobs), record_key_(std::move(record_key)), rng_(&rng) {}
+      : store_(&store), blobs_(&blobs), record_key_(std::move(record_key)), rng_(&rng), log_(std::make_unique<BlobLog>(store, rng)) {}
   [[nodiscard]] Result<void> find_mark();
   [[nodiscard]] Result<void> erase_orphans(const std::set<RecordId>& in_doubt);
+  [[nodiscard]] Result<void> erase_key(const RecordId& id);
+  // Returns null if this blob alone is lost.
+  [[nodiscard]] Result<std::unique_ptr<store::BlobReader>> open_blob(const RecordId& id) const;
 
   store::Store* store_;
   store::BlobStore* blobs_;
   SecretKey record_key_;
   Rng* rng_;
+  std::unique_ptr<BlobLog> log_;
   RecordId mark_{};  // of the one blob that is no record
 };
 

@@ -14,6 +14,8 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::seconds watch_every{1};
+// A doctor who waits for the blob store asks other keepers after the first, and brings the slot after the second.
+constexpr std::chrono::seconds patience_to_give{3}, patience_to_compare{1};
 constexpr std::size_t most_watched = 64;  // patients at a time
 
 }  // namespace
@@ -30,13 +32,26 @@ std::vector<Bytes32> RecordSlots::named(const Identity& patient) {
   return account ? context_.chains().keyslots_of(*account) : std::vector<Bytes32>();
 }
 
-Checked<std::shared_ptr<KeptSlot>> RecordSlots::find(const Identity& patient, const Bytes32& slot) {
-  auto encoded = context_.step().get(roles::matching_slots, {patient, slot});
-  if (!encoded) return reject(Reject::keyslot_unknown);
+void RecordSlots::find(const Identity& patient, const Bytes32& slot, std::chrono::seconds patience,
+                       const std::function<void(const Found&)>& then) {
+  auto stored = context_.step().get(roles::matching_slots, {patient, slot});
+  if (!stored) return then(reject(Reject::keyslot_unknown));
+  if (stored->value) return then(remember(patient, slot, *std::move(stored->value)));
+  const auto found = std::ranges::find_if(decoded_, [&](const auto& one) { return one.first == slot; });
+  if (found != decoded_.end()) return then(found->second);
+  // A slot that comes late is remembered for the doctor's next try.
+  const auto arrived = [this, patient, slot](const LongValueReader::Values& values) -> Found {
+    if (values.empty() || !values.front()) return reject(Reject::hospital_busy);
+    return remember(patient, slot, decode<roles::EncodedSlot>(values.front()->expose()).value());
+  };
+  context_.long_values().read({{stored->blob}, [arrived, then](const auto& values) { then(arrived(values)); }, patience, true, arrived});
+}
+
+std::shared_ptr<KeptSlot> RecordSlots::remember(const Identity& patient, const Bytes32& slot, roles::EncodedSlot encoded) {
   const auto found = std::ranges::find_if(decoded_, [&](const auto& one) { return one.first == slot; });
   if (found != decoded_.end()) return found->second;
   if (decoded_.size() == most_decoded) decoded_.pop_front();
-  return decoded_.emplace_back(slot, std::make_shared<KeptSlot>(patient, *std::move(encoded))).second;
+  return decoded_.emplace_back(slot, std::make_shared<KeptSlot>(patient, std::move(encoded))).second;
 }
 
 void RecordSlots::on(const RecordCall& call, roles::KeepSlot keep) {
@@ -65,13 +80,17 @@ void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
   const auto allowed = roles::check_opening(context_.step(), context_.self(), bring.request, *view);
   if (!allowed) return context_.refuse(call, allowed.error());
   const auto verify = [this, request = bring.request, view = *view] { return roles::verify_opening(context_.ppub(), request, view); };
-  take(call, std::make_shared<Arrival>(Arrival{bring.request.scope.patient, std::nullopt, std::move(bring.slot), verify}));
+  const auto arrival = std::make_shared<Arrival>(Arrival{bring.request.scope.patient, std::nullopt, std::move(bring.slot), verify});
+  const auto stored = context_.step().get(roles::matching_slots, {arrival->patient, roles::hash_of_slot(*arrival->slot)});
+  arrival->is_verified = stored && !stored->value;
+  take(call, arrival);
 }
 
 void RecordSlots::take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival) {
   const auto shares = context_.shares();
   if (!shares && shares.error() == Reject::custody_none) return context_.refuse(call, Reject::custody_none);
-  const bool is_too_much = arrival->slot && (!has_room_() || !verified_.take(to_string(call.caller), 1, context_.now()));
+  const bool is_too_much =
+      arrival->slot && !arrival->is_verified && (!has_room_() || !verified_.take(to_string(call.caller), 1, context_.now()));
   if (is_too_much) return context_.refuse(call, Reject::hospital_busy);
   context_.work(
       [this, arrival, known = context_.step().get(roles::med_accounts, arrival->patient)](RecordContext::Worker& /*own*/) -> Checked<void> {
@@ -88,7 +107,7 @@ void RecordSlots::check(const RecordCall& call, const std::shared_ptr<Arrival>& 
   const auto& card = arrival->card;
   if (!registered || (card && patient_key_hash(arrival->patient, card->patient.public_point) != registered->key_hash))
     return context_.refuse(call, Reject::patient_unknown);
-  if (!arrival->slot) return store(call, *arrival);
+  if (!arrival->slot || arrival->is_verified) return store(call, *arrival);
   if (!card && std::ranges::count(context_.chains().keyslots_of(arrival->account), roles::hash_of_slot(*arrival->slot)) == 0)
     return context_.refuse(call, Reject::keyslot_other);
   // A member that waits for its shares keeps slots, too. A comparison checks their key in any case.
@@ -123,6 +142,7 @@ void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
         roles::keep_slot(step, arrival.patient, arrival.account, *arrival.slot, context_.chains().keyslots_of(arrival.account),
                          arrival.card ? roles::SlotSource::patient : roles::SlotSource::doctor);
     if (!kept) return context_.refuse(call, kept.error());
+    if (!arrival.card) remember(arrival.patient, roles::hash_of_slot(*arrival.slot), *arrival.slot);
   }
   context_.write(step, [this, call] {
     context_.answer(call, roles::Done{});
@@ -146,13 +166,17 @@ void RecordSlots::on(const RecordCall& call, const roles::AskSlot& ask) {
         return issuer ? verify_licence(context_.ppub(), *issuer, *ask.licence, context_.now()) : Checked<void>();
       },
       [this, call, ask, is_doctor = issuer->has_value()](const Checked<void>& licensed) {
-        const auto slot = licensed ? find(ask.patient, ask.hash) : reject(licensed.error());
-        if (!slot) return context_.refuse(call, slot.error());
-        if (!given_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
-        context_.answer(call, roles::HolderAnswer{{(*slot)->encoded().value}});
-        // The holder decodes the lock of scan files, which may be long, while the doctor does.
-        if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded({}).has_value(); }, [](bool) {});
+        if (!licensed) return context_.refuse(call, licensed.error());
+        find(ask.patient, ask.hash, patience_to_give, [this, call, is_doctor](const Found& slot) { give(call, slot, is_doctor); });
       });
+}
+
+void RecordSlots::give(const RecordCall& call, const Found& slot, bool is_doctor) {
+  if (!slot) return context_.refuse(call, slot.error());
+  if (!given_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
+  context_.answer(call, roles::HolderAnswer{{(*slot)->encoded().value}});
+  // The holder decodes the lock of scan files, which may be long, while the doctor does.
+  if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded({}).has_value(); }, [](bool) {});
 }
 
 void RecordSlots::watch() {
@@ -183,9 +207,7 @@ void RecordComparisons::on(const RecordCall& call, roles::BeginComparison begin)
         [this, attempt](RecordContext::Worker& /*own*/) {
           return roles::verify_opening(context_.ppub(), attempt->begin.request, attempt->view);
         },
-        [this, mine, attempt](const Checked<void>& verified) {
-          verified ? count(mine, attempt) : context_.refuse(mine, verified.error());
-        });
+        [this, mine, attempt](const Checked<void>& verified) { verified ? load(mine, attempt) : context_.refuse(mine, verified.error()); });
   });
 }
 
@@ -196,7 +218,6 @@ Checked<void> RecordComparisons::check(const Identity& caller, Attempt& attempt)
   TRY_VOID(roles::check_opening(step, context_.self(), request, attempt.view));
   TRY(attempt.shares, context_.shares());
   TRY_VOID(roles::check_guess(step, attempt.begin, attempt.shares->custody.vault(), slots_.named(request.scope.patient)));
-  TRY(attempt.slot, slots_.find(request.scope.patient, attempt.begin.opening.guess.slot));
   return check_room(request);
 }
 
@@ -209,6 +230,17 @@ Checked<void> RecordComparisons::check_room(const EmergencyRequest& request) con
   }
   if (of_hospital >= most_of_hospital || his >= most_of_doctor) return reject(Reject::hospital_busy);
   return {};
+}
+
+void RecordComparisons::load(const RecordCall& call, const std::shared_ptr<Attempt>& attempt) {
+  const roles::BeginComparison& begin = attempt->begin;
+  slots_.find(begin.request.scope.patient, begin.opening.guess.slot, patience_to_compare,
+              [this, call, attempt](const RecordSlots::Found& slot) {
+    // This refusal makes the doctor bring the slot, so a holder takes part without its blob store.
+                if (!slot) return context_.refuse(call, Reject::keyslot_unknown);
+                attempt->slot = *slot;
+                count(call, attempt);
+              });
 }
 
 void RecordComparisons::count(const RecordCall& call, const std::shared_ptr<Attempt>& attempt) {

@@ -44,8 +44,10 @@ class RecordSlots {
 
   // Returns the slots that MED names for a patient whose slot lies here.
   [[nodiscard]] std::vector<Bytes32> named(const Identity& patient);
-  // Returns a slot of the tables. The ones that were used last stay decoded. Errors: Reject::keyslot_unknown.
-  [[nodiscard]] Checked<std::shared_ptr<KeptSlot>> find(const Identity& patient, const Bytes32& slot);
+  // Finds a slot. The ones that were used last stay decoded.
+  // Errors: Reject::keyslot_unknown; hospital_busy if the blob store does not give it within the patience.
+  using Found = Checked<std::shared_ptr<KeptSlot>>;
+  void find(const Identity& patient, const Bytes32& slot, std::chrono::seconds patience, const std::function<void(const Found&)>& then);
 
  private:
   // Arrival is a slot on its way into the tables.
@@ -56,8 +58,11 @@ class RecordSlots {
     std::function<Checked<void>()> verify;   // the sender's signatures, on a worker
     Identity account{};
     std::optional<roles::EmergencyChoices> choices{};  // in the place of a slot
+    bool is_verified = false;  // a doctor brings the slot that the tables refer to
   };
 
+  std::shared_ptr<KeptSlot> remember(const Identity& patient, const Bytes32& slot, roles::EncodedSlot encoded);
+  void give(const RecordCall& call, const Found& slot, bool is_doctor);
   void take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void check(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void store(const RecordCall& call, const Arrival& arrival);
@@ -113,6 +118,7 @@ class RecordComparisons {
   };
 
   [[nodiscard]] Checked<void> check(const Identity& caller, Attempt& attempt);
+  void load(const RecordCall& call, const std::shared_ptr<Attempt>& attempt);
   void count(const RecordCall& call, const std::shared_ptr<Attempt>& attempt);
   void blind(const RecordCall& call, const std::shared_ptr<Attempt>& attempt, std::uint16_t attempts_before);
   void wait(const RecordCall& call, const Attempt& attempt, threshold::ComparisonSession session);

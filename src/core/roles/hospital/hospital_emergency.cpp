@@ -28,7 +28,7 @@ bool was_answered(const EmergencyMemory& memory, const EmergencyRequest& request
 
 void erase_slots_but(WriteSet& step, const Identity& patient, std::span<const Bytes32> kept) {
   for (const Bytes32& one : matching_slots_of(step, patient)) {
-    if (std::ranges::count(kept, one) == 0) step.erase(matching_slots, {patient, one});
+    if (std::ranges::count(kept, one) == 0) erase_long(step, matching_slots, {patient, one});
   }
 }
 
@@ -100,7 +100,7 @@ void retire_tokens(WriteSet& step, const RetireTokens& retirement) { step.put(re
 
 std::vector<Bytes32> matching_slots_of(const WriteSet& step, const Identity& patient) {
   std::vector<Bytes32> all;
-  step.for_each_under(matching_slots, encode(patient), [&](const std::pair<Identity, Bytes32>& key, const EncodedSlot& /*slot*/) {
+  step.for_each_under(matching_slots, encode(patient), [&](const std::pair<Identity, Bytes32>& key, const StoredSlot& /*slot*/) {
     all.push_back(key.second);
     return true;
   });
@@ -116,7 +116,7 @@ Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity&
   std::vector<Bytes32> kept(named.begin(), named.end());
   kept.push_back(awaited.hash);
   erase_slots_but(step, patient, kept);
-  step.put(matching_slots, {patient, slot_hash}, slot);
+  put_long(step, matching_slots, {patient, slot_hash}, slot);
   step.put(awaited_slots, patient, awaited);
   step.put(med_accounts, patient, account);
   return {};

@@ -9,6 +9,7 @@
 
 #include "core/roles/access_log.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/long_value.h"
 #include "core/roles/vault_request.h"
 
 namespace caduceus::roles {
@@ -66,10 +67,18 @@ struct AwaitedSlot {
   static auto fields(auto& self, auto visit) { return visit(self.account, self.hash); }
 };
 
+// The rules need nothing of a slot but its hash, which is in its key.
+struct SlotSummary {
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+  static SlotSummary of(const EncodedSlot& /*slot*/) { return {}; }
+  static bool should_move(const EncodedSlot& slot) { return slot.value.size() >= least_long_value; }
+};
+using StoredSlot = LongValue<EncodedSlot, SlotSummary>;
+
 // Of one patient a hospital keeps at most three keyslots of version 3: those that MED names, and the newest one, which
 // MED is yet to name.
 // Tables 105 to 107, all by patient.
-inline constexpr Table<std::pair<Identity, Bytes32>, EncodedSlot> matching_slots{105};  // with H(slot); each was verified
+inline constexpr Table<std::pair<Identity, Bytes32>, StoredSlot> matching_slots{105};  // with H(slot); each was verified
 inline constexpr Table<Identity, Card> slot_cards{106};                                 // where she is told of an opening
 inline constexpr Table<Identity, AwaitedSlot> awaited_slots{107};
 

@@ -1,5 +1,7 @@
 #include "core/roles/hospital/hospital_sealed_backups.h"
 
+#include "core/crypto/hash.h"
+
 namespace caduceus::roles {
 namespace {
 
@@ -10,23 +12,20 @@ std::uint64_t size_of(const SealedBackup& backup) { return backup.sealed.value.s
 
 }  // namespace
 
-std::optional<SealedBackup> backup_at(const WriteSet& step, const Bytes32& locator) {
-  auto held = step.get(sealed_backups, locator);
-  if (!held) return std::nullopt;
-  return std::move(held->backup);
-}
+BackupSummary BackupSummary::of(const HeldBackup& held) { return {held.backup.number, size_of(held.backup), sha256(encode(held.backup))}; }
 
 Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBackup backup, Time now) {
   const Bytes32 locator = backup.locator();
   const auto before = step.get(sealed_backups, locator);
-  if (before && before->backup == backup) return {};
-  if (before && backup.number <= before->backup.number) return reject(Reject::backup_older);
-  const std::uint64_t others = step.get(sealed_backup_bytes, only).value_or(0) - (before ? size_of(before->backup) : 0);
+  const bool is_same = before && before->summary.hash == sha256(encode(backup));
+  if (is_same && before->value) return {};
+  if (before && !is_same && backup.number <= before->summary.number) return reject(Reject::backup_older);
+  const std::uint64_t others = step.get(sealed_backup_bytes, only).value_or(0) - (before ? before->summary.size : 0);
   const std::uint64_t all = others + size_of(backup);
-  const bool grows = !before || size_of(backup) > size_of(before->backup);
+  const bool grows = !before || size_of(backup) > before->summary.size;
   if (all > limits.bytes && grows && !step.get(reserved_backups, locator)) return reject(Reject::backups_full);
   step.put(sealed_backup_bytes, only, all);
-  step.put(sealed_backups, locator, HeldBackup{day_of(now), std::move(backup)});
+  put_long(step, sealed_backups, locator, HeldBackup{day_of(now), std::move(backup)});
   return {};
 }
 
@@ -43,10 +42,10 @@ Checked<void> reserve_backup(WriteSet& step, const BackupLimits& limits, const B
 }
 
 void drop_backup_below(WriteSet& step, const Bytes32& locator, std::uint64_t number) {
-  const auto backup = backup_at(step, locator);
-  if (!backup || backup->number >= number) return;
-  step.put(sealed_backup_bytes, only, step.get(sealed_backup_bytes, only).value_or(0) - size_of(*backup));
-  step.erase(sealed_backups, locator);
+  const auto backup = step.get(sealed_backups, locator);
+  if (!backup || backup->summary.number >= number) return;
+  step.put(sealed_backup_bytes, only, step.get(sealed_backup_bytes, only).value_or(0) - backup->summary.size);
+  erase_long(step, sealed_backups, locator);
 }
 
 }  // namespace caduceus::roles

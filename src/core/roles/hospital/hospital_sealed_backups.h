@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/base/identity.h"
+#include "core/roles/long_value.h"
 #include "core/roles/sealed_backup.h"
 #include "core/roles/tables.h"
 
@@ -21,15 +22,26 @@ struct HeldBackup {
   static auto fields(auto& self, auto visit) { return visit(self.day, self.backup); }
 };
 
+struct BackupSummary {
+  std::uint64_t number = 0;
+  std::uint64_t size = 0;
+  Bytes32 hash{};  // of the SealedBackup
+
+  static auto fields(auto& self, auto visit) { return visit(self.number, self.size, self.hash); }
+  static BackupSummary of(const HeldBackup& held);
+  static bool should_move(const HeldBackup& /*held*/) { return true; }
+};
+using StoredBackup = LongValue<HeldBackup, BackupSummary>;
+
 // Tables 6 and 8. Table 7 has the days of backups that earlier releases kept, and nobody reads it.
-inline constexpr Table<Bytes32, HeldBackup> sealed_backups{6};                          // by locator
+inline constexpr Table<Bytes32, StoredBackup> sealed_backups{6};                          // by locator
 inline constexpr Table<Byte, std::uint64_t> sealed_backup_bytes{8};                     // one, under 0: of all together
 
 inline constexpr Table<Bytes32, Byte> reserved_backups{133};  // by locator
 inline constexpr Table<Identity, std::uint32_t> backup_reservations{134};  // by patient, and by sponsor
 
-[[nodiscard]] std::optional<SealedBackup> backup_at(const WriteSet& step, const Bytes32& locator);
-// Keeps a backup in the place of an older one. The same one again changes nothing. REQUIRES: verify(backup).
+// Keeps a backup in the place of an older one. The same one again replaces only a blob, which may be lost.
+// REQUIRES: verify(backup).
 // Errors: Reject::backup_older, backups_full.
 [[nodiscard]] Checked<void> keep_backup(WriteSet& step, const BackupLimits& limits, SealedBackup backup, Time now);
 

@@ -25,8 +25,8 @@ struct hospital_sealed_backups : testing::Test {
     return kept;
   }
   [[nodiscard]] std::uint64_t number_of(const BackupKeys& whose) const {
-    const auto there = backup_at(WriteSet(tables), whose.locator());
-    return there ? there->number : 0;
+    const auto there = WriteSet(tables).get(sealed_backups, whose.locator());
+    return there ? there->summary.number : 0;
   }
   [[nodiscard]] std::uint64_t bytes() const { return WriteSet(tables).get(sealed_backup_bytes, Byte{0}).value_or(0); }
 };
@@ -37,7 +37,7 @@ TEST_F(hospital_sealed_backups, an_older_one_never_replaces_a_newer_one) {
   EXPECT_TRUE(keep(third)) << "her request came twice";
   EXPECT_EQ(keep(backup(ann, 2)).error(), Reject::backup_older);
   EXPECT_EQ(keep(backup(ann, 3)).error(), Reject::backup_older) << "another one of the same number";
-  EXPECT_EQ(backup_at(WriteSet(tables), ann.locator()), third);
+  EXPECT_EQ(WriteSet(tables).get(sealed_backups, ann.locator())->value->backup, third);
   ASSERT_TRUE(keep(backup(ann, 5)));
   EXPECT_EQ(number_of(ann), 5U);
   EXPECT_EQ(number_of(bea), 0U);
