@@ -18,12 +18,12 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
 
 # The parties' folders are one target, since each of them would compile CLI11 and JSON again.
 caduceus_library(commands
-  HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/hospital_commands.h hospital/hospital_pages.h
+  HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/public_gateway.h node/chain_peers.h node/chain_snapshot.h node/member_options.h node/serve.h patient/patient_commands.h
           hospital/mllp_options.h hospital/hospital_monitor.h hospital/metrics_service.h node/service_notifier.h
           try/example_network.h try/example_people.h try/page_client.h hospital/share_backup.h hospital/notification_options.h
   SOURCES consortium/authority.cpp consortium/consortium.cpp consortium/enrolment.cpp consortium/pkg.cpp consortium/pkg_hand_over.cpp
-          consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/hospital_backup.cpp
+          consortium/pkg_serve.cpp doctor/doctor_commands.cpp doctor/emr.cpp hospital/backup_manifest.cpp hospital/backup_blobs.cpp hospital/hospital_backup.cpp
           hospital/hospital_commands.cpp hospital/hospital_pages.cpp hospital/hospital_restore.cpp hospital/hospital_serve.cpp
           hospital/public_gateway.cpp
           hospital/hospital_accept_clock.cpp hospital/hospital_resume.cpp hospital/share_backup.cpp hospital/notification_options.cpp
@@ -53,7 +53,7 @@ add_custom_target(api_types ALL
 caduceus_unit(app_tests app_test app_test.cpp command_help_test.cpp command_line_test.cpp command_reference_test.cpp commands.cpp
   config_file_test.cpp hospital/metrics_service_test.cpp node/service_notifier_test.cpp
   terminal_test.cpp consortium/consortium_test.cpp consortium/enrolment_test.cpp consortium/register_test.cpp doctor/doctor_writing_test.cpp
-  doctor/emr_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
+  doctor/emr_test.cpp hospital/backup_blobs_test.cpp hospital/desk_test.cpp hospital/hospital_backup_test.cpp patient/patient_recover_test.cpp patient/wallet_test.cpp)
 add_executable(app_test ${app_tests})
 target_link_libraries(app_test PRIVATE commands GTest::gtest_main)
 target_include_directories(app_test PRIVATE ${CMAKE_SOURCE_DIR})

@@ -154,9 +154,10 @@ async function main() {
   await net.of('h2', 'hospital', 'erase', '--record', doomed.htxm, '--reason', 'a test');
   const second = await back_up();
   expect(second.new_blobs === 1 && second.blobs === first.blobs + 1, JSON.stringify([first, second]));
-  const check = await run('sh', ['-c', `cd '${backup}' && sha256sum --check --quiet --strict manifest`]);
+  const check = await run('sh', ['-c', `cd '${backup}' && sha256sum --check --quiet --strict manifest && sort -k2 blobs-* | uniq -u -f1 | sha256sum --check --quiet --strict`]);
   expect(check.status === 0, `sha256sum: ${check.out} ${check.err}`);
-  const listed = readFileSync(join(backup, 'manifest'), 'utf8').split('\n').filter((line) => line && !line.startsWith('#')).map((line) => line.slice(66));
+  const { out: lists } = await run('sh', ['-c', `cd '${backup}' && cat blobs-* manifest`]);
+  const listed = lists.split('\n').filter((line) => line && !line.startsWith('#')).map((line) => line.slice(66));
   expect(listed.every((path) => existsSync(join(backup, path))) && listed.length === second.files, 'the manifest names what is not there');
   expect(!existsSync(net.path('h2', 'checkpoint')), 'a checkpoint was left');
 
@@ -179,8 +180,8 @@ async function main() {
   };
   const off = '--old-machine-is-off';
   await refused(restore(backup, net.path('h2')), off);
-  const state = listed[listed.length - 1].split('/')[0];
-  const table = listed.find((path) => path.startsWith(`${state}/records/rocksdb/`) && path.endsWith('.sst'));
+  const state = listed.find((path) => path.startsWith('state-')).split('/')[0];
+  const table = listed.find((path) => path.endsWith('.sst'));
   for (const path of [listed.find((one) => one.startsWith('blobs/') && statSync(join(backup, one)).size > 0), table, `${state}/member`]) {
     await refused(restore(spoil(path), net.path('h2'), off), `${path} is damaged`);
   }

@@ -9,9 +9,9 @@ namespace caduceus {
 namespace {
 
 constexpr std::string_view purpose = "backup";
-constexpr std::string_view first_line = "# caduceus hospital backup 1\n";
+constexpr std::string_view first_line = "# caduceus hospital backup 2\n", older_first_line = "# caduceus hospital backup 1\n";
 constexpr std::string_view signature_line = "# signature ";
-constexpr std::size_t most_manifest = std::size_t{1} << 31U;
+constexpr std::size_t most_manifest = std::size_t{1} << 31U;  // only format 1 has a line for each blob
 
 std::string manifest_text(const BackupManifest& manifest) {
   std::string text(first_line);
@@ -19,6 +19,8 @@ std::string manifest_text(const BackupManifest& manifest) {
   text += "\n# network " + to_hex(manifest.net);
   text += "\n# time " + std::to_string(manifest.time.value());
   text += "\n# state " + manifest.state + "\n";
+  text += "# progress " + to_hex(encode(std::pair(manifest.checked, manifest.blobs))) + "\n";
+  for (const store::BlobId& id : manifest.blobs.missing) text.append("# missing ").append(to_hex(id)).append("\n");
   for (const auto& [path, hash] : manifest.files) text += to_hex(hash) + "  " + path + "\n";
   return text;
 }
@@ -53,6 +55,15 @@ bool read_line(BackupManifest& manifest, std::string_view line) {
     manifest.state = *state;
     return is_backup_path(*state);
   }
+  if (const auto progress = after("# progress ")) {
+    const auto both = from_hex_text<std::pair<Time, BlobList>>(*progress);
+    if (both) std::tie(manifest.checked, manifest.blobs) = *both;
+    return both.has_value();
+  }
+  if (const auto missing = after("# missing ")) {
+    const auto id = from_hex_text<store::BlobId>(*missing);
+    return id && manifest.blobs.missing.insert(*id).second;
+  }
   constexpr std::size_t hash_size = 64;
   if (line.size() <= hash_size + 2 || line.substr(hash_size, 2) != "  " || !is_backup_path(line.substr(hash_size + 2))) return false;
   const auto hash = from_hex_text<Bytes32>(line.substr(0, hash_size));
@@ -85,7 +96,7 @@ bool is_backup_path(std::string_view path) {
 
 Result<ReadManifest> parse_manifest(std::string_view all) {
   const auto bad = [](std::string_view line) { return failure('"' + std::string(line) + '"'); };
-  if (!all.starts_with(first_line) || !all.ends_with('\n')) return bad(all.substr(0, 40));
+  if ((!all.starts_with(first_line) && !all.starts_with(older_first_line)) || !all.ends_with('\n')) return bad(all.substr(0, 40));
   // Not in the first line, which has none; and at the beginning of its own.
   const std::size_t at = all.rfind(signature_line);
   if (at == std::string_view::npos || all[at - 1] != '\n') return bad("no signature");

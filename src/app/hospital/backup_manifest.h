@@ -1,21 +1,41 @@
 // What a hospital's backup says of itself: docs/formats.md, "A hospital's backup". It is a list as sha256sum makes it,
-// so that `sha256sum -c manifest` checks a backup without keys; who has the keys sees by its last line that the
+// so that `sha256sum -c manifest` checks its files without keys; who has the keys sees by its last line that the
 // hospital wrote it.
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "client/consortium/member.h"
 #include "client/words/phrases.h"
+#include "host/records/blob_changes.h"
 
 namespace caduceus {
+
+// The store's table files are shared by successive backups, as tables/VERSION-NAME.
+constexpr std::string_view backup_tables = "tables/";
+
+// What a manifest signs of the list of blobs (backup_blobs.h).
+struct BlobList {
+  Time begun{};
+  std::uint64_t bytes = 0;  // that count; 0 if there is no list
+  Bytes32 chain{};          // hash of the lines
+  std::uint64_t count = 0;  // of blobs that are listed and not erased
+  BlobLogPosition position{};
+  std::set<store::BlobId> missing{};  // could not be read; each has a line of its own
+
+  static auto fields(auto& self, auto visit) { return visit(self.begun, self.bytes, self.chain, self.count, self.position); }
+  [[nodiscard]] std::string name() const { return "blobs-" + std::to_string(begun.value()); }
+};
 
 struct BackupManifest {
   Identity hospital;
   NetworkId net{};
   Time time;
-  std::string state;  // the folder of all but the blobs
+  std::string state;  // the folder of all but blobs and table files
   std::map<std::string, Bytes32> files;  // SHA-256 by path, below the backup's folder
+  Time checked{};  // of the last full backup
+  BlobList blobs{};
 
   // With its last line.
   [[nodiscard]] std::string signed_text(const MemberSecrets& member, Rng& rng) const;

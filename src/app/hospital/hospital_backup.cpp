@@ -1,8 +1,9 @@
 // caduceus hospital backup: what a hospital cannot get again from anybody, out of its running node, into a folder on
 // another disk. Chains are not in it: other nodes have them (caduceus chain export, for a file). Secrets stay sealed as
 // they are (docs/operations.md).
-#include <set>
+#include <optional>
 
+#include "app/hospital/backup_blobs.h"
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/share_backup.h"
@@ -30,16 +31,18 @@ constexpr std::array<std::string_view, 9> small_files{"member",       "member.ke
 
 struct BackupOptions : MemberOptions {
   fs::path out;
+  bool is_full = false;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's data directory; its node must be running");
     command.add_option("--out", out, "The backup directory; an existing backup is updated incrementally").required();
+    command.add_flag("--full", is_full, "Check and copy the whole database again, and copy every file that the backup lacks");
   }
 };
 
-// state-TIME
-bool is_state(std::string_view name) {
-  return name.starts_with("state-") && name.find_first_not_of("0123456789", std::string_view("state-").size()) == std::string_view::npos;
+// Says whether a name is this prefix and a time.
+bool is_dated(std::string_view name, std::string_view prefix) {
+  return name.starts_with(prefix) && name.find_first_not_of("0123456789", prefix.size()) == std::string_view::npos;
 }
 
 bool is_members(const fs::path& folder) {
@@ -65,7 +68,7 @@ Result<void> check_place(const BackupOptions& options) {
   const fs::path above = (whole.has_filename() ? whole : whole.parent_path()).parent_path();
   if (!fs::is_directory(above, error)) return options.fail(Phrase::no_such_folder, {above.string()});
   for (const fs::directory_entry& entry : fs::directory_iterator(whole, error)) {
-    if (!is_state(entry.path().filename().string()) && is_members(entry.path())) return refuse(entry.path());
+    if (!is_dated(entry.path().filename().string(), "state-") && is_members(entry.path())) return refuse(entry.path());
   }
   return {};
 }
@@ -106,42 +109,49 @@ class Backup {
     if (fs::exists(out_ / "manifest")) {
       TRY(before_, load_manifest(out_, member_, options_.spoken()));
     }
+    const Time now = wall_clock();
+    is_full_ = options_.is_full || distance(now, before_.checked) > full_every || fs::exists(out_ / cleaning_file);
+    manifest_.checked = is_full_ ? now : before_.checked;
+    // What lies in a bucket is kept by whoever keeps that.
+    TRY(const HospitalConfig config, folder_.config(options_.spoken()));
+    if (!config.blobs) blobs_.emplace(directory_, out_, before_, is_full_);
+    if (!is_full_) tables_ = before_.files;
+    remove_all_but(before_);
     // A record that is erased while its blob is being copied makes the copy of its key one too many: then it is begun
     // again.
     Result<bool> is_whole = false;
-    for (int attempt = 0; is_whole && !*is_whole && attempt < most_attempts; ++attempt) {
-      remove_states_but(before_.state);
-      is_whole = copy();
-    }
+    for (int attempt = 0; is_whole && !*is_whole && attempt < most_attempts; ++attempt) is_whole = copy();
     if (is_whole && *is_whole) return finish();
-    remove_states_but(before_.state);
+    remove_all_but(before_);
     if (!is_whole) return tl::unexpected(is_whole.error());
     return options_.fail(Phrase::erased_meanwhile, {std::to_string(most_attempts)});
   }
 
   [[nodiscard]] const BackupManifest& manifest() const { return manifest_; }
-  [[nodiscard]] std::uint64_t blobs() const { return blobs_; }
-  [[nodiscard]] std::uint64_t new_blobs() const { return new_blobs_; }
-  [[nodiscard]] std::uint64_t copied() const { return copied_; }
+  [[nodiscard]] std::uint64_t new_blobs() const { return blobs_ ? blobs_->new_blobs() : 0; }
+  [[nodiscard]] std::uint64_t copied() const { return copied_ + (blobs_ ? blobs_->copied() : 0); }
   // Bodies that cannot be read here: they are not in it.
   [[nodiscard]] const std::vector<std::string>& left_out() const { return left_out_; }
 
  private:
   static constexpr int most_attempts = 5;
+  static constexpr std::uint64_t full_every = 30ULL * 86'400'000;  // ms; a backup's own disk decays, too
+  static constexpr std::string_view cleaning_file = "cleaning";    // is there until erased blobs are deleted
 
   // Whether no body went meanwhile whose key is in it.
   Result<bool> copy() {
     const Checkpoint checkpoint(folder_);
     manifest_.files.clear();
-    left_out_.clear();
-    blobs_ = 0;
     TRY(const auto made, node_.ask<roles::Checkpoint>(member_.known.identity, roles::MakeCheckpoint{}));
     if (!made.problem.value.empty()) return options_.fail(Phrase::no_checkpoint, {one_line(made.problem.value)});
     manifest_.time = wall_clock();
     manifest_.state = "state-" + std::to_string(manifest_.time.value());
     TRY_VOID(copy_small_files());
     TRY_VOID(copy_folder(folder_.checkpoint(), manifest_.state + "/records"));
-    return copy_blobs();
+    // Opening the checkpoint changes its files, so it comes after their copy.
+    TRY(const auto store,
+        store::open_rocks_store(folder_.checkpoint(), RecordContext::columns, {.checked_on_opening = 0, .compacts = false}));
+    return blobs_ ? blobs_->update(*store, manifest_.time) : true;
   }
 
   Result<void> copy_small_files() {
@@ -158,7 +168,9 @@ class Backup {
   Result<void> copy_folder(const fs::path& from, const std::string& to) {
     std::error_code error;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from, error)) {
-      if (entry.is_regular_file()) TRY_VOID(copy_file(entry.path(), to + "/" + fs::relative(entry.path(), from).string()));
+      if (!entry.is_regular_file()) continue;
+      const bool is_table = from == folder_.checkpoint() && entry.path().extension() == ".sst";
+      TRY_VOID(is_table ? copy_table(entry) : copy_file(entry.path(), to + "/" + fs::relative(entry.path(), from).string()));
     }
     if (error) return options_.fail(Phrase::cannot_list, {from.string(), options_.say(Failure(error.message()))});
     return {};
@@ -167,86 +179,58 @@ class Backup {
   // What could not be restored is said now.
   Result<void> copy_file(const fs::path& from, const std::string& to) {
     if (!is_backup_path(to)) return options_.fail(Phrase::name_not_backed_up, {from.string()});
-    const fs::path path = out_ / to;
-    TRY_VOID(make_folder(path.parent_path()));
-    std::error_code ignored;
-    fs::remove(path, ignored);
-    TRY(const FileContent content, copy_content(from, path));
+    TRY(const FileContent content, replace_content(from, out_ / to, out_ / manifest_.state / "part"));
     manifest_.files.emplace(to, content.sha256);
     copied_ += content.size;
     return {};
   }
 
-  // Copies those whose keys are in the checkpoint, and the empty one, which is no record (record_store.h). Blobs never
-  // change. What lies in a bucket is kept by whoever keeps that.
-  Result<bool> copy_blobs() {
-    TRY(const HospitalConfig config, folder_.config(options_.spoken()));
-    if (config.blobs) return true;
-    std::vector<std::string> names;
-    std::error_code error;
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder_.blobs(), error)) {
-      if (entry.is_regular_file() && entry.path().filename().string().size() == 2 * sizeof(RecordId) && entry.file_size() == 0) {
-        names.push_back(entry.path().filename().string());
-      }
+  // A table file never changes, and a checkpoint links to it. A restored store uses its name again, at another time.
+  Result<void> copy_table(const fs::directory_entry& table) {
+    const auto written = static_cast<std::uint64_t>(table.last_write_time().time_since_epoch().count());
+    const std::uint64_t size = table.file_size();
+    const std::string to = std::string(backup_tables) + to_hex(encode(std::pair(written, size))) + "-" + table.path().filename().string();
+    std::error_code ignored;
+    if (const auto known = tables_.find(to); known != tables_.end() && fs::file_size(out_ / to, ignored) == size) {
+      manifest_.files.insert(*known);
+      return {};
     }
-    if (error) return options_.fail(Phrase::cannot_list, {folder_.blobs().string(), options_.say(Failure(error.message()))});
-    {
-      TRY(const auto store, store::open_rocks_store(folder_.checkpoint(), RecordContext::columns));
-      TRY_VOID(store->for_each_from(RecordStore::Columns::records, {}, [&](ByteView key, ByteView) {
-        names.push_back(to_hex(key));
-        return true;
-      }));
-    }
-    bool is_whole = true;
-    for (const std::string& name : names) {
-      const std::string below = name.substr(0, 2) + "/" + name, to = "blobs/" + below;
-      ++blobs_;
-      if (const auto known = before_.files.find(to); known != before_.files.end() && fs::exists(out_ / to)) {
-        manifest_.files.insert(*known);
-        continue;
-      }
-      const fs::path body = folder_.blobs() / below;
-      if (const auto copied = copy_file(body, to); !copied) {
-        if (read_content(body)) return tl::unexpected(copied.error());  // it is the backup's disk
-        // A record's key goes before its body: a copy of the store that is made after the body went has none, unless
-        // the body was lost.
-        if (!fs::exists(body) && gone_.insert(name).second) {
-          is_whole = false;
-        } else {
-          left_out_.push_back(body.string());
-        }
-        continue;
-      }
-      before_.files.insert_or_assign(to, manifest_.files.at(to));  // another attempt need not copy it
-      ++new_blobs_;
-    }
-    return is_whole;
+    TRY_VOID(store::verify_rocks_table(table.path()));  // Damage must not replace a sound backup.
+    TRY_VOID(copy_file(table.path(), to));
+    tables_.insert_or_assign(to, manifest_.files.at(to));
+    return {};
   }
 
   // From here on the new one counts; what only the one before had goes, so that what was erased is not in it for longer
   // than it must be.
   Result<void> finish() {
     SystemRandom random;
+    if (blobs_) {
+      manifest_.blobs = blobs_->list();
+      for (const store::BlobId& id : blobs_->unreadable()) left_out_.push_back(directory_ / blob_path(id));
+    }
+    TRY_VOID(write_unsynced(out_ / cleaning_file, {}));
     TRY_VOID(sync_file_system(out_));
     TRY_VOID(write_durably(out_ / "manifest", as_bytes(manifest_.signed_text(member_, random)), IfExists::replace));
-    std::error_code error;
-    std::vector<fs::path> old;
-    for (auto entry = fs::recursive_directory_iterator(out_, error); !error && entry != fs::end(entry); entry.increment(error)) {
-      const std::string name = fs::relative(entry->path(), out_).string();
-      const bool is_old = name != "manifest" && !manifest_.files.contains(name);
-      if (entry->is_regular_file() && is_old && (name.starts_with("state-") || name.starts_with("blobs/"))) old.push_back(entry->path());
-    }
-    for (const fs::path& path : old) fs::remove(path, error);
-    remove_states_but(manifest_.state);
+    remove_all_but(manifest_);
+    if (blobs_) TRY_VOID(blobs_->clean_up());
+    TRY_VOID(sync_file_system(out_));
+    std::error_code ignored;
+    fs::remove(out_ / cleaning_file, ignored);
     return {};
   }
 
-  // Those of a backup before, and of attempts that came to nothing.
-  void remove_states_but(const std::string& kept) {
+  // Removes the states, lists and tables of a backup before, and of attempts that came to nothing.
+  void remove_all_but(const BackupManifest& kept) {
     std::error_code error;
     for (const fs::directory_entry& entry : fs::directory_iterator(out_, error)) {
       const std::string name = entry.path().filename().string();
-      if (is_state(name) && name != kept) fs::remove_all(entry.path(), error);
+      if (is_dated(name, "state-") && name != kept.state) fs::remove_all(entry.path(), error);
+      if (is_dated(name, "blobs-") && name != kept.blobs.name()) fs::remove(entry.path(), error);
+    }
+    for (const fs::directory_entry& entry : fs::directory_iterator(out_ / backup_tables, error)) {
+      const std::string name = std::string(backup_tables) + entry.path().filename().string();
+      if (name.ends_with(".sst") && !kept.files.contains(name)) fs::remove(entry.path(), error);
     }
   }
 
@@ -256,12 +240,12 @@ class Backup {
   fs::path out_;
   const MemberSecrets& member_;
   RecordsClient node_;
-  BackupManifest before_;  // and what was copied since
+  BackupManifest before_;
   BackupManifest manifest_;
-  std::set<std::string> gone_;  // bodies that were not there in an attempt before
+  bool is_full_ = false;
+  std::map<std::string, Bytes32> tables_;  // the hashes of files that need no copy
+  std::optional<BlobBackup> blobs_;
   std::vector<std::string> left_out_;
-  std::uint64_t blobs_ = 0;
-  std::uint64_t new_blobs_ = 0;
   std::uint64_t copied_ = 0;
 };
 
@@ -283,8 +267,8 @@ Result<void> back_up_hospital(const BackupOptions& options) {
   TRY_VOID(disks.remember(options.out, backup.manifest().time));
   show(options.json, {{"backup", options.say(Phrase::backup_is_in), options.out.string()},
                       {"time", options.say(Phrase::backup_made_at), backup.manifest().time},
-                      {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size()},
-                      {"blobs", options.say(Phrase::bodies_in_backup), backup.blobs()},
+                      {"files", options.say(Phrase::files_in_backup), backup.manifest().files.size() + backup.manifest().blobs.count},
+                      {"blobs", options.say(Phrase::bodies_in_backup), backup.manifest().blobs.count + backup.left_out().size()},
                       {"new_blobs", options.say(Phrase::new_bodies), backup.new_blobs()},
                       {"copied", options.say(Phrase::copied_bytes), backup.copied()},
                       {"shares", "", has_shares},

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/hospital/backup_manifest.h"
+#include "host/store/durable_file.h"
 #include "test/one_hospital.h"
 
 namespace caduceus {
@@ -147,6 +148,41 @@ TEST_F(hospital_backup, that_fails_leaves_nothing_behind) {
   fs::create_directory(path("h1/checkpoint"));
   serve("h1");
   EXPECT_FALSE(fs::exists(path("h1/checkpoint"))) << "a backup that was killed left it";
+}
+
+TEST_F(hospital_backup, shares_table_files_with_the_last_one_but_no_erased_key) {
+  node_.reset();
+  Bytes key;
+  {
+    const auto store = store::open_rocks_store(path("h1/records"), RecordContext::columns).value();
+    key = *store->get(RecordStore::Columns::records, bodies_[1]).value();
+    store::Batch ballast;
+    ballast.put(RecordStore::Columns::meta, as_bytes("z"), Bytes(1'000'000));
+    ASSERT_TRUE(store->write(ballast));
+  }
+  serve("h1");
+  const auto copied = [&](const std::string& more = "") {
+    return nlohmann::json::parse(back_up(path("backup") + more).output).at("copied");
+  };
+  const auto has_key = [&] {
+    return std::ranges::any_of(fs::recursive_directory_iterator(path("backup")), [&](const fs::directory_entry& file) {
+      return file.is_regular_file() && as_text(read_whole(file.path(), 1U << 24U)->expose()).find(as_text(key)) != std::string_view::npos;
+    });
+  };
+  EXPECT_GT(copied(), 1'400'000);
+  EXPECT_LT(copied(), 100'000);
+  EXPECT_GT(copied(" --full"), 1'000'000);
+  EXPECT_TRUE(has_key());
+  const Outcome erased = caduceus("hospital erase --reason order --dir " + path("h1") + " --record " + to_hex(Bytes32{1}) + sesame());
+  ASSERT_EQ(erased.status, 0) << erased.output;
+  EXPECT_LT(copied(), 100'000);
+  EXPECT_FALSE(has_key() || fs::exists(body(1, "backup/blobs")));
+  EXPECT_EQ(run("cd " + path("backup") + " && sort -k2 blobs-* | uniq -u -f1 | sha256sum --check --quiet --strict").status, 0);
+  node_.reset();
+  ASSERT_EQ(run("sed -i 1d " + path("backup") + "/blobs-*").status, 0);
+  expect_failure(restore(), "is damaged");
+  EXPECT_EQ(restore(" --without-damaged-bodies").status, 0);
+  EXPECT_TRUE(fs::exists(body(2, "again/blobs")));
 }
 
 TEST_F(hospital_backup, goes_on_without_bodies_that_cannot_be_read_and_so_does_its_restore) {

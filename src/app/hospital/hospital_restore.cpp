@@ -3,6 +3,7 @@
 // and says nothing on SUP before it cannot contradict itself (core/sup/rules.h, Abstention).
 #include <iostream>
 
+#include "app/hospital/backup_blobs.h"
 #include "app/hospital/backup_manifest.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
@@ -39,11 +40,27 @@ struct HospitalRestoreOptions : MemberOptions {
 // The file that makes a folder a hospital's is copied last.
 constexpr std::string_view last_file = "hospital.json";
 
+// Returns where a file of the backup belongs in the hospital's directory.
+std::string restored_path(const BackupManifest& manifest, const std::string& path) {
+  if (path.starts_with(backup_tables)) return "records/rocksdb/" + path.substr(path.rfind('-') + 1);
+  return path.starts_with(manifest.state + "/") ? path.substr(manifest.state.size() + 1) : path;
+}
+
+// Copies the blobs of a damaged list. Each is still authenticated whenever the node reads it.
+Result<void> copy_unlisted(const HospitalRestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
+  const Failure damaged("{0} is damaged", {(options.from / manifest.blobs.name()).string()});
+  if (!options.is_without_damaged) return options.fail(Phrase::go_on_without_bodies, {options.say(damaged)});
+  std::error_code error;
+  fs::copy(options.from / "blobs", to / "blobs", fs::copy_options::recursive | fs::copy_options::skip_existing, error);
+  if (error) return options.fail(Phrase::cannot_make, {(to / "blobs").string(), options.say(Failure(error.message()))});
+  return {};
+}
+
 // Copies the backup's files, without damaged bodies if these may be left out.
 Result<void> copy_files(const HospitalRestoreOptions& options, const BackupManifest& manifest, const fs::path& to) {
   const auto copy = [&](const std::string& path, const Bytes32& hash) -> Result<void> {
-    const bool is_state = path.starts_with(manifest.state + "/");
-    const fs::path source = options.from / path, target = to / (is_state ? path.substr(manifest.state.size() + 1) : path);
+    const bool is_state = !path.starts_with("blobs/");
+    const fs::path source = options.from / path, target = to / restored_path(manifest, path);
     TRY_VOID(make_folder(target.parent_path()));
     const auto copied = copy_content(source, target);
     if (copied && copied->sha256 == hash) return {};
@@ -64,6 +81,9 @@ Result<void> copy_files(const HospitalRestoreOptions& options, const BackupManif
   for (const auto& [path, hash] : manifest.files) {
     if (path != last) TRY_VOID(copy(path, hash));
   }
+  const auto copy_blob = [&](const store::BlobId& id, const Bytes32& hash) { return copy(blob_path(id), hash); };
+  TRY(const bool is_listed, for_each_listed(options.from, manifest.blobs, copy_blob));
+  if (!is_listed) TRY_VOID(copy_unlisted(options, manifest, to));
   const auto found = manifest.files.find(last);
   if (found == manifest.files.end()) return options.fail(Phrase::backup_not_whole, {(options.from / "manifest").string(), last});
   return copy(found->first, found->second);
@@ -184,7 +204,7 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   show(options.json, {{"restored", options.say(Phrase::hospital_restored), directory.string()},
                       {"identity", options.say(Phrase::hospital), name},
                       {"time", options.say(Phrase::backup_made_at), manifest.time},
-                      {"files", options.say(Phrase::files_in_backup), manifest.files.size()},
+                      {"files", options.say(Phrase::files_in_backup), manifest.files.size() + manifest.blobs.count},
                       {"lost", lost.empty() ? "" : options.say(Phrase::lost_bodies), lost},
                       {"publishes_again", options.say(Phrase::publishes_again), waits.publishes},
                       {"votes_again", options.say(Phrase::votes_again), waits.votes}});

@@ -61,6 +61,21 @@ Result<FileContent> copy_content(const std::filesystem::path& from, const std::f
   });
 }
 
+Result<FileContent> replace_content(const std::filesystem::path& from, const std::filesystem::path& to, const std::filesystem::path& part) {
+  TRY_VOID(make_folder(to.parent_path()));
+  std::error_code error;
+  std::filesystem::remove(part, error);
+  auto content = copy_content(from, part);
+  if (!content) {
+    std::filesystem::remove(part, error);
+    return content;
+  }
+  if (std::filesystem::exists(to, error)) TRY_VOID(sync_file(part));
+  std::filesystem::rename(part, to, error);
+  if (error) return failure("cannot write {0}: {1}", {to.string(), Failure(error.message())});
+  return content;
+}
+
 Result<void> sync_file_system(const std::filesystem::path& path) {
   const FileDescriptor there(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!there.is_open()) return system_failure("cannot open", path);

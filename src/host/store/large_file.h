@@ -21,6 +21,9 @@ struct FileContent {
 // Copies into a new file of mode 0600, which is on disk after sync_file_system(). Returns what was written. Failure:
 // the file is there.
 [[nodiscard]] Result<FileContent> copy_content(const std::filesystem::path& from, const std::filesystem::path& to);
+// Does the same by way of the file `part`, and makes the folder. A file that is there is replaced only by a whole copy on disk.
+[[nodiscard]] Result<FileContent> replace_content(const std::filesystem::path& from, const std::filesystem::path& to,
+                                                  const std::filesystem::path& part);
 // Puts on disk all that was written to the file system of this path.
 [[nodiscard]] Result<void> sync_file_system(const std::filesystem::path& path);
 

@@ -1,0 +1,55 @@
+// Keeps the blobs in a hospital's backup, and the append-only list of their hashes (docs/formats.md, "A hospital's backup").
+#pragma once
+
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <vector>
+
+#include "app/hospital/backup_manifest.h"
+#include "host/store/store.h"
+
+namespace caduceus {
+
+// Returns "blobs/3f/3fa2…", which is below a backup and below a hospital's directory alike.
+[[nodiscard]] std::string blob_path(const store::BlobId& id);
+
+using VisitListed = std::function<Result<void>(const store::BlobId& id, const Bytes32& hash)>;
+// Visits the blobs that a list has and has not erased. Returns false, and visits none, if the list is damaged.
+[[nodiscard]] Result<bool> for_each_listed(const std::filesystem::path& backup, const BlobList& list, const VisitListed& visit);
+
+// Brings a backup's blobs up to date. The backup stays valid under its old manifest until clean_up().
+class BlobBackup {
+ public:
+  // With `is_full` it looks at every blob, and not only at those that changed. REQUIRES: `before` outlives it.
+  BlobBackup(std::filesystem::path hospital, std::filesystem::path backup, const BackupManifest& before, bool is_full);
+
+  // Copies what a checkpoint of the records' store needs. Returns false if a blob went meanwhile: then it is to be called
+  // with a newer checkpoint. REQUIRES: each call has another time.
+  [[nodiscard]] Result<bool> update(const store::Store& checkpoint, Time now);
+  // Deletes erased blobs. REQUIRES: a manifest with list() is on disk.
+  [[nodiscard]] Result<void> clean_up() const;
+
+  [[nodiscard]] BlobList list() const;
+  [[nodiscard]] const std::set<store::BlobId>& unreadable() const { return list_.missing; }
+  [[nodiscard]] std::uint64_t new_blobs() const { return new_blobs_; }
+  [[nodiscard]] std::uint64_t copied() const { return copied_; }
+
+ private:
+  Result<void> apply(BlobChanges changes);
+  Result<void> rebuild(const store::Store& checkpoint, Time now);
+  Result<void> open_list();
+  Result<void> copy(const store::BlobId& id);
+  void add(const store::BlobId& id, const Bytes32& hash);
+  void append(const std::string& line);
+
+  std::filesystem::path hospital_, backup_;
+  const BackupManifest& before_;
+  BlobList list_;
+  std::ofstream file_;
+  std::set<store::BlobId> removed_;
+  bool is_rebuilt_ = false;
+  std::uint64_t new_blobs_ = 0, copied_ = 0;
+};
+
+}  // namespace caduceus

@@ -1,0 +1,155 @@
+// Tests the blobs of successive backups.
+#include "app/hospital/backup_blobs.h"
+
+#include <gtest/gtest.h>
+
+#include "host/records/record_store.h"
+#include "host/store/memory_store.h"
+#include "test/bytes_moved.h"
+#include "test/temporary_folder.h"
+
+namespace caduceus {
+namespace {
+
+namespace fs = std::filesystem;
+
+class backup_blobs : public testing::Test {
+ protected:
+  store::BlobId put() {
+    const auto id = rng.bytes<32>();
+    EXPECT_TRUE(records.put_opaque(id, Bytes(100, 1)));
+    return id;
+  }
+  bool update(BlobBackup& backup, const store::Store& checkpoint) { return backup.update(checkpoint, Time(++clock)).value(); }
+  void finish(const BlobBackup& backup) {
+    manifest.blobs = backup.list();
+    EXPECT_TRUE(backup.clean_up());
+  }
+  // Returns how many blobs it has copied.
+  std::uint64_t back_up(bool is_full = false) {
+    BlobBackup backup(hospital.path(), out.path(), manifest, is_full);
+    EXPECT_TRUE(update(backup, keys) || update(backup, keys));
+    finish(backup);
+    return backup.new_blobs();
+  }
+  static std::set<fs::path> files_in(const TemporaryFolder& folder) {
+    std::set<fs::path> files;
+    for (const auto& entry : fs::recursive_directory_iterator(folder.path() / "blobs")) {
+      if (entry.is_regular_file()) files.insert(entry.path().lexically_relative(folder.path()));
+    }
+    return files;
+  }
+  void expect_mirror() const {
+    std::set<fs::path> listed;
+    const auto note = [&](const store::BlobId& id, const Bytes32& /*hash*/) {
+      EXPECT_TRUE(listed.insert(blob_path(id)).second);
+      return Result<void>();
+    };
+    EXPECT_TRUE(for_each_listed(out.path(), manifest.blobs, note).value());
+    EXPECT_EQ(listed, files_in(hospital));
+    EXPECT_EQ(listed, files_in(out));
+    EXPECT_EQ(listed.size(), manifest.blobs.count);
+  }
+
+  TemporaryFolder hospital, out;
+  SeededRng rng{3};
+  store::MemoryStore keys{RecordStore::columns.size()};
+  std::unique_ptr<store::BlobStore> blobs = store::open_file_blob_store(hospital.path() / "blobs").value();
+  RecordStore records = RecordStore::open(keys, *blobs, SecretKey(Bytes32{1}), rng).value();
+  BackupManifest manifest;
+  std::uint64_t clock = 0;
+};
+
+TEST_F(backup_blobs, a_change_costs_the_same_among_ten_times_as_many) {
+  const auto cost_with = [&](int more) {
+    for (int i = 0; i < more; ++i) put();
+    const auto doomed = put();
+    back_up();
+    put();
+    EXPECT_TRUE(records.erase(doomed) && records.erase(doomed) && records.erase({9}));
+    const std::uint64_t before = test::bytes_moved();
+    EXPECT_EQ(back_up(), 1U);
+    const std::uint64_t cost = test::bytes_moved() - before;
+    expect_mirror();
+    return cost;
+  };
+  const std::uint64_t few = cost_with(20), many = cost_with(180);
+  EXPECT_LT(many, few + 50);
+  RecordProperty("bytes", std::to_string(few) + " " + std::to_string(many));
+}
+
+TEST_F(backup_blobs, an_interrupted_backup_spoils_neither_the_last_nor_the_next) {
+  const auto old = put();
+  back_up();
+  const auto brief = put();
+  ASSERT_TRUE(records.erase(old));
+  BlobBackup interrupted(hospital.path(), out.path(), manifest, false);
+  ASSERT_TRUE(update(interrupted, keys));
+  std::size_t there = 0;
+  const auto count = [&](const store::BlobId& id, const Bytes32& /*hash*/) {
+    if (id != brief && fs::exists(out.path() / blob_path(id))) ++there;
+    return Result<void>();
+  };
+  EXPECT_TRUE(for_each_listed(out.path(), manifest.blobs, count).value());
+  EXPECT_EQ(there, 2U);
+  ASSERT_TRUE(records.erase(brief));
+  put();
+  back_up();
+  expect_mirror();
+}
+
+TEST_F(backup_blobs, an_erasure_after_the_checkpoint_asks_for_another) {
+  const auto id = put();
+  const auto checkpoint = keys.snapshot().value();
+  ASSERT_TRUE(records.erase(id));
+  BlobBackup backup(hospital.path(), out.path(), manifest, false);
+  EXPECT_FALSE(update(backup, *checkpoint));
+  EXPECT_TRUE(update(backup, keys));
+  EXPECT_TRUE(backup.unreadable().empty());
+  finish(backup);
+  expect_mirror();
+}
+
+TEST_F(backup_blobs, an_unreadable_blob_is_tried_until_it_is_back) {
+  const fs::path file = hospital.path() / blob_path(put());
+  fs::rename(file, hospital.path() / "away");
+  back_up();
+  back_up();
+  EXPECT_EQ(manifest.blobs.missing.size(), 1U);
+  fs::rename(hospital.path() / "away", file);
+  EXPECT_EQ(back_up(), 1U);
+  expect_mirror();
+}
+
+TEST_F(backup_blobs, a_store_with_another_history_is_compared_in_full) {
+  put();
+  back_up();
+  put();
+  ++manifest.blobs.position.number;
+  EXPECT_EQ(back_up(), 1U);
+  expect_mirror();
+}
+
+TEST_F(backup_blobs, a_full_backup_replaces_missing_files_and_a_damaged_list) {
+  const auto id = put(), doomed = put();
+  back_up();
+  fs::remove(out.path() / blob_path(id));
+  ASSERT_TRUE(records.erase(doomed));
+  EXPECT_EQ(back_up(true), 1U);
+  expect_mirror();
+  std::fstream(out.path() / manifest.blobs.name()) << "0000";
+  EXPECT_EQ(back_up(true), 2U);
+  expect_mirror();
+}
+
+TEST_F(backup_blobs, those_of_an_earlier_release_are_not_copied_again) {
+  const auto id = put();
+  back_up();
+  manifest.blobs = {};
+  manifest.files = {{blob_path(id), {}}};
+  EXPECT_EQ(back_up(), 1U) << "the empty blob";
+  expect_mirror();
+}
+
+}  // namespace
+}  // namespace caduceus
