@@ -141,7 +141,7 @@ async function saveInHerPages() {
   const she = await Person.open(browser, net.linkOf(patient), wrong);
   await she.go('records', 'h1:1.1');
   const { path } = await she.saves(() => she.press('Save a receipt'));
-  await she.sees('It can be checked on the page');
+  await she.sees('Anyone can check it');
   const found = await verify(path);
   expect(found.status === 0, JSON.stringify(found));
   await she.look();
