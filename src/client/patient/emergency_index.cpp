@@ -76,11 +76,25 @@ Result<std::optional<T>> stored(Wallet& wallet, const Bytes& key) {
   return std::optional<T>(*std::move(value));
 }
 
+// IndexRoom says how many operations one round may add to the calls that wait.
+struct IndexRoom {
+  std::size_t operations = 0;
+  bool is_extended = false;
+};
+// Asks MED whether a call may have several operations only if several are due.
+Result<IndexRoom> room_for(Wallet& wallet, std::size_t due) {
+  constexpr std::size_t most_full_calls = 4;
+  const std::size_t calls = calls_at_once - std::min(calls_at_once, pat::calls_to_submit(wallet.step()).size());
+  if (due < 2 || calls == 0) return IndexRoom{calls, false};
+  TRY(const auto since, wallet.med().state(med::StateKey::extended()));
+  return IndexRoom{since ? std::min(calls, most_full_calls) * med::IndexLimits::operations : calls, since.has_value()};
+}
+
 // Makes calls for these, and for the slot, as far as there is room.
-Result<void> add_calls(Wallet& wallet, std::uint64_t next, std::span<const pat::RecordToIndex> records) {
+Result<void> add_calls(Wallet& wallet, std::uint64_t next, std::span<const pat::RecordToIndex> records, bool is_extended = false) {
   TRY(const PatientAccount* const account, wallet.account());
   roles::WriteSet step = wallet.step();
-  const auto added = pat::add_calls(step, {wallet.net(), account->key}, next, records, calls_at_once, wallet.rng());
+  const auto added = pat::add_calls(step, {wallet.net(), account->key, is_extended}, next, records, calls_at_once, wallet.rng());
   if (!added) return wallet.refused(Phrase::not_published, added.error());
   TRY_VOID(wallet.commit(step));
   return submit_calls(wallet);
@@ -124,18 +138,24 @@ Result<void> adopt_entries(Wallet& wallet) {
   return wallet.commit(step);
 }
 
-Result<bool> is_call_overtaken(Wallet& wallet, const Call& call, bool is_number_used) {
-  const auto operation = decode<med::IndexOperation>(call.input.value);
-  if (!operation) return false;
-  if (const auto id = pat::entry_changed_by(*operation)) {
+Result<bool> is_operation_overtaken(Wallet& wallet, const med::IndexOperation& operation, bool is_number_used) {
+  if (const auto id = pat::entry_changed_by(operation)) {
     TRY(const auto there, stored_entry(wallet, *id));
-    return pat::is_overtaken(*operation, is_number_used, there);
+    return pat::is_overtaken(operation, is_number_used, there);
   }
-  const auto* const named = std::get_if<med::SetSlot>(&*operation);
+  const auto* const named = std::get_if<med::SetSlot>(&operation);
   if (named == nullptr || !is_number_used) return false;
   TRY(const PatientAccount* const account, wallet.account());
   TRY(const auto index, stored<med::IndexRecord>(wallet, med::index_record_key(account->key.identity.name.value)));
   return !index || !index->slot || index->slot->slot != named->slot;
+}
+
+Result<bool> is_call_overtaken(Wallet& wallet, const Call& call, bool is_number_used) {
+  for (const med::IndexOperation& operation : pat::operations_in(call)) {
+    TRY(const bool is_lost, is_operation_overtaken(wallet, operation, is_number_used));
+    if (is_lost) return true;
+  }
+  return false;
 }
 
 // Finds out which hospitals of these records may run release 0.1.0, which takes tokens of no keyslot (R20). One that
@@ -157,14 +177,14 @@ std::set<Identity> older_hospitals(Wallet& wallet, std::span<const pat::HeldReco
 // of date.
 Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
   const roles::WriteSet step = wallet.step();
-  const std::size_t room = calls_at_once - std::min(calls_at_once, pat::calls_to_submit(step).size());
-  if (room == 0) return add_calls(wallet, next, {});
   std::vector<pat::HeldRecord> missing = pat::records_to_index(step);
-  missing.resize(std::min(missing.size(), room));
   std::vector<pat::HeldRecord> written = pat::records_to_write_anew(step);
+  TRY(const IndexRoom room, room_for(wallet, missing.size() + written.size()));
+  if (room.operations == 0 || !pat::has_room_for_entries(step)) return add_calls(wallet, next, {});
+  missing.resize(std::min(missing.size(), room.operations));
   const std::set<Identity> older = older_hospitals(wallet, missing, written);
   written = pat::records_to_write_anew(step, older);
-  written.resize(std::min(written.size(), room - missing.size()));
+  written.resize(std::min(written.size(), room.operations - missing.size()));
 
   std::vector<pat::RecordToIndex> records;
   const auto add = [&](pat::HeldRecord& record, std::uint32_t version) {
@@ -178,7 +198,7 @@ Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
     TRY(const auto there, stored_entry(wallet, roles::entry_id(pat::vault_of(step)->key, n)));
     add(record, there ? there->version + 1 : 1);
   }
-  return add_calls(wallet, next, records);
+  return add_calls(wallet, next, records, room.is_extended);
 }
 
 // Tells hospitals that they are to take no older tokens any more. One that does not answer, or runs release 0.1.0, is
@@ -214,15 +234,18 @@ Result<void> delete_old_entries(Wallet& wallet, std::uint64_t next) {
   TRY(const PatientAccount* const account, wallet.account());
   roles::WriteSet step = wallet.step();
   pat::leave_out_replaced(step);
-  for (const roles::EntryId& id : pat::entries_to_delete(step)) {
-    if (pat::calls_to_submit(step).size() >= calls_at_once) break;
+  TRY(const IndexRoom room, room_for(wallet, pat::entries_to_delete(step).size()));
+  std::vector<roles::EntryId> ids;
+  for (const roles::EntryId& id : pat::entries_to_delete(step, room.is_extended)) {
+    if (ids.size() == room.operations) break;
     TRY(const auto there, stored_entry(wallet, id));
     if (there) {
-      pat::delete_entry(step, {wallet.net(), account->key}, next, id, wallet.rng());
+      ids.push_back(id);
     } else {
       step.erase(pat::old_entries, id);  // a wallet that was restored has forgotten that it went
     }
   }
+  pat::delete_entries(step, {wallet.net(), account->key, room.is_extended}, next, ids, wallet.rng());
   return wallet.commit(step);
 }
 

@@ -45,7 +45,9 @@ void Chain::set_stored(const MblockHash& block, State state) {
   found->second = std::move(state);
 }
 
-BlockPlace Chain::place_above(const HeldHeader& parent) const { return {parent.height() + 1, tree_.median_time(parent), epoch_length_}; }
+BlockPlace Chain::place_above(const HeldHeader& parent) const {
+  return {parent.height() + 1, tree_.median_time(parent), epoch_length_, parent.signals == HeaderTree::median_span};
+}
 
 Checked<const HeldHeader*> Chain::add(const MblockHeader& header, Time now) {
   const std::size_t before = tree_.size();

@@ -17,6 +17,8 @@ class StorageView {
  public:
   virtual ~StorageView() = default;
   [[nodiscard]] virtual std::optional<Bytes> get(ByteView key) const = 0;
+  // Returns true if calls may have several operations, and the higher limits hold (docs/protocol.md §9, "The extended index").
+  [[nodiscard]] virtual bool is_extended() const { return false; }
 };
 constexpr std::size_t most_storage_key = 48;
 
@@ -44,6 +46,9 @@ using EntryId = ByteArray<16>;
 struct IndexLimits {
   static constexpr std::uint32_t entries = 4096;
   static constexpr std::uint64_t bytes = 8U << 20U;  // of sealed entries
+  static constexpr std::uint32_t extended_entries = 4 * entries;
+  static constexpr std::uint64_t extended_bytes = 4 * bytes;
+  static constexpr std::size_t operations = 32;  // in one call
   static constexpr std::size_t holders = 16;
 };
 
@@ -65,6 +70,11 @@ struct SetSlot {
 };
 using IndexOperation = std::variant<PutEntry, DeleteEntry, SetSlot>;
 
+// Makes the input of a call whose operations all happen, or none. REQUIRES: 1 to IndexLimits::operations of them.
+[[nodiscard]] Bytes index_input(std::vector<IndexOperation> operations);
+// Errors: as decode().
+[[nodiscard]] Checked<std::vector<IndexOperation>> operations_of(const Call& call);
+
 // IndexRecord is what stands under the account itself.
 struct IndexRecord {
   std::uint32_t entries = 0;
@@ -78,7 +88,7 @@ struct IndexRecord {
 [[nodiscard]] Bytes index_record_key(std::string_view index_key);
 [[nodiscard]] Bytes index_entry_key(std::string_view index_key, const EntryId& id);
 
-// Runs a call whose input is an encoded IndexOperation. Errors: Reject::index_version, index_entry_unknown,
+// Runs a call whose input index_input() made. Errors: Reject::index_version, index_entry_unknown,
 // index_limit, index_holders, and as decode().
 inline constexpr std::string_view emr_index_name = "emr-index";
 [[nodiscard]] Checked<std::vector<StorageChange>> run_emr_index(const StorageView& storage, const Call& call);

@@ -14,9 +14,11 @@ struct emr_index_contract : testing::Test {
   State state;
   std::array<std::uint64_t, 2> next{};
 
-  Checked<void> run(std::size_t patient, const IndexOperation& operation) {
+  Checked<void> run(std::size_t patient, const IndexOperation& operation) { return run_all(patient, {operation}); }
+  void extend() { state = Transition(state, {Height(1), Time(0), MedWorld::epoch_length, true}).state(); }
+  Checked<void> run_all(std::size_t patient, const std::vector<IndexOperation>& operations) {
     Transition after(state, {Height(1), Time(0), MedWorld::epoch_length});
-    const Call call{world.patient(patient).account.identity, next[patient], {std::string(emr_index_name)}, {encode(operation)}, {}};
+    const Call call{world.patient(patient).account.identity, next[patient], {std::string(emr_index_name)}, {index_input(operations)}, {}};
     TRY_VOID(after.apply(call));
     ++next[patient];
     state = after.state();
@@ -76,6 +78,10 @@ TEST_F(emr_index_contract, account_has_limits) {
   EXPECT_THAT(run(0, PutEntry{large}), refused_as(Reject::index_limit));
   ASSERT_TRUE(run(0, DeleteEntry{{0, 0}}));
   EXPECT_TRUE(run(0, PutEntry{large}));
+  large.id = {0xff, 0xfe};
+  EXPECT_THAT(run(0, PutEntry{large}), refused_as(Reject::index_limit));
+  extend();
+  EXPECT_TRUE(run(0, PutEntry{large}));
 }
 
 TEST_F(emr_index_contract, names_where_the_keyslot_lies) {
@@ -104,6 +110,27 @@ TEST_F(emr_index_contract, garbage_is_refused) {
   Transition after(state, {Height(1), Time(0), MedWorld::epoch_length});
   const Call call{world.patient(0).account.identity, 0, {std::string(emr_index_name)}, {{9}}, {}};
   EXPECT_THAT(after.apply(call), refused_as(Reject::unknown_value));
+}
+
+TEST_F(emr_index_contract, several_operations_need_the_extension_and_happen_together) {
+  const std::vector<IndexOperation> several{world.put(1, {1}), world.put(2, {1}), world.put(1, {2}), DeleteEntry{{2}}};
+  EXPECT_THAT(run_all(0, several), refused_as(Reject::unknown_value));
+  extend();
+  ASSERT_TRUE(run_all(0, several));
+  for (const IndexOperation& one : several) ASSERT_TRUE(run(1, one));
+  EXPECT_EQ(record(0), record(1));
+  EXPECT_EQ(entry(0, {1})->version, 2);
+  EXPECT_FALSE(entry(0, {2}));
+  EXPECT_THAT(run_all(0, {world.put(1, {3}), world.put(1, {3})}), refused_as(Reject::index_version));
+  EXPECT_THAT(run_all(0, {DeleteEntry{{1}}, DeleteEntry{{1}}}), refused_as(Reject::index_entry_unknown));
+}
+
+TEST_F(emr_index_contract, extended_account_has_a_limit) {
+  extend();
+  const Bytes at = StateKey::storage(emr_index_name, index_record_key(key(0)));
+  state = State(state.trie().put(at, encode(IndexRecord{IndexLimits::extended_entries - 1, 0, {}})));
+  EXPECT_THAT(run_all(0, {world.put(1, {1}), world.put(1, {2})}), refused_as(Reject::index_limit));
+  EXPECT_TRUE(run(0, world.put(1, {1})));
 }
 
 }  // namespace

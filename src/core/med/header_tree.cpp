@@ -11,6 +11,11 @@ namespace {
 
 bool is_heavier(const HeldHeader& a, const HeldHeader& b) { return takes_the_lead(a.work, b.work); }
 
+std::size_t signals_with(const MblockHeader& header, std::size_t below) {
+  const bool is_signal = header.nonce >= first_signal_nonce && header.nonce - first_signal_nonce < signal_nonces;
+  return is_signal ? std::min(below + 1, HeaderTree::median_span) : 0;
+}
+
 // Returns the highest header that is both of these, or that both descend from.
 const HeldHeader& common_ancestor(const HeldHeader& a, const HeldHeader& b) {
   const HeldHeader *one = &a, *other = &b;
@@ -41,6 +46,7 @@ HeaderTree::HeaderTree(const MedParameters& parameters, const MblockHeader& gene
   root.header = recent.back();
   root.hash = hash;
   root.body = BodyState::valid;
+  for (const MblockHeader& header : recent) root.signals = signals_with(header, root.signals);
   by_arrival_.push_back(&root);
   root_ = best_header_ = best_block_ = &root;
 }
@@ -93,6 +99,7 @@ Checked<const HeldHeader*> HeaderTree::add(const MblockHeader& header, Time now)
 
   HeldHeader& held = headers_[hash];
   held = {header, hash, parent, nullptr, work, ++arrived_};
+  held.signals = signals_with(header, parent->signals);
   by_arrival_.push_back(&held);
   unknown_bodies_.emplace(held.arrival, &held);
   if (is_heavier(held, *best_header_)) lead_to(held);

@@ -16,6 +16,10 @@ namespace caduceus::med {
 // parent.
 enum class BodyState : std::uint8_t { unknown, valid, invalid };  // a body above an invalid one is invalid, too
 
+// A miner signals that all nodes know the extended index by a nonce in this range (docs/protocol.md §9, "The extended index").
+constexpr std::uint64_t first_signal_nonce = 0xcad003ULL << 40U;
+constexpr std::uint64_t signal_nonces = 1ULL << 40U;
+
 struct HeldHeader {
   MblockHeader header;
   MblockHash hash{};
@@ -27,6 +31,7 @@ struct HeldHeader {
   std::uint64_t arrival = 0;  // counts headers
   BodyState body = BodyState::unknown;
   std::uint64_t validated = 0;  // counts valid bodies
+  std::size_t signals = 0;  // signalling headers in a row, up to this one; at most HeaderTree::median_span
 
   [[nodiscard]] Height height() const { return header.height; }
   [[nodiscard]] bool is_on_the_way() const { return parent == nullptr || parent->next == this; }

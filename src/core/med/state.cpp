@@ -22,6 +22,7 @@ class DraftStorage final : public StorageView {
  public:
   DraftStorage(const TrieDraft& draft, std::string_view contract) : draft_(draft), contract_(contract) {}
   [[nodiscard]] std::optional<Bytes> get(ByteView key) const override { return draft_.get(StateKey::storage(contract_, key)); }
+  [[nodiscard]] bool is_extended() const override { return draft_.contains(StateKey::extended()); }
 
  private:
   const TrieDraft& draft_;
@@ -92,6 +93,7 @@ Transition::Transition(const State& parent, const BlockPlace& place) : place_(pl
     return true;
   });
   for (Bytes& key : over) draft_.remove(std::move(key));
+  if (place.extends_index && !draft_.contains(StateKey::extended())) draft_.put(StateKey::extended(), encode(place.height));
 }
 
 Checked<void> Transition::check_signer(const Identity& signer) const {

@@ -10,7 +10,7 @@
 
 namespace caduceus::med {
 
-enum class Table : Byte { used = 1, retired = 2, calls = 3, storage = 4 };
+enum class Table : Byte { used = 1, retired = 2, calls = 3, storage = 4, extended = 5 };
 
 // StateKey says where things stand in the trie.
 struct StateKey {
@@ -19,6 +19,8 @@ struct StateKey {
   static Bytes used(Epoch epoch, const Identity& signer);
   static Bytes retired(const Identity& signer);
   static Bytes calls(const Identity& account);
+  // Makes the key that has a value once the index is extended.
+  static Bytes extended() { return table(Table::extended); }
   static Bytes storage(std::string_view contract, ByteView key);
 };
 
@@ -62,6 +64,7 @@ struct BlockPlace {
   Height height;
   Time median_time_past;  // median time of the 11 blocks up to its parent
   std::uint64_t epoch_length = 0;  // ms
+  bool extends_index = false;  // these 11 blocks all signal (header_tree.h)
 };
 
 // Returns true if no block at this place, or later on its branch, can have what the signer signs under this slot: the

@@ -54,9 +54,10 @@ void undo_calls(WriteSet& step, std::uint64_t first) {
   for (const med::SignedCall& one : calls_to_submit(step)) {
     if (one.call.number < first) continue;
     step.erase(calls, one.call.number);
-    const auto operation = decode<med::IndexOperation>(one.call.input.value);
-    const auto* const deleted = operation ? std::get_if<med::DeleteEntry>(&*operation) : nullptr;
-    if (deleted != nullptr && !is_hospital_entry(step, deleted->id)) step.put(old_entries, deleted->id, TransactionHash{});
+    for (const med::IndexOperation& operation : operations_in(one.call)) {
+      const auto* const deleted = std::get_if<med::DeleteEntry>(&operation);
+      if (deleted != nullptr && !is_hospital_entry(step, deleted->id)) step.put(old_entries, deleted->id, TransactionHash{});
+    }
   }
   if (auto vault = vault_of(step); vault && !vault->is_on_med && vault->call >= first) {
     vault->call.reset();

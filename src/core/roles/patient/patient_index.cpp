@@ -1,27 +1,61 @@
 #include "core/roles/patient/patient_index.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
 
 namespace caduceus::roles::patient {
 namespace {
 
+// Limits the calls that wait, because they share a recovery backup with the wallet's tables.
+constexpr std::size_t most_waiting_bytes = 64U << 10U;
+// Leaves room in the index for the hospitals' own entries.
+constexpr std::size_t most_record_entries = med::IndexLimits::extended_entries - 256;
+
 struct CallMaker {
   WriteSet& step;
   const MedAccount& account;
   std::uint64_t number;
   Rng& rng;
+  std::vector<med::IndexOperation> open{};  // of the call of this number
+  std::size_t open_bytes = 0;
 
+  // Closes the open call if the operation does not fit in. Returns the number of the call that would have it.
+  std::uint64_t make_room(const med::IndexOperation& operation) {
+    constexpr std::size_t list_bytes = 5;
+    const bool fits = open.size() < med::IndexLimits::operations && list_bytes + open_bytes + encode(operation).size() <= Call::most_input;
+    if (!account.is_extended || !fits) close();
+    return number;
+  }
+  void append(const med::IndexOperation& operation) {
+    make_room(operation);
+    open.push_back(operation);
+    open_bytes += encode(operation).size();
+  }
+  void close() {
+    if (open.empty()) return;
+    Call call{account.key.identity, number, {std::string(med::emr_index_name)}, {med::index_input(std::exchange(open, {}))}, {}};
+    step.put(calls, number++, med::sign_call(account.net, std::move(call), account.key, rng));
+    open_bytes = 0;
+  }
+  // Makes a call that ends with this operation, and returns its number.
   std::uint64_t add(const med::IndexOperation& operation) {
-    Call call{account.key.identity, number, {std::string(med::emr_index_name)}, {encode(operation)}, {}};
-    step.put(calls, number, med::sign_call(account.net, std::move(call), account.key, rng));
-    return number++;
+    append(operation);
+    close();
+    return number - 1;
   }
 };
+
+std::size_t bytes_of_calls(const WriteSet& step) {
+  std::size_t bytes = 0;
+  for (const med::SignedCall& one : calls_to_submit(step)) bytes += one.call.input.value.size();
+  return bytes;
+}
 
 // Numbers calls on after those that wait.
 CallMaker calls_after(WriteSet& step, const MedAccount& account, std::uint64_t next, Rng& rng) {
@@ -101,11 +135,7 @@ Bytes32 name_of_token(const std::optional<SecretKey>& token) {
 // MED would refuse a second call of the same version, and every call after it.
 bool has_call_for(const WriteSet& step, const EntryId& id) {
   return std::ranges::any_of(calls_to_submit(step), [&](const med::SignedCall& one) {
-    const auto operation = decode<med::IndexOperation>(one.call.input.value);
-    if (!operation) return false;
-    const auto* const written = std::get_if<med::PutEntry>(&*operation);
-    const auto* const deleted = std::get_if<med::DeleteEntry>(&*operation);
-    return (written != nullptr && written->entry.id == id) || (deleted != nullptr && deleted->id == id);
+    return std::ranges::any_of(operations_in(one.call), [&](const med::IndexOperation& each) { return entry_changed_by(each) == id; });
   });
 }
 
@@ -195,10 +225,13 @@ std::optional<Vault> vault_of(const WriteSet& step) { return step.get(vaults, on
 std::vector<HeldRecord> records_to_index(const WriteSet& step) {
   const std::set<TransactionHash> replaced = replaced_records(step);
   std::vector<HeldRecord> all = records_of(step);
+  const bool may_be_full = all.size() > most_record_entries;
   std::erase_if(all, [&](const HeldRecord& record) {
     const bool is_final = record.on_med && record.on_med->is_final;
     return !is_final || replaced.contains(record.htxm()) || step.get(indexed_records, record.htxm());
   });
+  // MED refuses a call that exceeds the limit, and then every later one, too: even one that deletes.
+  if (may_be_full) all.resize(std::min(all.size(), most_record_entries - std::min(most_record_entries, all_indexed(step).size())));
   return all;
 }
 
@@ -231,6 +264,8 @@ std::size_t count_outside_index(const WriteSet& step) {
   }));
 }
 
+bool has_room_for_entries(const WriteSet& step) { return bytes_of_calls(step) < most_waiting_bytes; }
+
 Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const RecordToIndex> records,
                         std::size_t most, Rng& rng) {
   auto vault = vault_of(step);
@@ -240,17 +275,24 @@ Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t
     vault->call = maker.add(med::SetSlot{vault->slot.hash(), {vault->holders.items}});
     step.put(vaults, only, *vault);
   }
+  std::size_t waiting_bytes = bytes_of_calls(step);
   for (const RecordToIndex& record : records) {
-    if (maker.number >= next + most) break;
+    if (maker.number >= next + most || waiting_bytes >= most_waiting_bytes) break;
     const TransactionHash htxm = record.record.htxm();
     const auto before = step.get(indexed_records, htxm);
     const std::uint32_t n = before ? before->n : step.get(next_entry, only).value_or(0);
-    TRY(const med::PutEntry entry, entry_of(step, account, *vault, n, record, rng));
+    TRY(const med::IndexOperation entry, entry_of(step, account, *vault, n, record, rng));
+    const std::uint64_t call = maker.make_room(entry);
+    if (call >= next + most) break;
+    maker.append(entry);
+    if (!account.is_extended) maker.close();
+    waiting_bytes += encode(entry).size();
     const EntryForm form{record.has_slot_token, note_of(step, htxm).has_value()};
-    step.put(indexed_records, htxm, IndexedRecord{n, maker.add(entry), before && before->is_on_med, {form}});
+    step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {form}});
     if (!before) step.put(next_entry, only, n + 1);
     if (record.has_slot_token) remember_token_slot(step, vault->slot.hash());
   }
+  maker.close();
   return {};
 }
 
@@ -299,19 +341,32 @@ void leave_out_replaced(WriteSet& step) {
   }
 }
 
-std::vector<EntryId> entries_to_delete(const WriteSet& step) {
+std::vector<EntryId> entries_to_delete(const WriteSet& step, bool is_extended) {
   std::vector<EntryId> all = all_old_entries(step);
   const auto vault = vault_of(step);
   if (vault && vault->call) return all;
   const std::size_t both = all.size() + records_of(step).size() + visited(step).size();
-  const std::size_t too_many = both - std::min<std::size_t>(both, med::IndexLimits::entries);
+  const std::size_t too_many =
+      both - std::min<std::size_t>(both, is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries);
   all.resize(std::min(all.size(), too_many));
   return all;
 }
 
 void delete_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const EntryId& id, Rng& rng) {
-  calls_after(step, account, next, rng).add(med::DeleteEntry{id});
-  step.erase(old_entries, id);
+  delete_entries(step, account, next, {&id, 1}, rng);
+}
+
+void delete_entries(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const EntryId> ids, Rng& rng) {
+  CallMaker maker = calls_after(step, account, next, rng);
+  for (const EntryId& id : ids) {
+    maker.append(med::DeleteEntry{id});
+    step.erase(old_entries, id);
+  }
+  maker.close();
+}
+
+std::vector<med::IndexOperation> operations_in(const Call& call) {
+  return med::operations_of(call).value_or(std::vector<med::IndexOperation>());
 }
 
 std::vector<med::SignedCall> calls_to_submit(const WriteSet& step) {

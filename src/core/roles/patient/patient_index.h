@@ -89,6 +89,7 @@ inline constexpr Table<Identity, Bytes32> hospital_entries{112};
 struct MedAccount {
   const NetworkId& net;
   const AggregateKey& key;
+  bool is_extended = false;  // a final block has the extended index, so a call may have several operations
   [[nodiscard]] Bytes32 index_key() const;  // its name
 };
 
@@ -109,7 +110,7 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 
 // Lists the records that are to get an entry. A final block of MED has them, since what no doctor signed is never there; they were not erased, and
-// no later record corrects or withdraws them, and the patient has not excluded them.
+// no later record corrects or withdraws them, and the patient has not excluded them. The list ends where the index is full.
 [[nodiscard]] std::vector<HeldRecord> records_to_index(const WriteSet& step);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
@@ -125,7 +126,9 @@ struct RecordToIndex {
   std::uint32_t version = 1;  // one above the entry's on MED, where there is one
   bool has_slot_token = true;  // or one that a hospital of release 0.1.0 takes
 };
-// Makes calls for MED: that the slot is held, if that is new; one for each of these records, as far as `most` calls wait at a time. `next` is the
+// Returns false while the calls that wait are as long as a recovery backup allows.
+[[nodiscard]] bool has_room_for_entries(const WriteSet& step);
+// Makes calls for MED: that the slot is held, if that is new; entries for these records, as far as `most` calls wait at a time. `next` is the
 // number of the account's call after MED's newest final block. Errors: Reject::keyslot_unknown (no biometrics enrolled), and factors_of()'s.
 [[nodiscard]] Checked<void> add_calls(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const RecordToIndex> records,
                                       std::size_t most, Rng& rng);
@@ -139,9 +142,12 @@ void settle_hospital_entry(WriteSet& step, const MedAccount& account, std::uint6
 // Makes old entries of those whose records were erased, corrected, withdrawn or excluded.
 void leave_out_replaced(WriteSet& step);
 // Lists the old entries that are to go now: all, once the new slot is on its way to MED; before that, as many as leave no room for the new ones.
-[[nodiscard]] std::vector<EntryId> entries_to_delete(const WriteSet& step);
+[[nodiscard]] std::vector<EntryId> entries_to_delete(const WriteSet& step, bool is_extended = false);
 // Makes a call for that. REQUIRES: MED has the entry, since it never takes a call that deletes another one, nor any after it.
 void delete_entry(WriteSet& step, const MedAccount& account, std::uint64_t next, const EntryId& id, Rng& rng);
+void delete_entries(WriteSet& step, const MedAccount& account, std::uint64_t next, std::span<const EntryId> ids, Rng& rng);
+// Returns the operations of one of the wallet's own calls.
+[[nodiscard]] std::vector<med::IndexOperation> operations_in(const Call& call);
 // Lists the calls in their order; they are the same bytes until they are final.
 [[nodiscard]] std::vector<med::SignedCall> calls_to_submit(const WriteSet& step);
 // Notes that a final block has the account's calls below this number.

@@ -409,5 +409,29 @@ TEST_F(IndexTest, a_holder_that_has_gone_is_replaced_and_the_keyslot_is_due_agai
   EXPECT_FALSE(vault_of(view())->is_held);
 }
 
+TEST_F(IndexTest, an_extended_index_gets_several_entries_in_a_call_and_a_lost_call_makes_all_due_again) {
+  account.is_extended = true;
+  visit();
+  take_anchored();
+  enrol();
+  ASSERT_TRUE(add(0));
+  ASSERT_EQ(calls_to_submit(view()).size(), 2U);
+  EXPECT_EQ(operations_in(calls_to_submit(view()).back().call).size(), 3U);
+  change([](WriteSet& one) { undo_calls(one, 1); });
+  EXPECT_EQ(records_to_index(view()).size(), 3U);
+  ASSERT_TRUE(add(0));
+  are_final(1);
+  EXPECT_EQ(count_outside_index(view()), 3U);
+  are_final(2);
+  EXPECT_EQ(count_outside_index(view()), 0U);
+
+  std::vector<EntryId> ids(med::IndexLimits::operations + 2);
+  for (EntryId& id : ids) id = world.rng.bytes<16>();
+  change([&](WriteSet& one) { delete_entries(one, account, 2, ids, world.rng); });
+  EXPECT_EQ(calls_to_submit(view()).size(), 2U);
+  change([](WriteSet& one) { undo_calls(one, 2); });
+  EXPECT_EQ(entries_to_delete(view()).size(), ids.size());
+}
+
 }  // namespace
 }  // namespace caduceus::roles::patient
