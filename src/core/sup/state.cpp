@@ -195,6 +195,13 @@ Checked<void> SnapshotRestorer::add(ByteView part) {
   for (const SnapshotEntry& entry : entries) {
     (entry.trie == SnapshotTrie::state ? state : revocations).push_back({entry.key.value, entry.value.value});
   }
+  // Staging comes before the update, because check() needs the way to the newest entry in memory.
+  if (staging_ && held_ + part.size() > most_held && !entries.empty()) {
+    staging_->put(state_, revocations_);
+    held_ = 0;
+    is_staged_ = true;
+  }
+  held_ += part.size();
   state_ = state_.updated(state);
   revocations_ = revocations_.updated(revocations);
   return {};
@@ -210,7 +217,10 @@ Checked<void> SnapshotRestorer::check(const SupRoots& roots, const TrieProof& pr
 
 Checked<StateRef> SnapshotRestorer::finish(const SupRoots& roots) {
   if (roots.state != state_.root() || roots.revocations != revocations_.root()) return reject(Reject::snapshot_roots);
-  return std::make_shared<const SupState>(roots, std::move(state_), std::move(revocations_));
+  if (is_staged_) staging_->put(state_, revocations_);
+  const auto state = std::make_shared<const SupState>(roots, std::move(state_), std::move(revocations_));
+  if (is_staged_) staging_->finished(state);
+  return state;
 }
 
 bool SupState::lets_time_go_back() const { return network_level(TrieDraft(state())) >= time_back_level; }

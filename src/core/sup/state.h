@@ -97,8 +97,24 @@ struct SnapshotEntry {
 // nothing for any other cursor.
 [[nodiscard]] std::optional<StatePart> snapshot_part(const SupState& state, ByteView cursor);
 
+// StateStaging is the host's store for a state that is being put together, and is too large for memory.
+class StateStaging {
+ public:
+  virtual ~StateStaging() = default;
+  // Stores both tries in place of those of the last call, and replaces them by versions that are read from the store.
+  virtual void put(PatriciaTrie& state, PatriciaTrie& revocations) = 0;
+  // Takes the finished state, which has the tries of the last put().
+  virtual void finished(const std::shared_ptr<const SupState>& state) = 0;
+};
+
 class SnapshotRestorer final : public Restorer {
  public:
+  // Limits the bytes of parts whose entries are in memory, if there is a staging.
+  static constexpr std::size_t most_held = 4 * most_part_bytes;
+
+  SnapshotRestorer() = default;
+  explicit SnapshotRestorer(std::shared_ptr<StateStaging> staging) : staging_(std::move(staging)) {}
+
   // Errors: Reject::snapshot_order, and as decode().
   [[nodiscard]] Checked<void> add(ByteView part) override;
   [[nodiscard]] Checked<void> check(const SupRoots& roots, const TrieProof& proof) const override;
@@ -108,6 +124,9 @@ class SnapshotRestorer final : public Restorer {
   PatriciaTrie state_;
   PatriciaTrie revocations_;
   Bytes last_;  // cursor of the newest entry
+  std::shared_ptr<StateStaging> staging_;
+  std::size_t held_ = 0;
+  bool is_staged_ = false;
 };
 
 }  // namespace caduceus::sup

@@ -191,6 +191,6 @@ StateRef SupLedger::load(const SupHeader& committed) {
 }
 
 std::optional<StatePart> SupLedger::part(const StateRef& state, ByteView cursor) const { return snapshot_part(as_sup(state), cursor); }
-std::unique_ptr<Restorer> SupLedger::restore() const { return std::make_unique<SnapshotRestorer>(); }
+std::unique_ptr<Restorer> SupLedger::restore() const { return std::make_unique<SnapshotRestorer>(archive_.stage()); }
 
 }  // namespace caduceus::sup

@@ -18,6 +18,8 @@ class StateArchive {
   // Keeps the state after a committed block. It has to be durable in the write that makes the block so.
   virtual void keep(const SupHeader& committed, const std::shared_ptr<const SupState>& state) = 0;
   [[nodiscard]] virtual std::shared_ptr<const SupState> load(const SupHeader& committed) = 0;
+  // Returns a place for a state that comes in parts, or null if it is to stay in memory.
+  [[nodiscard]] virtual std::shared_ptr<StateStaging> stage() { return nullptr; }
 };
 
 // How many transactions a leader puts into a block, so that a hospital that has seen none of them verifies them in a

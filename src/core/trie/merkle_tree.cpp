@@ -18,6 +18,14 @@ Bytes32 hash_node(const Bytes32& left, const Bytes32& right) {
   return sha256(bytes);
 }
 
+std::vector<Bytes32> level_above(const std::vector<Bytes32>& below) {
+  std::vector<Bytes32> level;
+  level.reserve(below.size() / 2 + below.size() % 2);
+  for (std::size_t i = 0; i + 1 < below.size(); i += 2) level.push_back(hash_node(below[i], below[i + 1]));
+  if (below.size() % 2 != 0) level.push_back(below.back());
+  return level;
+}
+
 // Climb goes from a leaf up to the root. In each level it has its place, and the number of nodes there.
 class Climb {
  public:
@@ -49,20 +57,24 @@ Bytes32 MerkleTree::hash_leaf(ByteView leaf) {
 
 void MerkleTree::build() {
   CHECK(size() <= UINT32_MAX);
-  while (levels_.back().size() > 1) {
-    const std::vector<Bytes32>& below = levels_.back();
-    std::vector<Bytes32> level;
-    level.reserve(below.size() / 2 + below.size() % 2);
-    for (std::size_t i = 0; i + 1 < below.size(); i += 2) level.push_back(hash_node(below[i], below[i + 1]));
-    if (below.size() % 2 != 0) level.push_back(below.back());
-    levels_.push_back(std::move(level));
+  while (levels_.back().size() > 1) levels_.push_back(level_above(levels_.back()));
+}
+
+MerkleTree::MerkleTree(const std::vector<Bytes>& first_leaves, const MerkleProof& last) : size_(last.size) {
+  CHECK(last.check().has_value() && last.index + 1 == first_leaves.size());
+  for (const Bytes& leaf : first_leaves) levels_.front().push_back(hash_leaf(leaf));
+  auto sibling = last.path.items.begin();
+  for (Climb climb(last.index, last.size); !climb.at_root(); climb.up()) {
+    if (climb.has_sibling() && climb.is_left()) levels_.back().push_back(*sibling);
+    if (climb.has_sibling()) ++sibling;
+    levels_.push_back(level_above(levels_.back()));
   }
 }
 
 Bytes32 MerkleTree::root() const { return size() == 0 ? sha256({}) : levels_.back().front(); }
 
 MerkleProof MerkleTree::prove(std::size_t index) const {
-  CHECK(index < size());
+  CHECK(index < levels_.front().size());
   MerkleProof proof{static_cast<std::uint32_t>(index), static_cast<std::uint32_t>(size()), {}};
   auto level = levels_.begin();
   for (Climb climb(proof.index, proof.size); !climb.at_root(); climb.up(), ++level) {

@@ -30,10 +30,14 @@ class MerkleTree {
   // leaves (CHECK).
   explicit MerkleTree(const auto& leaves) {
     for (const auto& leaf : leaves) levels_.front().push_back(hash_leaf(leaf));
+    size_ = levels_.front().size();
     build();
   }
+  // Builds the left part of a larger tree, from its first leaves and the proof of the last of these. Only these leaves can
+  // be proven. REQUIRES: the proof is well-formed, and has the index of the last leaf (CHECK).
+  MerkleTree(const std::vector<Bytes>& first_leaves, const MerkleProof& last);
 
-  [[nodiscard]] std::size_t size() const { return levels_.front().size(); }
+  [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] Bytes32 root() const;
   // REQUIRES: index < size() (CHECK).
   [[nodiscard]] MerkleProof prove(std::size_t index) const;
@@ -46,6 +50,7 @@ class MerkleTree {
   // The first level has the leaves' hashes, each next level the hashes of pairs. The last of an odd number goes up to
   // the next level as it is. This gives the tree of RFC 6962, which splits at the largest power of two.
   std::vector<std::vector<Bytes32>> levels_{1};
+  std::size_t size_ = 0;
 };
 
 // Checks that the leaf is where the proof says, under this root. A root does not bind its number of leaves: a proof

@@ -176,5 +176,18 @@ TEST(merkle_proof, encodes_within_limits) {
   EXPECT_THAT(decode<MerkleProof>(bytes), refused_as(Reject::truncated));
 }
 
+TEST(merkle_tree_part, proves_its_leaves_as_the_whole_tree_does) {
+  std::vector<Bytes> all;
+  for (Byte count = 1; count <= 20; ++count) {
+    all.emplace_back(3, count);
+    const MerkleTree whole(all);
+    for (Byte last = 0; last < count; ++last) {
+      const MerkleTree part(std::vector<Bytes>(all.begin(), all.begin() + last + 1), whole.prove(last));
+      EXPECT_EQ(part.root(), whole.root());
+      for (std::size_t i = 0; i <= last; ++i) EXPECT_EQ(part.prove(i), whole.prove(i));
+    }
+  }
+}
+
 }  // namespace
 }  // namespace caduceus

@@ -79,7 +79,7 @@ class PatriciaTrie {
   [[nodiscard]] TrieProof prove(ByteView key) const;
   // Checks that this trie is the beginning of the one with that root: up to `last`, this trie's last key, both have the
   // same entries. `proof` is the proof of `last` in the other trie. Who gets a large trie in parts, in the order of
-  // keys, sees so at each part whether the source lies. REQUIRES: all nodes are in memory. Errors: as verify() of a
+  // keys, sees so at each part whether the source lies. REQUIRES: the way to `last` is in memory. Errors: as verify() of a
   // proof, and Reject::snapshot_roots.
   [[nodiscard]] Checked<void> check_beginning(const Bytes32& root, ByteView last, const TrieProof& proof) const;
   // Visits every entry, in the order of keys. The views hold during the call only.

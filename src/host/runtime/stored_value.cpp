@@ -1,53 +1,74 @@
 #include "host/runtime/stored_value.h"
 
-namespace caduceus {
-namespace {
+#include "core/trie/trie_walk.h"
 
-Result<void> check_nodes(const store::Store& store, store::Column column, NibbleRow& place, const Bytes32& hash) {
-  TrieNodeKey key{{}, hash};
-  for (std::size_t i = 0; i < place.size(); ++i) key.place.value.push_back(place.view()[i]);
-  TRY(const auto bytes, store.get(column, encode(key)));
-  const auto node = bytes ? decode_node(*bytes) : reject(Reject::too_short);
-  if (!node || (*node)->reference.hash() != hash)
-    return failure("the node of key " + to_hex(encode(key)) + (bytes ? " is another" : " is missing"));
-  const std::size_t above = place.size();
-  const auto descend = [&](const TrieNodePtr& child) -> Result<void> {
-    if (!child || !child->reference.is_hash()) return {};  // all nodes below one that lies inside its parent do, too
-    return check_nodes(store, column, place, child->reference.hash());
-  };
-  if ((*node)->kind == TrieNode::Kind::extension) {
-    place.append(as_extension(**node).path());
-    TRY_VOID(descend(as_extension(**node).child));
-    place.shrink(above);
-  } else if ((*node)->kind == TrieNode::Kind::branch) {
-    for (std::size_t i = 0; i < 16; ++i) {
-      place.push(static_cast<Byte>(i));
-      TRY_VOID(descend(as_branch(**node).slots.children[i]));
-      place.shrink(above);
-    }
+namespace caduceus {
+
+Bytes node_key(Generation generation, const TrieNodeKey& key) {
+  if (generation == 0) return encode(key);
+  const Bytes& place = key.place.value;
+  Bytes packed(2 + (place.size() + 1) / 2 + key.hash.size());
+  packed.at(0) = generation;
+  packed.at(1) = static_cast<Byte>(place.size());
+  for (std::size_t i = 0; i < place.size(); ++i) packed[2 + i / 2] |= static_cast<Byte>(i % 2 == 0 ? place[i] << 4U : place[i]);
+  std::ranges::copy_backward(key.hash, packed.end());
+  return packed;
+}
+
+std::optional<Generation> generation_of(ByteView key) {
+  if (key.size() < 2) return std::nullopt;
+  const bool is_key = key[0] == 0 ? decode<TrieNodeKey>(key).has_value() : key.size() == 2 + (key[1] + 1U) / 2 + sizeof(Bytes32);
+  return is_key ? std::optional(key[0]) : std::nullopt;
+}
+
+void erase_generation(store::Batch& batch, store::Column column, Generation generation) {
+  batch.erase_range(column, ByteArray<1>{generation}, ByteArray<2>{generation, 0xff});
+}
+
+Result<void> erase_other_generations(store::Store& store, store::Column column, Generation kept) {
+  store::Batch batch;
+  for (unsigned from = 0; from <= UINT8_MAX; ++from) {
+    const ByteArray<1> first{static_cast<Byte>(from)};
+    from = UINT8_MAX;
+    TRY_VOID(store.for_each_from(column, first, [&](ByteView key, ByteView /*node*/) {
+      from = key[0];
+      if (from != kept) erase_generation(batch, column, key[0]);
+      return false;
+    }));
+  }
+  return batch.empty() ? Result<void>() : store.write(batch);
+}
+
+Result<std::uint64_t> count_nodes(const store::Store& store, store::Column column, Generation generation) {
+  std::uint64_t count = 0;
+  TRY_VOID(store.for_each_from(column, {}, [&](ByteView key, ByteView /*node*/) {
+    if (generation_of(key).value_or(generation) == generation) ++count;
+    return true;
+  }));
+  return count;
+}
+
+Result<void> check_trie(const store::Store& store, store::Column column, const Bytes32& root, Generation generation) {
+  for (TrieWalk walk(root); !walk.is_done();) {
+    const Bytes key = node_key(generation, walk.next());
+    TRY(const auto bytes, store.get(column, key));
+    if (!bytes || !walk.take(*bytes)) return failure("the node of key " + to_hex(key) + (bytes ? " is another" : " is missing"));
   }
   return {};
 }
 
-}  // namespace
-
-Result<void> check_trie(const store::Store& store, store::Column column, const Bytes32& root) {
-  NibbleRow place;
-  return root == empty_trie_root ? Result<void>() : check_nodes(store, column, place, root);
-}
-
 Bytes TrieNodes::load(const TrieNodeKey& key) const {
-  auto found = must_read(store_.get(column_, encode(key)));
+  auto found = must_read(store_.get(column_, node_key(generation_, key)));
   if (!found) halt("the store has lost a node of the state: restore this node from another one's chain");
   return *std::move(found);
 }
 
 void TrieNodes::put(store::Batch& batch, const PatriciaTrie& trie, std::span<const PatriciaTrie> others) const {
-  for_each_node_only_in(trie, others, [&](const TrieNodeKey& key, ByteView node) { batch.put(column_, encode(key), node); });
+  for_each_node_only_in(trie, others, [&](const TrieNodeKey& key, ByteView node) { batch.put(column_, node_key(generation_, key), node); });
 }
 
 void TrieNodes::erase(store::Batch& batch, const PatriciaTrie& trie, std::span<const PatriciaTrie> others) const {
-  for_each_node_only_in(trie, others, [&](const TrieNodeKey& key, ByteView /*node*/) { batch.erase(column_, encode(key)); });
+  for_each_node_only_in(trie, others, [&](const TrieNodeKey& key, ByteView /*node*/) { batch.erase(column_, node_key(generation_, key)); });
 }
 
 }  // namespace caduceus

@@ -50,12 +50,27 @@ template <class T>
   }
 }
 
+// A Generation sets the nodes of a state that is being fetched apart from those in use, so that either can be erased as
+// one range of keys (docs/formats.md, "Trie nodes on disk"). A store begins with generation 0, whose keys are longer.
+using Generation = std::uint8_t;
+[[nodiscard]] Bytes node_key(Generation generation, const TrieNodeKey& key);
+// Returns nothing for what is no node's key.
+[[nodiscard]] std::optional<Generation> generation_of(ByteView key);
+void erase_generation(store::Batch& batch, store::Column column, Generation generation);
+// Erases what an interrupted state sync has left in a column. Writes nothing if there is nothing.
+[[nodiscard]] Result<void> erase_other_generations(store::Store& store, store::Column column, Generation kept);
+// Counts the entries of a column, except for the nodes of other generations.
+[[nodiscard]] Result<std::uint64_t> count_nodes(const store::Store& store, store::Column column, Generation generation);
+
 // Keeps a trie's nodes in a column of a store (core/trie/patricia_trie.h). A store that lost a node halts the process
 // (system.h).
 class TrieNodes final : public TrieStore {
  public:
   // REQUIRES: the store outlives this object, and this object outlives the versions that read from it.
-  TrieNodes(const store::Store& store, store::Column column) : store_(store), column_(column) {}
+  TrieNodes(const store::Store& store, store::Column column, Generation generation = 0)
+      : store_(store), column_(column), generation_(generation) {}
+  // REQUIRES: no version of the earlier generation is read any more.
+  void set_generation(Generation generation) { generation_ = generation; }
   [[nodiscard]] Bytes load(const TrieNodeKey& key) const override;
 
   // Put or erase the nodes that a version has and none of the others has. Put them if the others are in the store,
@@ -66,9 +81,10 @@ class TrieNodes final : public TrieStore {
  private:
   const store::Store& store_;
   store::Column column_;
+  Generation generation_;
 };
 
 // Checks that the trie with this root is there, node by node. Failure: the first key whose node is not there.
-[[nodiscard]] Result<void> check_trie(const store::Store& store, store::Column column, const Bytes32& root);
+[[nodiscard]] Result<void> check_trie(const store::Store& store, store::Column column, const Bytes32& root, Generation generation = 0);
 
 }  // namespace caduceus

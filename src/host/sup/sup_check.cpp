@@ -143,7 +143,11 @@ class Check {
     if (first) first_ = *first;
     if (newest_ && !safety_) return failure("meta: safety is missing: this hospital must not vote before it has been restored");
     TRY(const auto abstention, find_record<sup::Abstention>(store_, Columns::meta, as_bytes(SupStore::abstention_key), "meta: abstention"));
-    const std::uint64_t others = 1 + (safety_ ? 1U : 0U) + (newest_ ? 1U : 0U) + (first ? 1U : 0U) + (abstention ? 1U : 0U);
+    TRY(generation_, SupStore::generation_in(store_));
+    state_nodes_.set_generation(generation_);
+    revocation_nodes_.set_generation(generation_);
+    const std::uint64_t others =
+        1 + (generation_ != 0 ? 1U : 0U) + (safety_ ? 1U : 0U) + (newest_ ? 1U : 0U) + (first ? 1U : 0U) + (abstention ? 1U : 0U);
     std::uint64_t count = 0;
     Result<void> scanned;
     TRY_VOID(store_.for_each_from(Columns::meta, {}, [&](ByteView key, ByteView value) {
@@ -197,9 +201,9 @@ class Check {
   }
   // Opens a state, and checks that all its nodes are there.
   [[nodiscard]] Result<SupReplay::State> open(const SupHeader& header) const {
-    const auto good = check_trie(store_, Columns::state, header.roots.state);
+    const auto good = check_trie(store_, Columns::state, header.roots.state, generation_);
     if (!good) return failure("state: " + good.error().message + " (version " + text_of(header.height) + ")");
-    const auto listed = check_trie(store_, Columns::revocations, header.roots.revocations);
+    const auto listed = check_trie(store_, Columns::revocations, header.roots.revocations, generation_);
     if (!listed) return failure("revocations: " + listed.error().message + " (version " + text_of(header.height) + ")");
     return sup::SupState::open(header.roots, state_nodes_, revocation_nodes_);
   }
@@ -224,15 +228,27 @@ class Check {
     return {};
   }
 
-  Result<void> committed_blocks() {
-    const Height from = replay_.next();
-    std::uint64_t below = 0;
-    TRY_VOID(store_.for_each_from(Columns::blocks, {}, [&](ByteView key, ByteView) {
-      const bool is_below = std::ranges::lexicographical_compare(key, encode(from));
-      below += is_below ? 1 : 0;
-      return is_below;
+  // Checks by their hashes that the blocks which were verified before are unchanged.
+  [[nodiscard]] Result<void> verified_blocks() const {
+    const Bytes end = encode(replay_.next());
+    std::optional<BlockHash> below;
+    Height next = first_;
+    bool is_linked = true;
+    TRY_VOID(store_.for_each_from(Columns::blocks, {}, [&](ByteView key, ByteView value) {
+      if (!std::ranges::lexicographical_compare(key, end)) return false;
+      const auto block = decode<SupBlock>(value);
+      is_linked = block && (!below || block->header.parent() == *below);
+      if (is_linked) below = block_hash(block->header);
+      is_linked = is_linked && std::ranges::equal(encode(SupStore::BlockName{next, *below}), key);
+      if (is_linked) ++next;
+      return is_linked;
     }));
-    if (below != from.value() - first_.value()) return failure("blocks: there is not one of each height below " + text_of(from));
+    if (is_linked && next == replay_.next()) return {};
+    return failure("blocks: there is not one of each height below " + text_of(replay_.next()) + ", from " + text_of(next) + " on");
+  }
+
+  Result<void> committed_blocks() {
+    TRY_VOID(verified_blocks());
     while (newest_ && replay_.next() <= newest_->height) {
       TRY(const std::vector<SupBlock> blocks, read_blocks(encode(replay_.next()), newest_->height));
       for (std::size_t i = 0; i <= blocks.size(); ++i) {
@@ -318,7 +334,7 @@ class Check {
     for (const auto& [height, version] : versions_) {
       const PatriciaTrie trie = trie_of(*version.state);
       for_each_node_only_in(trie, before, [&](const TrieNodeKey& place, ByteView node) {
-        const Bytes key = encode(place);
+        const Bytes key = node_key(generation_, place);
         const auto stored = store_.get(column, key);
         const bool is_right = stored && *stored && std::ranges::equal(**stored, node);
         if (checked && !is_right)
@@ -328,8 +344,7 @@ class Check {
       before.push_back(trie);
     }
     TRY_VOID(checked);
-    std::uint64_t count = 0;
-    TRY_VOID(store_.for_each_from(column, {}, [&](ByteView, ByteView) { return ++count > 0; }));
+    TRY(const std::uint64_t count, count_nodes(store_, column, generation_));
     checked_.nodes += count;
     if (count == expected) return {};
     return failure(name + ": " + std::to_string(count) + " nodes, where the versions have " + std::to_string(expected));
@@ -346,6 +361,7 @@ class Check {
   std::optional<sup::SafetyState> safety_;
   std::optional<SupHeader> newest_;  // the newest committed block
   Height first_{1};
+  Generation generation_ = 0;
   std::map<Height, Version> versions_;
   HeldHeaders held_;
   SupChecked checked_;

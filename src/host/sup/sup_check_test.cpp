@@ -239,11 +239,12 @@ TEST_F(sup_check, goes_on_where_it_was_unless_the_chain_is_another) {
   replay_to(work, 4);
   std::vector<Bytes> blocks = keys(1);
   const Bytes second = value(1, blocks[1]);
-  put(1, blocks[1], Bytes{1});  // it was looked at already
   const auto rest = check(0, work);
   ASSERT_TRUE(rest) << rest.error().message;
   EXPECT_EQ(rest->executed, whole->executed);
   EXPECT_EQ(rest->transactions, whole->transactions);
+  put(1, blocks[1], Bytes{1});
+  EXPECT_FALSE(check(0, work)) << "a block that was verified before has changed";
   expect_found(1, "all anew");
 
   // Another block stands where this one was.

@@ -24,12 +24,47 @@ Result<std::optional<T>> find(const store::Store& store, std::string_view key) {
 
 }  // namespace
 
-SupStore::SupStore(store::Store& store, std::uint64_t kept)
-    : store_(store), kept_(kept), state_nodes_(store, Columns::state), revocation_nodes_(store, Columns::revocations) {}
+// Nodes are those of one generation, of both tries.
+struct SupStore::Nodes final : sup::StateStaging {
+  Nodes(store::Store& where, Generation number)
+      : disk(where), generation(number), state(where, Columns::state, number), revocations(where, Columns::revocations, number) {}
+
+  void put(PatriciaTrie& state_trie, PatriciaTrie& revocation_trie) override {
+    Batch batch;
+    const auto replace = [&](const TrieNodes& nodes, PatriciaTrie& before, PatriciaTrie& trie) {
+      nodes.erase(batch, before, {&trie, 1});
+      nodes.put(batch, trie, {&before, 1});
+      before = trie = PatriciaTrie(trie.root(), nodes);
+    };
+    replace(state, staged_state, state_trie);
+    replace(revocations, staged_revocations, revocation_trie);
+    if (const auto written = disk.write(batch); !written) halt(written.error().message);
+    is_on_disk = true;
+  }
+  void finished(const std::shared_ptr<const sup::SupState>& whole) override { readers.emplace_back(whole); }
+
+  store::Store& disk;
+  Generation generation;
+  TrieNodes state, revocations;
+  PatriciaTrie staged_state, staged_revocations;
+  std::vector<std::weak_ptr<const sup::SupState>> readers;  // states that read these nodes, and are no versions
+  bool is_on_disk = false;
+};
+
+SupStore::SupStore(store::Store& store, std::uint64_t kept) : store_(store), kept_(kept) {}
+
+Result<Generation> SupStore::generation_in(const store::Store& store) {
+  TRY(const auto generation, find<Generation>(store, generation_key));
+  return generation.value_or(0);
+}
 
 Result<std::unique_ptr<SupStore>> SupStore::open(store::Store& store, const NetworkId& net, std::uint64_t kept) {
   std::unique_ptr<SupStore> opened(new SupStore(store, kept));
+  TRY(const Generation generation, generation_in(store));
+  opened->nodes_ = std::make_shared<Nodes>(store, generation);
   TRY_VOID(opened->read(net));
+  TRY_VOID(erase_other_generations(store, Columns::state, generation));
+  TRY_VOID(erase_other_generations(store, Columns::revocations, generation));
   return opened;
 }
 
@@ -62,7 +97,7 @@ Result<void> SupStore::read(const NetworkId& net) {
     const auto header = record<SupHeader>(value, version_key);
     if (!header) scanned = tl::unexpected(header.error());
     if (header && header->height != *height) scanned = failure("the store has a state under the wrong height");
-    if (scanned) versions_.push_back({*header, sup::SupState::open(header->roots, state_nodes_, revocation_nodes_)});
+    if (scanned) versions_.push_back({*header, sup::SupState::open(header->roots, nodes_->state, nodes_->revocations)});
     return scanned.has_value();
   }));
   TRY_VOID(scanned);
@@ -105,6 +140,7 @@ Batch SupStore::batch_of(const sup::Output& output) {
     prune();
     drop_old_versions(output.committed.size() + most_dropped);
   }
+  drop_unused_generations();
   return std::exchange(batch_, {});
 }
 
@@ -153,15 +189,56 @@ std::optional<SupBlock> SupStore::at(Height height) const {
   return block;
 }
 
+std::shared_ptr<sup::StateStaging> SupStore::stage() {
+  // Numbers are taken in turn, so that none is used again while the batch that erases its nodes is under way.
+  for (unsigned tried = 0; tried <= UINT8_MAX; ++tried) {
+    if (++last_staged_ == 0 || last_staged_ == nodes_->generation || others_.contains(last_staged_)) continue;
+    return others_[last_staged_] = std::make_shared<Nodes>(store_, last_staged_);
+  }
+  return nullptr;
+}
+
+// Makes the generation of a staged state the store's own, in place of all versions. Returns false for any other state.
+bool SupStore::adopt_staged(const std::shared_ptr<const sup::SupState>& state) {
+  const auto staged = std::ranges::find_if(
+      others_, [&](const auto& one) { return !one.second->readers.empty() && one.second->readers.front().lock() == state; });
+  if (staged == others_.end()) return false;
+  for (const Version& version : std::exchange(versions_, {})) {
+    batch_.erase(meta, key_of_version(version.header.height));
+    nodes_->readers.emplace_back(version.state);
+  }
+  nodes_->is_on_disk = true;
+  others_.emplace(nodes_->generation, nodes_);
+  nodes_ = staged->second;
+  others_.erase(staged);
+  batch_.put(meta, as_bytes(generation_key), encode(nodes_->generation));
+  return true;
+}
+
+void SupStore::drop_unused_generations() {
+  std::erase_if(others_, [&](const auto& one) {
+    const bool is_read = std::ranges::any_of(one.second->readers, [](const auto& reader) { return !reader.expired(); });
+    if (is_read || one.second.use_count() > 1) return false;
+    if (one.second->is_on_disk) {
+      erase_generation(batch_, Columns::state, one.first);
+      erase_generation(batch_, Columns::revocations, one.first);
+    }
+    return true;
+  });
+}
+
 void SupStore::keep(const SupHeader& committed, const std::shared_ptr<const sup::SupState>& state) {
   std::vector<PatriciaTrie> states;
   std::vector<PatriciaTrie> revocations;
-  if (!versions_.empty()) {
+  if (adopt_staged(state)) {
+    states.push_back(state->state());
+    revocations.push_back(state->revocations());
+  } else if (!versions_.empty()) {
     states.push_back(versions_.back().state->state());
     revocations.push_back(versions_.back().state->revocations());
   }
-  state_nodes_.put(batch_, state->state(), states);
-  revocation_nodes_.put(batch_, state->revocations(), revocations);
+  nodes_->state.put(batch_, state->state(), states);
+  nodes_->revocations.put(batch_, state->revocations(), revocations);
   batch_.put(meta, key_of_version(committed.height), encode(committed));
   versions_.push_back({committed, state});
 }
@@ -182,8 +259,8 @@ void SupStore::drop_old_versions(std::size_t most) {
       states.push_back(version.state->state());
       revocations.push_back(version.state->revocations());
     }
-    state_nodes_.erase(batch_, old.state->state(), states);
-    revocation_nodes_.erase(batch_, old.state->revocations(), revocations);
+    nodes_->state.erase(batch_, old.state->state(), states);
+    nodes_->revocations.erase(batch_, old.state->revocations(), revocations);
     batch_.erase(meta, key_of_version(old.header.height));
   }
 }

@@ -22,7 +22,7 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   };
   // These are keys of the column `meta`. A height follows version_key.
   static constexpr std::string_view net_key = "net", safety_key = "safety", newest_key = "newest", first_key = "first",
-                                    version_key = "version ", abstention_key = "abstention";
+                                    version_key = "version ", abstention_key = "abstention", generation_key = "generation";
   static constexpr std::size_t most_versions = 16;  // states that are kept; one that is still read stays longer
   // States that are dropped in one batch, beside as many as came. A batch must not take long.
   static constexpr std::size_t most_dropped = 4;
@@ -43,6 +43,9 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   // Makes the first batch of a new store, for a replica that was restored and has to wait.
   [[nodiscard]] static store::Batch restored(const NetworkId& net, const sup::Abstention& abstention);
 
+  // Returns the generation of the nodes of all states in a store.
+  [[nodiscard]] static Result<Generation> generation_in(const store::Store& store);
+
   // Returns where a replica goes on. `initial` is the safety state of one that begins.
   [[nodiscard]] sup::Recovered recover(const sup::SafetyState& initial) const;
 
@@ -60,8 +63,11 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
 
   void keep(const SupHeader& committed, const std::shared_ptr<const sup::SupState>& state) override;
   [[nodiscard]] std::shared_ptr<const sup::SupState> load(const SupHeader& committed) override;
+  // The staging writes to the store at once. Its nodes count only once keep() is given its state.
+  [[nodiscard]] std::shared_ptr<sup::StateStaging> stage() override;
 
  private:
+  struct Nodes;
   struct Version {
     SupHeader header;  // the state is that after this block
     std::shared_ptr<const sup::SupState> state;
@@ -72,12 +78,15 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   void commit(const SupBlock& block);
   void begin_above(const SupHeader& joined);
   void prune();
+  [[nodiscard]] bool adopt_staged(const std::shared_ptr<const sup::SupState>& state);
+  void drop_unused_generations();
   void drop_old_versions(std::size_t most);
 
   store::Store& store_;
   std::uint64_t kept_;
-  TrieNodes state_nodes_;
-  TrieNodes revocation_nodes_;
+  std::shared_ptr<Nodes> nodes_;  // of `versions_`
+  std::map<Generation, std::shared_ptr<Nodes>> others_;  // staged ones, and replaced ones that are still read
+  Generation last_staged_ = 0;
 
   std::optional<sup::SafetyState> safety_;  // as found on disk
   std::optional<sup::Abstention> abstention_;  // as found on disk

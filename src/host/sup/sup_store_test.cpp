@@ -196,5 +196,57 @@ TEST_F(sup_store, a_record_that_is_none_is_not_opened_and_a_lost_block_halts) {
   EXPECT_FALSE(SupStore::open(disk, net, 1));
 }
 
+TEST_F(sup_store, a_large_state_is_put_together_on_disk_and_an_abandoned_one_leaves_nothing) {
+  open();
+  change(1);
+  commit(1);
+  PatriciaTrie trie = state->state();
+  for (std::uint64_t i = 0; i < 170; ++i) trie = trie.put(encode(i * 977), Bytes(60'000, static_cast<Byte>(i)));
+  const PatriciaTrie revoked = PatriciaTrie().put(Bytes{1}, Bytes{2});
+  SupRoots roots = state->roots;
+  roots.state = trie.root();
+  roots.revocations = revoked.root();
+  const auto fetch = [&] {
+    sup::SnapshotRestorer restorer(store->stage());
+    Bytes cursor;
+    do {
+      const auto part = sup::snapshot_part({roots, trie, revoked}, cursor);
+      EXPECT_TRUE(restorer.add(part->content.value));
+      EXPECT_TRUE(!part->proof || restorer.check(roots, *part->proof));
+      cursor = part->next.value;
+    } while (!cursor.empty());
+    EXPECT_GT(entries(2), 100) << "most of it has left memory";
+    return std::static_pointer_cast<const sup::SupState>(restorer.finish(roots).value());
+  };
+  fetch();
+  write({});
+  EXPECT_EQ(entries(2), 1);
+  fetch();
+  open();
+  EXPECT_EQ(entries(2), 1);
+
+  auto read = store->load(block(1, 1).header);
+  state = fetch();
+  sup::Output output;
+  output.joined = block(50, 50).header;
+  output.proof = proof_of(block(50, 50));
+  store->keep(*output.joined, state);
+  write(output);
+  EXPECT_EQ(read->state().get(encode(std::uint64_t{1})), encode(std::uint64_t{1}));
+  read.reset();
+  write({});
+  std::size_t nodes = 0;
+  for_each_node_only_in(trie, {}, [&](const TrieNodeKey&, ByteView) { ++nodes; });
+  EXPECT_EQ(entries(2), nodes);
+  EXPECT_EQ(versions(), 1);
+  for (std::uint64_t height = 51; height <= 70; ++height) {
+    change(height);
+    commit(height);
+  }
+  open();
+  EXPECT_TRUE(check_trie(disk, SupStore::Columns::state, state->roots.state, *SupStore::generation_in(disk)));
+  EXPECT_EQ(store->load(block(70, 70).header)->revocations().get(Bytes{1}), Bytes{2});
+}
+
 }  // namespace
 }  // namespace caduceus
