@@ -315,6 +315,9 @@ Result<PublicPage> receipt_parts(const ChainView& view, Height height) {
     TRY(proof, sup::prove_commit(anchoring->height, view.committees().commit_depth(), sblock_at));
   }
   const bool is_lasting = proof.has_value();
+  if (!anchoring) {
+    TRY(proof, view.anchor_from(height));  // SUP's blocks of that time may be pruned
+  }
   if (!proof) proof = view.newest();
   const std::uint64_t anchored = proof ? proof->block.roots.anchor_height.value() : 0;
   // MED's moment may be a little older than SUP's.

@@ -4,6 +4,7 @@
 #include <map>
 #include <ranges>
 
+#include "host/med/med_pruning.h"
 #include "host/med/med_store.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/stored_value.h"
@@ -37,6 +38,9 @@ std::vector<std::string> ChainView::names_of(const QuorumCertificate& certificat
 }
 
 Result<void> ChainView::read() {
+  TRY(const Generation generation, SupStore::generation_in(*sup_));
+  state_nodes_->set_generation(generation);
+  revocation_nodes_->set_generation(generation);
   TRY(newest_, find_record<CommitProof>(*sup_, Sup::meta, as_bytes(SupStore::newest_key), SupStore::newest_key));
   Result<void> found;
   TRY_VOID(med_->for_each_back_from(Med::final_chain, std::nullopt, [&](ByteView key, ByteView) {
@@ -46,6 +50,8 @@ Result<void> ChainView::read() {
     return false;
   }));
   TRY_VOID(found);
+  TRY(const MedPruning pruning, pruning_of(*med_));
+  final_height_ = pruning.joining.value_or(final_height_);
   return read_open();
 }
 
@@ -106,6 +112,12 @@ Result<std::optional<MblockHash>> ChainView::final_at(Height height) const {
   return find_record<MblockHash>(*med_, Med::final_chain, encode(height), "final chain");
 }
 
+Result<std::optional<CommitProof>> ChainView::anchor_from(Height height) const {
+  TRY(auto proof, find_record<CommitProof>(*med_, Med::anchors, MedStore::anchor_key(height), "anchor"));
+  if (proof && proof->block.roots.anchor_height >= height) return proof;
+  return find_record<CommitProof>(*med_, Med::anchors, MedStore::anchor_key(height + MedStore::anchor_stretch), "anchor");
+}
+
 Result<std::optional<MblockHeader>> ChainView::mblock_header(const MblockHash& block) const {
   return find_record<MblockHeader>(*med_, Med::headers, block, "header");
 }
@@ -122,6 +134,8 @@ Result<std::vector<MblockHash>> ChainView::blocks_with(const TransactionHash& ht
     std::ranges::copy(key.subspan(htxm.size()), blocks.emplace_back().begin());
     return blocks.size() < most;
   }));
+  TRY(const auto old, find_pruned_record(*med_, htxm));
+  for (const PrunedRecord& one : old) blocks.push_back(one.block);
   return blocks;
 }
 

@@ -31,6 +31,8 @@ class ChainView {
   // Returns the height of MED's newest final block.
   [[nodiscard]] Height final_height() const { return final_height_; }
   [[nodiscard]] Result<std::optional<MblockHash>> final_at(Height height) const;
+  // Returns the first certificate that MED's node keeps of an anchor at or above this height.
+  [[nodiscard]] Result<std::optional<CommitProof>> anchor_from(Height height) const;
   // Return what MED's node keeps of a block: it drops what has lost.
   [[nodiscard]] Result<std::optional<MblockHeader>> mblock_header(const MblockHash& block) const;
   [[nodiscard]] Result<std::optional<MedBody>> mblock_body(const MblockHash& block) const;

@@ -124,11 +124,11 @@ TEST_F(Verify, both_chains_from_nodes_and_from_disk) {
   EXPECT_EQ(asked.at("sup_transactions"), 1);
   EXPECT_GE(asked.at("height"), 5);
   EXPECT_EQ(asked.at("anchored"), true);
-  EXPECT_FALSE(std::filesystem::exists(path("dr-lee") + "/verify/sup"));
+  EXPECT_TRUE(std::filesystem::exists(path("dr-lee") + "/verify/sup"));
 
   // Killed, it goes on where it was, and ends where the other one did, or above.
   Begun first;
-  for (int i = 0; i < 50 && !first.is_killed; ++i) first = kill_after_a_line(of_nodes());
+  for (int i = 0; i < 50 && !first.is_killed; ++i) first = kill_after_a_line(of_nodes() + " --from-start");
   ASSERT_TRUE(first.is_killed);
   EXPECT_EQ(first.height, 2);
   const Begun second = kill_after_a_line(of_nodes());

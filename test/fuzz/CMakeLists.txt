@@ -52,7 +52,7 @@ endfunction()
 # These judge an input in microseconds.
 caduceus_fuzz_targets(2200
   account ack body_opener codec dispute_record emergency_page emergency_record hex identity index_entry
-  index_operation index_record licence mblock_header med_question med_reply med_request med_response merkle_proof
+  index_operation index_record licence mblock_header med_question med_reply med_request med_response merkle_proof pruned_body
   patient_account policy record_head record_proof revocation_entry rlp safety_state scalar sealed sealed_entry
   signer_set slot slot_ledger slot_mark snapshot_part stream_edits sup_block sup_question trie_edits trie_node
   trie_proof used_slots clock_jump resumption cda dicom

@@ -99,6 +99,7 @@ void add_requests(const Corpus& corpus, const MedChain& chain) {
 void add_chain(const Corpus& corpus, const MedChain& chain) {
   corpus.add_value("med_body", chain.body());
   corpus.add_value("med_body", MedBody(), "valid_empty");
+  corpus.add_value("pruned_body", pruned(chain.body()));
   corpus.add_value("signed_bundle", chain.bundle);
   corpus.add_value("signed_bundle", chain.waiting, "valid_other");
   corpus.add_value("record_proof", prove_record(chain.body(), 0, 0));

@@ -47,6 +47,11 @@ FUZZ_DECODER(med_body, MedBody) {
   CHECK(!(value == honest) || state == chain.full().state);
 }
 
+FUZZ_DECODER(pruned_body, PrunedBody) {
+  const MedChain& chain = med_chain();
+  CHECK(!verify(chain.full().transactions, value) || value.bundles == chain.body().bundles);
+}
+
 // What verifies under the header's root is of a record that the block has, in the bundle that the block has it in. Indices and sizes of trees
 // may lie (RFC 6962 binds them by the path's shape only), what stands in the leaves may not.
 FUZZ_DECODER(record_proof, RecordProof) {

@@ -78,6 +78,7 @@ struct HospitalServeOptions : LanguageOption {
   std::filesystem::path directory;
   std::size_t threads = 1;
   std::uint64_t keep_blocks = 0;
+  std::uint64_t keep_med_blocks = 0;
   unsigned share = 100;
   std::size_t cache_mb = 64;
   FhirOptions fhir;
@@ -101,9 +102,11 @@ struct HospitalServeOptions : LanguageOption {
     command.add_option("--threads", threads, "The number of worker threads for each chain and for the records service")
         .range(1, 256)
         .shows_default();
+    command.add_option("--keep-blocks", keep_blocks, "How many recent SUP blocks to keep; all by default. SUP's state is never pruned")
+        .range(std::uint64_t{1}, ~std::uint64_t{0});
     command
-        .add_option("--keep-blocks", keep_blocks,
-                    "How many recent SUP blocks to keep; all by default. SUP's state and MED are never pruned")
+        .add_option("--keep-med-blocks", keep_med_blocks,
+                    "How many final MED blocks to keep whole; all by default. Records in older blocks can still be proven")
         .range(std::uint64_t{1}, ~std::uint64_t{0});
     command.add_option("--cpu-share", share, "The percentage of one core to use if the hospital mines").range(1U, 100U).shows_default();
     command.add_option("--cache-mb", cache_mb, "The size of the databases' read cache, in MiB").range(1, 1'048'576).shows_default();
@@ -129,6 +132,7 @@ struct HospitalServeOptions : LanguageOption {
     HospitalNode::Options node;
     node.sup = {threads, keep_blocks == 0 ? ~std::uint64_t{0} : keep_blocks};
     node.med.threads = threads;
+    if (keep_med_blocks > 0) node.med.kept_bodies = keep_med_blocks;
     if (config.mines) node.med.mining = MedServer::Mining{self, 1, share};
     node.folder = directory;
     return node;

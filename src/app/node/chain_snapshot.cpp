@@ -4,6 +4,7 @@
 
 #include "core/sup/state.h"
 #include "host/med/med_check.h"
+#include "host/med/med_state_stream.h"
 #include "host/runtime/epoch_files.h"
 #include "host/store/large_file.h"
 
@@ -11,7 +12,7 @@ namespace caduceus {
 namespace {
 
 // A piece of the file: u32 length, then so many bytes, the first of which says what follows.
-enum class Piece : Byte { head = 0, sup_part = 1, med_block = 2, end = 3, epoch_end = 4 };
+enum class Piece : Byte { head = 0, sup_part = 1, med_block = 2, end = 3, epoch_end = 4, med_chunk = 5 };
 
 struct Head {
   Text<1, 32> kind{"caduceus chains 1"};
@@ -101,7 +102,6 @@ Result<void> write_state(PieceWriter& out, const sup::SupState& state) {
 
 Result<void> write_blocks(const LanguageOption& words, PieceWriter& out, const MedStore& med, const sup::Anchor& last,
                           const Progress& progress) {
-  if (med.height_of(last.block) != last.height) return words.fail(Phrase::anchor_not_reached);
   for (Height height(1); height <= last.height; ++height) {
     const auto header = med.header_at(height);
     auto body = header ? med.body(mblock_hash(*header)) : std::nullopt;
@@ -112,7 +112,16 @@ Result<void> write_blocks(const LanguageOption& words, PieceWriter& out, const M
   return {};
 }
 
-// What of a snapshot was checked so far: SUP's parts first, then MED's blocks.
+Result<void> write_med_state(PieceWriter& out, const store::Store& med) {
+  TRY(MedStateWriter writer, MedStateWriter::open(med, Height(0)));
+  for (;;) {
+    TRY(const Bytes chunk, writer.next());
+    if (chunk.empty()) return {};
+    TRY_VOID(out.write(Piece::med_chunk, chunk));
+  }
+}
+
+// What of a snapshot was checked so far: SUP's parts first, then MED's blocks or its state.
 class Taking {
  public:
   Taking(const LanguageOption& words, const sup::Genesis& genesis, const SnapshotTarget& to, const Progress& progress)
@@ -121,6 +130,10 @@ class Taking {
   Result<void> begin(std::size_t threads) {
     TRY(replay_, MedReplay::open(to_.med, terms_, threads));
     if (replay_->chain().anchor().height() != Height(0)) return words_.fail(Phrase::chain_is_there, {"MED"});
+    if (to_.sup == nullptr) return {};
+    TRY(sup_store_, SupStore::open(*to_.sup, genesis_.network(), ~std::uint64_t{0}));
+    if (sup_store_->recover({}).committed) return words_.fail(Phrase::chain_is_there, {"SUP"});
+    restorer_ = sup::SnapshotRestorer(sup_store_->stage());
     return {};
   }
 
@@ -135,7 +148,8 @@ class Taking {
       if (const auto good = restorer_.add(content); !good) return words_.refuse(Phrase::state_in_snapshot, good.error());
       return {};
     }
-    if (piece != Piece::med_block) return misplaced();
+    if (piece == Piece::med_chunk) return take_chunk(content);
+    if (piece != Piece::med_block || med_state_) return misplaced();
     TRY_VOID(take_state());
     auto block = decode<MedBlock>(content);
     if (!block) return words_.refuse(Phrase::block_in_snapshot, block.error());
@@ -146,13 +160,9 @@ class Taking {
   Result<SnapshotSummary> finish() {
     if (!proof_) return misplaced();
     TRY_VOID(take_state());
-    TRY_VOID(take_blocks());
     const sup::Anchor anchor = state_->anchor();
-    const med::HeldHeader& best = replay_->chain().best();
-    if (best.hash != anchor.block || best.height() != anchor.height) {
-      return words_.fail(Phrase::snapshot_ends_elsewhere, {to_hex(anchor.block), std::to_string(anchor.height.value())});
-    }
-    if (anchor.height != replay_->chain().anchor().height()) TRY_VOID(replay_->settle(anchor.block));
+    TRY(const bool has_anchor, med_state_ ? finish_med_state(anchor) : finish_blocks(anchor));
+    if (!has_anchor) return words_.fail(Phrase::snapshot_ends_elsewhere, {to_hex(anchor.block), std::to_string(anchor.height.value())});
     TRY_VOID(keep_epochs(to_.folder, committees_));
     if (to_.sup != nullptr) TRY_VOID(keep_state());
     return SnapshotSummary{proof_->block.height, proof_->block.time, anchor.height, 0};
@@ -194,18 +204,43 @@ class Taking {
     return {};
   }
 
+  Result<bool> finish_blocks(const sup::Anchor& anchor) {
+    TRY_VOID(take_blocks());
+    const med::HeldHeader& best = replay_->chain().best();
+    if (best.hash != anchor.block || best.height() != anchor.height) return false;
+    if (anchor.height != replay_->chain().anchor().height()) TRY_VOID(replay_->settle(anchor.block));
+    return true;
+  }
+
+  Result<void> take_chunk(const Bytes& content) {
+    if (!med_state_) {
+      if (state_) return misplaced();
+      TRY_VOID(take_state());
+      med_state_.emplace(committees_, terms_.genesis, MedPruning(), state_->anchor().height);
+    }
+    const auto batch = med_state_->take(content);
+    if (!batch) return words_.refuse(Phrase::block_in_snapshot, batch.error());
+    return to_.med.write(*batch);
+  }
+
+  Result<bool> finish_med_state(const sup::Anchor& anchor) {
+    if (!med_state_->is_complete()) return false;
+    TRY(const store::Batch batch, med_state_->finish(to_.med));
+    TRY_VOID(to_.med.write(batch));
+    TRY(const MblockHeader there, final_header(to_.med, anchor.height));
+    return mblock_hash(there) == anchor.block;
+  }
+
   // As a replica does that joined by a snapshot.
   Result<void> keep_state() {
-    TRY(const auto kept, SupStore::open(*to_.sup, genesis_.network(), ~std::uint64_t{0}));
-    if (kept->recover({}).committed) return words_.fail(Phrase::chain_is_there, {"SUP"});
     const QuorumCertificate& certificate = proof_->certificate();
     sup::Output output;
     output.safety = sup::initial_safety(certificate);
     output.joined = proof_->block;
     output.proof = proof_;
     output.abstention = to_.abstention;
-    kept->keep(proof_->block, state_);
-    return to_.sup->write(kept->batch_of(output));
+    sup_store_->keep(proof_->block, state_);
+    return to_.sup->write(sup_store_->batch_of(output));
   }
 
   const LanguageOption& words_;
@@ -215,6 +250,8 @@ class Taking {
   MedTerms terms_ = MedTerms::of(genesis_);
   CommitteeChain committees_ = terms_.committees;
   std::unique_ptr<MedReplay> replay_;
+  std::unique_ptr<SupStore> sup_store_;
+  std::optional<MedStateReader> med_state_;
   sup::SnapshotRestorer restorer_;
   std::optional<CommitProof> proof_;
   std::shared_ptr<const sup::SupState> state_;
@@ -238,6 +275,8 @@ Result<SnapshotSummary> write_snapshot(const LanguageOption& words, const std::f
   const auto proof = sup_store->recover({}).committed;
   if (!proof) return words.fail(Phrase::no_committed_block);
   const auto state = sup_store->load(proof->block);
+  if (med_store->height_of(state->anchor().block) != state->anchor().height) return words.fail(Phrase::anchor_not_reached);
+  TRY(const MedPruning pruning, pruning_of(med));
 
   PieceWriter out(file);
   const auto write = [&]() -> Result<std::uint64_t> {
@@ -246,7 +285,7 @@ Result<SnapshotSummary> write_snapshot(const LanguageOption& words, const std::f
     }
     TRY_VOID(out.write(Piece::head, encode(Head{{"caduceus chains 1"}, genesis.network(), *proof})));
     TRY_VOID(write_state(out, *state));
-    TRY_VOID(write_blocks(words, out, *med_store, state->anchor(), progress));
+    TRY_VOID(pruning.highest > Height(0) ? write_med_state(out, med) : write_blocks(words, out, *med_store, state->anchor(), progress));
     return out.finish();
   };
   const auto bytes = write();

@@ -18,6 +18,7 @@ struct VerifyOptions : MemberOptions {
   std::filesystem::path snapshot;
   std::vector<std::string> sup_nodes, med_nodes;
   std::size_t threads = 2;
+  bool from_start = false;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "Your data directory; to verify the chains stored in it, stop its node first");
@@ -25,11 +26,12 @@ struct VerifyOptions : MemberOptions {
     command.add_option("--med-node", med_nodes, "Verify this MED node's chain instead, as h2=HOST:PORT or miner:m1=HOST:PORT");
     command.add_option("--genesis", genesis, "The consortium's genesis file; not needed with a node's data directory");
     command.add_option("--snapshot", snapshot, "Verify this file from caduceus chain export instead, using only the genesis file");
+    command.add_flag("--from-start", from_start, "Discard the last good result, and verify everything again");
     command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
   }
 };
 
-// Where a chain is replayed: who was killed goes on there.
+// Where a chain is replayed: the next verification goes on there.
 class WorkFolder {
  public:
   static Result<WorkFolder> open(const std::filesystem::path& directory, const std::string& chain,
@@ -39,7 +41,7 @@ class WorkFolder {
     return WorkFolder(std::move(folder), std::move(opened));
   }
   [[nodiscard]] store::Store& store() const { return *store_; }
-  // It came to its end: the next one begins anew.
+  // Makes the next verification begin anew.
   void remove() {
     store_.reset();
     std::error_code ignored;
@@ -68,6 +70,8 @@ class Verification {
     const bool has_med = !options_.med_nodes.empty() || std::filesystem::exists(med.store());
     if (!has_sup && !has_med) return options_.fail(Phrase::no_node_to_check, {options_.directory.string()});
     TRY_VOID(open());
+    std::error_code ignored;
+    if (options_.from_start) std::filesystem::remove_all(options_.directory / "verify", ignored);
     std::vector<Shown> shown;
     std::optional<sup::Anchor> anchor;
     if (has_sup) {
@@ -125,36 +129,44 @@ class Verification {
     return verified;
   }
 
+  // Checks a stopped node's store. A fault counts only if a check from the start finds it: the saved progress may be wrong.
+  template <class T>
+  Result<T> check_store(const std::string& chain, std::span<const std::string_view> columns,
+                        const std::function<Result<T>(store::Store&)>& check) {
+    for (bool is_resumed = std::filesystem::exists(options_.directory / "verify" / chain);; is_resumed = false) {
+      TRY(WorkFolder work, WorkFolder::open(options_.directory, chain, columns));
+      Result<T> checked = check(work.store());
+      if (!checked) work.remove();
+      if (checked || !is_resumed) return checked;
+    }
+  }
+
   Result<SupChecked> verify_sup(const NodeFolder& folder) {
-    TRY(WorkFolder work, WorkFolder::open(options_.directory, "sup", SupReplay::columns));
     if (!options_.sup_nodes.empty()) {
+      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "sup", SupReplay::columns));
       who_->nodes = options_.sup_nodes;
-      auto checked = verify_sup_of(*who_, work.store(), options_.threads, progress_of(options_, "SUP"));
-      if (checked) work.remove();
-      return checked;
+      return verify_sup_of(*who_, work.store(), options_.threads, progress_of(options_, "SUP"));
     }
     TRY(const auto self, load_member(options_.directory / "member"));
     TRY(const CommitteeChain committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), SupStore::columns));
-    auto checked = check_sup(*store, work.store(), genesis_, committees, self.identity, options_.threads, progress_of(options_, "SUP"));
-    work.remove();
-    return checked;
+    return check_store<SupChecked>("sup", SupReplay::columns, [&](store::Store& work) {
+      return check_sup(*store, work, genesis_, committees, self.identity, options_.threads, progress_of(options_, "SUP"));
+    });
   }
 
   Result<MedChecked> verify_med(const NodeFolder& folder, const std::optional<sup::Anchor>& anchor) {
-    TRY(WorkFolder work, WorkFolder::open(options_.directory, "med", MedStore::columns));
     if (!options_.med_nodes.empty()) {
+      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "med", MedStore::columns));
       who_->nodes = options_.med_nodes;
-      auto checked = verify_med_of(*who_, work.store(), anchor, options_.threads, progress_of(options_, "MED"));
-      if (checked) work.remove();
-      return checked;
+      return verify_med_of(*who_, work.store(), anchor, options_.threads, progress_of(options_, "MED"));
     }
     MedTerms terms = MedTerms::of(genesis_);
     TRY(terms.committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), MedStore::columns));
-    auto checked = check_med(*store, work.store(), terms, anchor, options_.threads, progress_of(options_, "MED"));
-    work.remove();
-    return checked;
+    return check_store<MedChecked>("med", MedStore::columns, [&](store::Store& work) {
+      return check_med(*store, work, terms, anchor, options_.threads, progress_of(options_, "MED"));
+    });
   }
 
   const VerifyOptions& options_;

@@ -169,11 +169,16 @@ struct MinerOptions : MemberOptions {
 };
 
 struct MedServeOptions : MemberOptions {
+  std::uint64_t keep_med_blocks = 0;
   std::size_t threads = 1;
 
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's or miner's data directory");
     command.add_option("--threads", threads, "The number of threads that verify signatures").range(1, 256).shows_default();
+    command
+        .add_option("--keep-med-blocks", keep_med_blocks,
+                    "How many final MED blocks to keep whole; all by default. Records in older blocks can still be proven")
+        .range(std::uint64_t{1}, ~std::uint64_t{0});
   }
 };
 struct MineOptions : MedServeOptions {
@@ -229,6 +234,7 @@ Result<void> run_node(const MedServeOptions& options, const MineOptions* mine) {
   boost::asio::io_context loop(1);
   MedServer::Options server_options;
   server_options.threads = options.threads;
+  if (options.keep_med_blocks > 0) server_options.kept_bodies = options.keep_med_blocks;
   if (mine != nullptr) server_options.mining = MedServer::Mining{secrets.known.identity, mine->miners, mine->share};
   TRY(const MedTerms terms, MedTerms::of(genesis, options.directory));
   TRY(const auto server, MedServer::open(loop, terms, identities_of(peers), *store, server_options));

@@ -1,6 +1,8 @@
 
 #include "core/chain/med_body.h"
 
+#include <algorithm>
+
 #include "core/base/check.h"
 #include "core/crypto/hash.h"
 
@@ -17,6 +19,24 @@ Bytes leaf(Byte kind, const T& content) {
 
 Bytes bundle_leaf(const BundleHead& head) { return leaf(0, head); }
 
+std::vector<Bytes> leaves_of(const MedBody& body) {
+  std::vector<Bytes> leaves;
+  leaves.reserve(body.bundles.items.size() + body.calls.items.size() + body.evidence.items.size() + 1);
+  for (const Bundle& bundle : body.bundles.items) leaves.push_back(bundle_leaf(head_of(bundle)));
+  for (const Call& call : body.calls.items) leaves.push_back(leaf(1, sha256(encode(call))));
+  for (const ReuseEvidence& evidence : body.evidence.items) leaves.push_back(leaf(2, sha256(encode(evidence))));
+  leaves.push_back(leaf(3, sha256(body.aggregate.value)));
+  return leaves;
+}
+
+MerkleTree tree_of_bundles(const PrunedBody& body) {
+  std::vector<Bytes> leaves;
+  leaves.reserve(body.bundles.items.size() + 1);
+  for (const Bundle& bundle : body.bundles.items) leaves.push_back(bundle_leaf(head_of(bundle)));
+  leaves.emplace_back(body.next_leaf.begin(), body.next_leaf.end());
+  return {leaves, body.next_proof};
+}
+
 }  // namespace
 
 MedBody::MedBody() : aggregate{encode_aggregate({})} {}
@@ -31,15 +51,28 @@ std::vector<SignedMessage> signed_messages(const NetworkId& net, const MedBody& 
   return all;
 }
 
-MerkleTree transaction_tree(const MedBody& body) {
-  std::vector<Bytes> leaves;
-  leaves.reserve(body.bundles.items.size() + body.calls.items.size() + body.evidence.items.size() + 1);
-  for (const Bundle& bundle : body.bundles.items) leaves.push_back(bundle_leaf(head_of(bundle)));
-  for (const Call& call : body.calls.items) leaves.push_back(leaf(1, sha256(encode(call))));
-  for (const ReuseEvidence& evidence : body.evidence.items) leaves.push_back(leaf(2, sha256(encode(evidence))));
-  leaves.push_back(leaf(3, sha256(body.aggregate.value)));
-  return MerkleTree(leaves);
+MerkleTree transaction_tree(const MedBody& body) { return MerkleTree(leaves_of(body)); }
+
+Checked<void> PrunedBody::check() const {
+  if (next_proof.index != bundles.items.size()) return reject(Reject::merkle_index);
+  return {};
 }
+
+PrunedBody pruned(MedBody body) {
+  const std::vector<Bytes> leaves = leaves_of(body);
+  const std::size_t next = body.bundles.items.size();
+  PrunedBody rest{std::move(body.bundles), {}, MerkleTree(leaves).prove(next)};
+  std::copy_n(leaves[next].begin(), rest.next_leaf.size(), rest.next_leaf.begin());
+  return rest;
+}
+
+Checked<void> verify(const Bytes32& transactions, const PrunedBody& body) {
+  const MerkleTree tree = tree_of_bundles(body);
+  if (tree.root() != transactions || tree.prove(body.next_proof.index) != body.next_proof) return reject(Reject::mblock_transactions);
+  return {};
+}
+
+RecordProver::RecordProver(PrunedBody body) : transactions_(tree_of_bundles(body)) { body_.bundles = std::move(body.bundles); }
 
 RecordProof prove_record(const MedBody& body, std::size_t bundle, std::size_t record) { return RecordProver(body).prove(bundle, record); }
 

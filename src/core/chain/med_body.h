@@ -61,10 +61,26 @@ struct RecordProof {
 // record, or in another hospital's bundle, and merkle_….
 [[nodiscard]] Checked<void> verify(const Bytes32& transactions, const TransactionHash& htxm, const RecordProof& proof);
 
+// PrunedBody has what proves a block's records: the bundles, without calls, evidence and signatures. The leaf after the
+// bundles shows that none is missing, and its proof stands for the rest of the transaction tree.
+struct PrunedBody {
+  List<Bundle, MedBody::most_bundles> bundles;
+  ByteArray<33> next_leaf{};  // a bundle's leaf is longer
+  MerkleProof next_proof;
+
+  static auto fields(auto& self, auto visit) { return visit(self.bundles, self.next_leaf, self.next_proof); }
+  // Errors: Reject::merkle_index.
+  [[nodiscard]] Checked<void> check() const;
+};
+[[nodiscard]] PrunedBody pruned(MedBody body);
+// Checks that these are all bundles under this transaction root. Errors: Reject::mblock_transactions.
+[[nodiscard]] Checked<void> verify(const Bytes32& transactions, const PrunedBody& body);
+
 // RecordProver proves many records of one block: its hash trees are built once.
 class RecordProver {
  public:
   explicit RecordProver(MedBody body) : body_(std::move(body)), transactions_(transaction_tree(body_)) {}
+  explicit RecordProver(PrunedBody body);
 
   // Proves the record at this place of this bundle. REQUIRES: both are there (CHECK).
   [[nodiscard]] RecordProof prove(std::size_t bundle, std::size_t record);

@@ -28,12 +28,13 @@ class MedReplay {
   [[nodiscard]] Result<void> add(std::vector<MedBlock> blocks);
   // Makes a block final: all that does not grow on it goes. REQUIRES: the block is there.
   [[nodiscard]] Result<void> settle(const MblockHash& block);
+  // Takes the bodies out of these blocks, and verifies their signatures.
+  using Verified = Checked<med::Signed<MedBody>>;
+  [[nodiscard]] std::vector<std::unique_ptr<Verified>> verify(std::vector<MedBlock>& blocks);
 
  private:
   MedReplay(store::Store& work, const MedTerms& terms, std::size_t threads);
   [[nodiscard]] Result<void> read();
-  using Verified = Checked<med::Signed<MedBody>>;
-  [[nodiscard]] std::vector<std::unique_ptr<Verified>> verify(std::vector<MedBlock>& blocks);
   [[nodiscard]] Result<void> write(const med::Output& output);
 
   store::Store& work_;
@@ -55,7 +56,8 @@ struct MedChecked {
 // Replays the whole store into `work` (MedReplay) on this many threads, and then compares both. So it goes on where
 // `work` is, if that is on this chain. `progress` is told now and then how high the best branch is. `anchor` is what
 // SUP anchored, as its chain says, if SUP was asked. Failure: the first thing that is not as it has to be, by its
-// column, height and hash or key; another block stands where SUP anchored one.
+// column, height and hash or key; another block stands where SUP anchored one. A pruned store is checked against SUP's
+// certificate instead of a replay, and `work` only notes how far its signatures are verified.
 [[nodiscard]] Result<MedChecked> check_med(const store::Store& store, store::Store& work, const MedTerms& terms,
                                            const std::optional<sup::Anchor>& anchor, std::size_t threads,
                                            const std::function<void(Height newest)>& progress);

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "host/med/med_upkeep.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
 
@@ -30,6 +31,20 @@ std::size_t size_of(const med::Job& job) {
   if (const auto* call = std::get_if<med::SignedCall>(&job.what)) return encode(*call).size();
   if (const auto* evidence = std::get_if<ReuseEvidence>(&job.what)) return encode(*evidence).size();
   return 0;
+}
+
+bool brings_blocks(const med::Message& message) {
+  return std::holds_alternative<med::HeaderList>(message) || std::holds_alternative<med::Body>(message) ||
+         std::holds_alternative<med::Sketch>(message) || std::holds_alternative<med::Parts>(message);
+}
+
+// Returns what still counts of an output during a state sync, whose result replaces the node's chain.
+med::Output without_blocks(med::Output output) {
+  med::Output rest;
+  rest.has_new_epoch = output.has_new_epoch;
+  rest.sends = std::move(output.sends);
+  rest.banned = std::move(output.banned);
+  return rest;
 }
 
 }  // namespace
@@ -64,7 +79,7 @@ Result<MedTerms> MedTerms::of(const sup::Genesis& genesis, const std::filesystem
 }
 
 MedNode::MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers, store::Store& store,
-                 MedStore& med_store, WorkerPool& pool, std::size_t threads, Events events)
+                 MedStore& med_store, WorkerPool& pool, std::size_t threads, Events events, std::optional<std::uint64_t> kept_bodies)
     : terms_(terms),
       peers_(std::move(peers)),
       store_(med_store),
@@ -79,7 +94,8 @@ MedNode::MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vect
           [this] { flush(); }),
       disk_(loop, store),
       unverified_(most_unverified),
-      questions_(loop) {
+      questions_(loop),
+      upkeep_(std::make_unique<MedUpkeep>(loop, *this, store, disk_, kept_bodies)) {
   for (std::size_t i = 0; i < threads; ++i) workers_.push_back(std::make_unique<Worker>(terms));
   node_.emplace(terms.committees, terms.parameters, terms.genesis, store_.recover(), store_, clock_.now(), NodeClock::wall());
 }
@@ -89,7 +105,29 @@ MedNode::~MedNode() { *lives_ = false; }
 void MedNode::start(Transport& transport) {
   transport_ = &transport;
   meet({node_->committees(), {}});
+  upkeep_->start();
   flush();
+}
+
+bool MedNode::is_joining() const { return upkeep_->is_joining(); }
+bool MedNode::are_all_current() const { return upkeep_->are_all_current(); }
+
+void MedNode::restart() {
+  flush();
+  CommitteeChain committees = node_->committees();
+  const std::optional<CommitProof> newest = node_->sup();
+  node_.reset();
+  if (const auto read = store_.reload(terms_.net, terms_.genesis); !read) halt(read.error().message);
+  node_.emplace(std::move(committees), terms_.parameters, terms_.genesis, store_.recover(), store_, clock_.now(), NodeClock::wall());
+  if (newest) node_->follow(*newest);
+  last_before_restart_ = last_;
+  connections_.clear();
+  for (auto& [peer, connection] : connected_) {
+    connection = ++last_;
+    connections_.emplace(connection, peer);
+    node_->connected(connection);
+  }
+  clock_.flush_soon();
 }
 
 void MedNode::meet(const Members& members) {
@@ -103,6 +141,7 @@ void MedNode::follow(const CommitProof& newest) {
 }
 
 void MedNode::seek(const MblockHeader& header) {
+  if (is_joining()) return;
   const auto good = node_->seek(header, NodeClock::wall());
   // A leader that lies lists a thousand, every turn.
   if (const Tick now = clock_.now(); !good && now >= complains_) {
@@ -120,6 +159,7 @@ Checked<med::ItemId> MedNode::submit(med::SignedItem item) {
 med::Candidate MedNode::candidate(const Identity& miner) { return node_->candidate(miner, NodeClock::wall()); }
 
 Checked<void> MedNode::mined(med::Candidate candidate) {
+  if (is_joining()) return {};
   clock_.flush_soon();
   return node_->mined(std::move(candidate), NodeClock::wall());
 }
@@ -148,6 +188,7 @@ void MedNode::on_up(PeerId peer, const Caller& /*who*/) {
   connected_.emplace(peer, ++last_);
   connections_.emplace(last_, peer);
   node_->connected(last_);
+  upkeep_->connected(peer);
   clock_.flush_soon();
 }
 
@@ -158,6 +199,7 @@ void MedNode::on_down(PeerId peer) {
   if (connection == connected_.end()) return;
   std::clog << name_of(peer) << " is not connected any more\n";
   node_->disconnected(connection->second);
+  upkeep_->disconnected(peer);
   connections_.erase(connection->second);
   connected_.erase(connection);
   clock_.flush_soon();
@@ -167,7 +209,11 @@ void MedNode::on_trouble(const std::string& what) { std::clog << what << '\n'; }
 
 void MedNode::on_frame(PeerId from, Bytes frame) {
   const auto channel = static_cast<Channel>(frame.front());
-  if (channel == Channel::consensus && is_peer(from)) {
+  if (is_peer(from) && frame == *MedUpkeep::greeting()) {
+    upkeep_->greeted(from);
+  } else if (channel == Channel::relay && is_peer(from)) {
+    upkeep_->receive(from, ByteView(frame).subspan(1));
+  } else if (channel == Channel::consensus && is_peer(from)) {
     receive(from, std::move(frame));
   } else if (channel == Channel::request) {
     frame.erase(frame.begin());
@@ -205,6 +251,7 @@ void MedNode::receive(PeerId from, Bytes frame) {
     return [this, from, peer, message = std::move(message)] {
       if (!connections_.contains(peer)) return;
       if (!*message) return ban(from, std::string(explain(message->error())));
+      if (is_joining() && brings_blocks(**message)) return;
       if (!answers_.admit(peer, **message)) return;
       node_->receive(peer, std::move(**message), NodeClock::wall());
       clock_.flush_soon();
@@ -219,6 +266,7 @@ void MedNode::verify(med::Job job) {
   work(peer, size, [this, job = std::make_shared<med::Job>(std::move(job))](Worker& own) -> Then {
     auto result = std::make_shared<med::JobResult>(med::run(std::move(*job), own.verifier, own.random));
     return [this, result = std::move(result)] {
+      if (result->peer <= last_before_restart_) return;
       node_->verified(std::move(*result));
       clock_.flush_soon();
     };
@@ -234,6 +282,12 @@ void MedNode::flush() {
   }
   for (med::Job& job : output.jobs) verify(std::move(job));
   output.jobs.clear();
+  if (is_joining()) {
+    for (const med::Peer peer : output.given_up) {
+      if (connections_.contains(peer)) node_->connected(peer);  // its bodies were dropped here
+    }
+    output = without_blocks(std::move(output));
+  }
   const bool is_best_changed = output.is_best_changed;
   MedAnswers::Parts answered = answers_.take();
   if (!output.is_empty()) {

@@ -56,6 +56,8 @@ struct MedTerms {
   [[nodiscard]] static Result<MedTerms> of(const sup::Genesis& genesis, const std::filesystem::path& folder);
 };
 
+class MedUpkeep;
+
 class MedNode final : public TransportEvents {
  public:
   // Worker is what each thread of the pool has of its own.
@@ -76,7 +78,7 @@ class MedNode final : public TransportEvents {
   // `threads` is how many the pool has; `peers` are the transport's configured peers, in this order. REQUIRES: all that
   // is referred to outlives the node.
   MedNode(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers, store::Store& store, MedStore& med_store,
-          WorkerPool& pool, std::size_t threads, Events events);
+          WorkerPool& pool, std::size_t threads, Events events, std::optional<std::uint64_t> kept_bodies);
   MedNode(const MedNode&) = delete;
   MedNode& operator=(const MedNode&) = delete;
   ~MedNode() override;
@@ -109,6 +111,14 @@ class MedNode final : public TransportEvents {
   [[nodiscard]] const med::Node& node() const { return *node_; }
   [[nodiscard]] const MedStore& store() const { return store_; }
   [[nodiscard]] std::vector<Identity> connected() const;
+  // Returns the configured peers, in the order of their PeerIds.
+  [[nodiscard]] const std::vector<Identity>& peers() const { return peers_; }
+
+  // Return what MedUpkeep's functions of these names return.
+  [[nodiscard]] bool is_joining() const;
+  [[nodiscard]] bool are_all_current() const;
+  // Starts the state machine again from the store. REQUIRES: a state sync has written its last batch, and is_joining() still holds.
+  void restart();
 
   void on_up(PeerId peer, const Caller& who) override;
   void on_frame(PeerId from, Bytes frame) override;
@@ -141,6 +151,8 @@ class MedNode final : public TransportEvents {
   std::map<PeerId, med::Peer> connected_;
   std::map<med::Peer, PeerId> connections_;
   med::Peer last_;
+  med::Peer last_before_restart_;
+  std::unique_ptr<MedUpkeep> upkeep_;
   std::shared_ptr<bool> lives_ = std::make_shared<bool>(true);
 };
 

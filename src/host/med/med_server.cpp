@@ -8,6 +8,7 @@
 
 #include "core/base/check.h"
 #include "core/med/pow.h"
+#include "host/med/med_pruning.h"
 
 namespace caduceus {
 namespace {
@@ -54,7 +55,7 @@ void Miner::search(std::size_t thread) {
     if (stops_) return;
     if (searched != candidate_) {
       searched = candidate_;
-      next = ~std::uint64_t{0} / thread_count_ * thread;  // each thread has a part of its own
+      next = searched->header.nonce + med::signal_nonces / thread_count_ * thread;  // each thread has a part of its own
     }
     lock.unlock();
     const auto began = Clock::now();
@@ -79,6 +80,10 @@ void Miner::search(std::size_t thread) {
 Result<std::unique_ptr<MedServer>> MedServer::open(boost::asio::io_context& loop, const MedTerms& terms, std::vector<Identity> peers,
                                                    store::Store& store, const Options& options) {
   TRY(auto med_store, MedStore::open(store, terms.net, terms.genesis));
+  if (options.kept_bodies) {
+    TRY_VOID(pack_med_state(store));
+    TRY_VOID(med_store->reload(terms.net, terms.genesis));
+  }
   return std::unique_ptr<MedServer>(new MedServer(loop, terms, std::move(peers), std::move(med_store), store, options));
 }
 
@@ -88,7 +93,8 @@ MedServer::MedServer(boost::asio::io_context& loop, const MedTerms& terms, std::
   pool_.emplace(loop, options.threads);
   MedNode::Events events{[this](PeerId from, Bytes content) { service_->on_request(from, std::move(content)); }, [this] { mine(); },
                          options.on_executed};
-  node_ = std::make_unique<MedNode>(loop, terms_, std::move(peers), store, *store_, *pool_, options.threads, std::move(events));
+  node_ = std::make_unique<MedNode>(loop, terms_, std::move(peers), store, *store_, *pool_, options.threads, std::move(events),
+                                    options.kept_bodies);
   service_.emplace(terms_, *node_);
   if (!mining_) return;
   miner_.emplace(loop, mining_->threads, mining_->share, [this](med::Candidate found) {
@@ -115,7 +121,10 @@ void MedServer::start(Transport& transport) {
 }
 
 void MedServer::mine() {
-  if (miner_) miner_->work_on(node_->candidate(mining_->miner));
+  if (!miner_ || node_->is_joining()) return;
+  med::Candidate candidate = node_->candidate(mining_->miner);
+  if (node_->are_all_current()) candidate.header.nonce = med::first_signal_nonce;
+  miner_->work_on(std::move(candidate));
 }
 
 void MedServer::renew() {

@@ -31,7 +31,8 @@ class Miner {
   // Waits for the threads, which takes some hundredths of a second. Found is not called any more.
   ~Miner();
 
-  // Gives the threads a candidate in place of the one that they work on.
+  // Gives the threads a candidate in place of the one that they work on. If its nonce is med::first_signal_nonce, the
+  // nonce that is found is a signal, too.
   void work_on(med::Candidate candidate);
 
  private:
@@ -60,6 +61,7 @@ class MedServer {
     std::size_t threads = 1;  // threads that verify
     std::optional<Mining> mining;
     std::function<void(const std::vector<med::Chain::Executed>&)> on_executed;  // as MedNode::Events::on_executed
+    std::optional<std::uint64_t> kept_bodies{};  // final blocks that are not pruned; all by default
   };
 
   // REQUIRES: the store has MedStore::columns, and the loop and the store outlive the server. Failure: as

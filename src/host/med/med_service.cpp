@@ -131,10 +131,18 @@ med::Response MedService::respond(const med::AskBlock& asked) const {
 
 RecordProver* MedService::prover_of(const MblockHash& block) const {
   if (const auto found = provers_.find(block); found != provers_.end()) return &found->second;
-  auto body = node_.store().body(block);
-  if (!body) return nullptr;
+  auto prover = node_.store().prover(block);
+  if (!prover) return nullptr;
   if (provers_.size() == most_provers) provers_.erase(provers_.begin());
-  return &provers_.try_emplace(block, *std::move(body)).first->second;
+  return &provers_.try_emplace(block, *std::move(prover)).first->second;
+}
+
+med::Response MedService::respond(const med::Question& asked) const {
+  const auto* const wanted = std::get_if<med::AskRecord>(&asked);
+  if (wanted == nullptr) return node_.node().answer(asked);
+  const auto place = node_.store().place_of(wanted->block, wanted->htxm);
+  RecordProver* const prover = place ? prover_of(wanted->block) : nullptr;
+  return prover == nullptr ? med::Reply(med::NotHeld{}) : med::Reply(prover->prove(place->bundle, place->record));
 }
 
 med::Response MedService::respond(const med::AskPlace& asked) const {

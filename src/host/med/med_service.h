@@ -31,8 +31,8 @@ class MedService {
   [[nodiscard]] med::Response respond(const med::AskStatus& asked) const;
   [[nodiscard]] med::Response respond(const med::AskBlock& asked) const;
   [[nodiscard]] med::Response respond(const med::AskPlace& asked) const;
-  [[nodiscard]] med::Response respond(const med::Question& asked) const { return node_.node().answer(asked); }
   [[nodiscard]] med::Response respond(const med::AskAnchoredStates& asked) const;
+  [[nodiscard]] med::Response respond(const med::Question& asked) const;
   [[nodiscard]] med::Response take(Checked<med::SignedItem> item);
   // Returns the header of this height on the branch that counts, or nothing above its newest block.
   [[nodiscard]] std::optional<MblockHeader> header_at(Height height) const;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/check.h"
+#include "host/med/med_pruning.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -41,6 +42,13 @@ Result<std::unique_ptr<MedStore>> MedStore::open(store::Store& store, const Netw
   return opened;
 }
 
+Result<void> MedStore::reload(const NetworkId& net, const MblockHeader& genesis) {
+  open_.clear();
+  numbers_.clear();
+  sblocks_.clear();
+  return read(net, genesis);
+}
+
 Result<void> MedStore::begin(const NetworkId& net, const MblockHeader& genesis) {
   const MblockHash hash = mblock_hash(genesis);
   Batch batch;
@@ -53,23 +61,18 @@ Result<void> MedStore::begin(const NetworkId& net, const MblockHeader& genesis) 
 
 Result<void> MedStore::read(const NetworkId& net, const MblockHeader& genesis) {
   TRY(const auto its_net, find_record<NetworkId>(store_, Columns::meta, as_bytes(net_key), net_key));
+  TRY(const MedPruning pruning, pruning_of(store_));
+  nodes_.set_generation(pruning.generation);
   if (!its_net) return begin(net, genesis);
   if (*its_net != net) return failure("the store belongs to another network: " + to_hex(*its_net) + ", not " + to_hex(net));
 
-  Result<void> scanned = failure("the store has no final block");
-  std::optional<MblockHash> root;
-  TRY_VOID(store_.for_each_back_from(Columns::final_chain, std::nullopt, [&](ByteView, ByteView value) {
-    const auto hash = record<MblockHash>(value, "final chain");
-    if (hash) root = *hash;
-    scanned = hash ? Result<void>() : tl::unexpected(hash.error());
-    return false;
-  }));
-  TRY_VOID(scanned);
-  TRY(const auto newest, find_record<MblockHeader>(store_, Columns::headers, *root, "header"));
-  if (!newest) return failure("the store lacks the header of its newest final block");
-  root_ = *newest;
+  if (pruning.is_packing) TRY_VOID(pack_med_state(store_));
+  if (pruning != MedPruning()) TRY_VOID(erase_other_generations(store_, Columns::state, pruning.generation));
+  TRY(const Height last, last_final(store_));
+  TRY(root_, final_header(store_, pruning.joining.value_or(last)));
   after_root_ = opened(root_);
 
+  Result<void> scanned;
   std::vector<OpenRecord> found;
   TRY_VOID(store_.for_each_from(Columns::open_blocks, {}, [&](ByteView key, ByteView value) {
     const auto open = record<OpenRecord>(value, "list of open blocks");
@@ -227,6 +230,7 @@ std::optional<MblockHeader> MedStore::header(const MblockHash& block) const {
 }
 
 std::optional<MblockHash> MedStore::hash_at(Height height) const {
+  if (height > root_.height) return std::nullopt;  // what a state sync has fetched counts when it is complete
   if (const auto found = unwritten_final_.find(height); found != unwritten_final_.end()) return found->second;
   return must_read(find_record<MblockHash>(store_, Columns::final_chain, encode(height), "final chain"));
 }
@@ -260,18 +264,31 @@ std::optional<CommitProof> MedStore::anchor(Height most) const {
 
 std::optional<med::Archive::RecordPlace> MedStore::place_of(const MblockHash& block, const TransactionHash& htxm) const {
   const auto at = must_read(find_record<RecordAt>(store_, Columns::records, encode(RecordKey{htxm, block}), "record's place"));
-  return at ? std::optional(RecordPlace{at->bundle, at->record}) : std::nullopt;
+  if (at) return RecordPlace{at->bundle, at->record};
+  for (const PrunedRecord& one : must_read(find_pruned_record(store_, htxm))) {
+    if (one.block == block) return one.place;
+  }
+  return std::nullopt;
+}
+
+// A block may be pruned between two reads, so its whole form is always looked for first.
+std::optional<RecordProver> MedStore::prover(const MblockHash& block) const {
+  if (auto whole = body(block)) return RecordProver(*std::move(whole));
+  const auto height = height_of(block);
+  auto rest = height ? must_read(pruned_body(store_, *height)) : std::nullopt;
+  if (!rest) return std::nullopt;
+  return RecordProver(*std::move(rest));
 }
 
 std::vector<MblockHash> MedStore::blocks_with(const TransactionHash& htxm) const {
   std::vector<MblockHash> blocks;
   const auto read = store_.for_each_from(Columns::records, htxm, [&](ByteView key, ByteView) {
-    const RecordKey found = must_read(record<RecordKey>(key, "record's place"));
-    if (found.htxm != htxm) return false;
-    blocks.push_back(found.block);
+    if (!as_text(key).starts_with(as_text(htxm))) return false;
+    blocks.push_back(must_read(record<RecordKey>(key, "record's place")).block);
     return true;
   });
   if (!read) halt(read.error().message);
+  for (const PrunedRecord& one : must_read(find_pruned_record(store_, htxm))) blocks.push_back(one.block);
   return blocks;
 }
 

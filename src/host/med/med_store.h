@@ -40,6 +40,11 @@ class MedStore final : public med::Archive {
   // of ours.
   [[nodiscard]] static Result<std::unique_ptr<MedStore>> open(store::Store& store, const NetworkId& net, const MblockHeader& genesis);
 
+  // Reads the store again, after a state sync. REQUIRES: no batch is under way, and no earlier state is read any more.
+  [[nodiscard]] Result<void> reload(const NetworkId& net, const MblockHeader& genesis);
+  // Returns the newest final block.
+  [[nodiscard]] const MblockHeader& root() const { return root_; }
+
   // Returns where a node goes on.
   [[nodiscard]] med::Node::Recovered recover() const;
 
@@ -58,6 +63,8 @@ class MedStore final : public med::Archive {
   [[nodiscard]] std::optional<RecordPlace> place_of(const MblockHash& block, const TransactionHash& htxm) const override;
   // Returns the blocks that have this record. At most one of them is on any branch.
   [[nodiscard]] std::vector<MblockHash> blocks_with(const TransactionHash& htxm) const;
+  // Returns what proves the records of a block, even of a pruned one.
+  [[nodiscard]] std::optional<RecordProver> prover(const MblockHash& block) const;
 
  private:
   // Open is a block above the final ones. Open blocks are kept in the order in which they came: of several branches

@@ -5,6 +5,7 @@
 
 #include "core/med/pow.h"
 #include "host/med/med_check.h"
+#include "host/med/med_state_stream.h"
 #include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 #include "test/med_light.h"
@@ -35,7 +36,7 @@ struct Host {
   med::Candidate find(const std::string& miner) {
     time = time + 1000;
     med::Candidate found = node->candidate({Role::miner, {miner}, 1}, time);
-    found.header.nonce = *med::search(found.header, 0, 1U << 20U);
+    found.header.nonce = *med::search(found.header, first_nonce, 1U << 20U);
     return found;
   }
   void take(const med::Candidate& found) {
@@ -60,6 +61,7 @@ struct Host {
   MedParameters parameters;
   MblockHeader genesis;
   Time time;
+  std::uint64_t first_nonce = 0;
   store::MemoryStore disk{MedStore::columns.size()};
   std::unique_ptr<MedStore> store;
   std::optional<med::Node> node;
@@ -385,6 +387,202 @@ TEST_F(med_store, a_check_goes_on_where_it_was_unless_the_chain_is_another) {
   const auto elsewhere = check(other, {chain[4], Height(6)});
   ASSERT_FALSE(elsewhere);
   EXPECT_NE(elsewhere.error().message.find("SUP anchored"), std::string::npos);
+}
+
+class med_pruning : public med_store {
+ protected:
+  void extend() {
+    host.first_nonce = med::first_signal_nonce;
+    for (std::size_t i = 0; i <= med::HeaderTree::median_span; ++i) host.mine();
+  }
+  // Mines a block with a bundle, and with calls for so many index entries each.
+  void fill(std::size_t calls, std::size_t entries, std::size_t entry_bytes = 540) {
+    for (const TransactionHash& htxm : record_hashes(submit(host, ++slots).bundle)) records.push_back(htxm);
+    for (std::size_t i = 0; i < calls; ++i) {
+      std::vector<med::IndexOperation> all(entries);
+      for (auto& one : all) one = med::PutEntry{{world.rng.bytes<16>(), 1, {Bytes(entry_bytes, 7)}}};
+      const auto& account = world.patient(0).account;
+      const Call call{account.identity, next_call++, {std::string(med::emr_index_name)}, {med::index_input(all)}, {}};
+      ASSERT_TRUE(host.node->submit(verifier.verify(med::sign_call(host.net, call, account, world.rng), world.rng).value()));
+    }
+    host.mine();
+  }
+  void anchor() {
+    host.node->follow(hospitals.anchor(host.net, host.best().header, host.best().height()));
+    host.flush();
+  }
+  static void prune(Host& one, Height last) {
+    ASSERT_TRUE(pack_med_state(one.disk));
+    ASSERT_TRUE(one.disk.write(prune_med(one.disk, last).value()));
+    one.start();
+  }
+  [[nodiscard]] std::string fault_of(const Host& one) const {
+    store::MemoryStore work(MedStore::columns.size());
+    const auto checked = check_med(one.disk, work, terms, std::nullopt, 1, [](Height) {});
+    return checked ? "" : checked.error().message;
+  }
+  void expect_proofs(const Host& one) const {
+    for (const TransactionHash& htxm : records) {
+      const MblockHash block = one.store->blocks_with(htxm).at(0);
+      const auto place = one.store->place_of(block, htxm).value();
+      const MblockHeader header = one.store->header_at(one.store->height_of(block).value()).value();
+      EXPECT_TRUE(verify(header.transactions, htxm, one.store->prover(block).value().prove(place.bundle, place.record)));
+    }
+  }
+  [[nodiscard]] MedStateReader reader_for(const Host& one) const {
+    return {terms.committees, one.store->root(), *pruning_of(one.disk), {}};
+  }
+
+  med::TestCommittee hospitals;
+  MedTerms terms{host.net, host.parameters, host.genesis, world.keys().parameters, hospitals.chain(host.net)};
+  std::vector<TransactionHash> records;
+  std::uint16_t slots = 0;
+  std::uint64_t next_call = 0;
+};
+
+TEST_F(med_pruning, eleven_signals_in_a_row_extend_the_index_for_good_whatever_is_anchored_or_restarted) {
+  const auto is_extended = [&] { return host.node->chain().state(host.best().hash).trie().get(med::StateKey::extended()).has_value(); };
+  for (int i = 0; i < 25; ++i) {
+    host.first_nonce = i == 10 || i > 21 ? 0 : med::first_signal_nonce;
+    host.mine();
+    if (i % 3 == 0) anchor();
+    host.start();
+    EXPECT_EQ(is_extended(), i >= 22) << i;
+  }
+  EXPECT_EQ(fault_of(host), "");
+}
+
+TEST_F(med_pruning, a_pruned_store_proves_every_record_and_no_change_of_it_goes_unnoticed) {
+  for (std::size_t calls = 0; calls < 3; ++calls) fill(calls, 1);
+  anchor();
+  prune(host, Height(2));
+  expect_proofs(host);
+  EXPECT_FALSE(host.store->body(host.best().header.previous));
+  TransactionHash similar = records.front();
+  similar.back() ^= 1U;
+  EXPECT_TRUE(host.store->blocks_with(similar).empty());
+  fill(1, 1);
+  for (unsigned number = 0; number < sblocks_column; ++number) {
+    const auto column = static_cast<store::Column>(number);
+    for (const Bytes& key : host.keys(number)) {
+      Bytes value = **host.disk.get(column, key);
+      store::Batch undo, erase, change;
+      undo.put(column, key, value);
+      erase.erase(column, key);
+      value.resize(std::max<std::size_t>(value.size(), 1));
+      value[value.size() / 2] ^= 4U;
+      change.put(column, key, value);
+      for (const store::Batch& batch : {erase, change}) {
+        ASSERT_TRUE(host.disk.write(batch));
+        EXPECT_NE(fault_of(host), "") << MedStore::columns[number] << ' ' << to_hex(key);
+      }
+      ASSERT_TRUE(host.disk.write(undo));
+    }
+  }
+  EXPECT_EQ(fault_of(host), "");
+}
+
+TEST_F(med_pruning, a_pruned_body_cannot_leave_out_a_bundle) {
+  const MedBody body = world.body({world.round(0, host.time, 1), world.round(1, host.time, 1)});
+  const MerkleTree tree = transaction_tree(body);
+  PrunedBody rest = pruned(body);
+  EXPECT_TRUE(verify(tree.root(), rest));
+  rest.bundles.items.pop_back();
+  EXPECT_EQ(rest.check().error(), Reject::merkle_index);
+  rest.next_proof = tree.prove(1);
+  EXPECT_EQ(verify(tree.root(), rest).error(), Reject::mblock_transactions);
+}
+
+// The load is a region's: 70 records a block, in 30 bundles, each record under a signature and in a call of its own; 35
+// records a patient. The store checks no signatures, so there are none.
+TEST_F(med_pruning, an_indexed_record_takes_at_most_900_bytes) {
+  constexpr std::size_t blocks = 35, each = 70;
+  med::State state;
+  for (std::size_t height = 1; height <= blocks; ++height) {
+    MedBlock block{host.store->root(), {}};
+    block.body.bundles.items.resize(30, {world.hospital(0).identity(), {}, {}, {}});
+    med::Transition after(state, {Height(height), {}, 1});
+    for (std::size_t i = 0; i < each; ++i) {
+      block.body.bundles.items[i % 30].groups.items.push_back({{Role::doctor, {"dr-alex-morgan"}, 1}, {}, {world.lines(1, host.time)}});
+      const Identity account{Role::patient_med, {to_hex(Bytes(32, static_cast<Byte>(i)))}, 1};
+      const Call call{
+          account, height - 1, {std::string(med::emr_index_name)}, {med::index_input({world.put(1, world.rng.bytes<16>())})}, {}};
+      ASSERT_TRUE(after.apply(call));
+      block.body.calls.items.push_back(call);
+    }
+    state = after.state();
+    block.header.previous = mblock_hash(block.header);
+    block.header.height = Height(height);
+    block.header.state = state.root();
+    block.header.transactions = transaction_tree(block.body).root();
+    med::Output output;
+    output.executed.push_back({block, mblock_hash(block.header), state});
+    output.final.push_back(block.header);
+    ASSERT_TRUE(host.disk.write(host.store->batch_of(output)));
+  }
+  prune(host, Height(blocks));
+  std::size_t bytes = 0;
+  for (unsigned column = 0; column < MedStore::columns.size(); ++column) {
+    for (const Bytes& key : host.keys(column)) bytes += key.size() + (*host.disk.get(store::Column(column), key))->size();
+  }
+  RecordProperty("bytes_per_record", static_cast<int>(bytes / (blocks * each)));
+  EXPECT_LE(bytes / (blocks * each), 900);
+}
+
+TEST_F(med_pruning, a_store_that_is_behind_takes_a_certified_state_even_after_an_interruption) {
+  Host behind = make();
+  for (int i = 0; i < 2; ++i) {
+    submit(host, ++slots);
+    const med::Candidate shared = host.find("m1");
+    host.take(shared);
+    behind.take(shared);
+  }
+  behind.node->set_anchor(behind.best().header.previous, Height(1));
+  behind.take(behind.find("m2"));
+  extend();
+  for (int i = 0; i < 4; ++i) {
+    fill(16, 2, 9000);
+    anchor();
+  }
+  prune(host, Height(16));
+  for (const std::size_t interrupted_after : {1U, 2U, 0U}) {
+    auto writer = MedStateWriter::open(host.disk, Height(1)).value();
+    host.mine();
+    anchor();  // the source goes on meanwhile
+    MedStateReader reader = reader_for(behind);
+    for (std::size_t chunk = 0; chunk < (interrupted_after == 1 ? 1 : 2); ++chunk)
+      ASSERT_TRUE(behind.disk.write(reader.take(*writer.next()).value()));
+    ASSERT_EQ(reader.is_complete(), interrupted_after != 1);
+    ASSERT_TRUE(interrupted_after > 0 || behind.disk.write(reader.finish(behind.disk).value()));
+    behind.start();
+    EXPECT_EQ(behind.store->root().height, interrupted_after > 0 ? Height(1) : writer.height());
+  }
+  EXPECT_EQ(behind.node->chain().state(behind.best().hash).next_call(world.patient(0).account.identity), 64);
+  expect_proofs(behind);
+  behind.time = host.time;
+  behind.mine();
+  EXPECT_EQ(fault_of(behind), "");
+  prune(behind, Height(5));
+  EXPECT_EQ(fault_of(behind), "");
+}
+
+TEST_F(med_pruning, a_changed_short_or_old_stream_is_refused) {
+  fill(1, 1);
+  EXPECT_FALSE(MedStateWriter::open(host.disk, Height(0)));
+  fill(1, 1);
+  anchor();
+  const Host fresh = make();
+  Bytes stream = *MedStateWriter::open(host.disk, Height(0))->next();
+  EXPECT_TRUE(reader_for(fresh).take(stream));
+  for (std::size_t at = 0; at < stream.size(); at += 23) {
+    stream[at] ^= 0x10U;
+    EXPECT_FALSE(reader_for(fresh).take(stream)) << at;
+    stream[at] ^= 0x10U;
+  }
+  EXPECT_EQ(MedStateReader(terms.committees, host.genesis, {}, Height(3)).take(stream).error(), Reject::mblock_height);
+  EXPECT_EQ(reader_for(fresh).take(ByteView(stream).first(stream.size() - 1)).error(), Reject::truncated);
+  stream.push_back(0);
+  EXPECT_EQ(reader_for(fresh).take(stream).error(), Reject::trailing_bytes);
 }
 
 }  // namespace

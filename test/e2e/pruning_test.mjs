@@ -1,0 +1,117 @@
+// All nodes of a running network begin to prune. A restored hospital and a new miner start from a certified state, and
+// old records are still proven: in a receipt, in an emergency, and by an imported snapshot.
+//   node pruning_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { run } from '../../tools/devnet/process.mjs';
+import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+
+const net = new Devnet(forTest('pruning'));
+const card = net.path('pat-a', 'card'),
+  scan = net.path('scan');
+const count = 40,
+  pruning = ['--keep-med-blocks', '3'];
+
+async function until(what, ask) {
+  for (const end = Date.now() + 180_000; Date.now() < end; await sleep(1000)) if (await ask()) return;
+  throw new Error(`timed out: ${what}`);
+}
+const status = (name) => net.of(name, 'hospital', 'status');
+const hasJoined = (name) => readFileSync(`${net.daemon(name).path}.err`, 'utf8').includes('starts from the certified state');
+const ask = (name, ...args) => net.attemptOf('h3', 'med', ...args, '--node', `${name}=${net.network.hospitals[name].med}`);
+
+async function writeAndIndex() {
+  await run(net.lab, ['scan', '--new', '--out', scan]);
+  await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
+  mkdirSync(net.path('notes'));
+  const notes = Array.from({ length: count }, (_, i) => net.path('notes', `${i}.txt`));
+  for (const note of notes) writeFileSync(note, note);
+  const { records } = await net.of('dr-chen', 'doctor', 'write', '--patient', card, ...notes);
+  await until('the records and the extension are final', async () => {
+    const { unpublished, med_final } = await status('h2');
+    return unpublished === 0 && med_final > 25;
+  });
+  await net.of('pat-a', 'patient', 'sync');
+  const before = (await status('h2')).med_final;
+  await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan);
+  await net.of('pat-a', 'patient', 'publish');
+  const account = (await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1')).account.match(/[0-9a-f]{64}/)[0];
+  await until('the index is final', async () => (await net.of('pat-a', 'light', 'index', '--account', account)).entries > count);
+  let calls = 0;
+  for (let height = (await status('h2')).med_final; height > before; --height)
+    calls += (await ask('h2', 'block', '--height', `${height}`)).json.calls;
+  assert.ok(calls > 1 && calls < 8, `${calls} calls for ${count} entries`);
+  return records[0];
+}
+
+async function restoreAmongPruningPeers() {
+  await net.of('h2', 'hospital', 'backup', '--out', net.path('backup'));
+  const height = (await status('h2')).med_final;
+  await net.down();
+  for (const name of ['h1', 'h3', 'h4']) {
+    net.serveOptions[name] = [...pruning, '--keep-blocks', '10'];
+    await net.start(name);
+  }
+  rmSync(net.path('m2', 'med'), { recursive: true });
+  for (const name of miners) {
+    const options = ['--dir', net.path(name), '--cpu-share', await net.minersShare(), ...pruning, '--json', ...net.words];
+    await net.daemon(name).start(net.program, ['miner', 'serve', ...options]);
+  }
+  await until('h1 has pruned', async () => (await ask('h1', 'block', '--height', `${height}`)).status !== 0);
+  rmSync(net.path('h2'), { recursive: true });
+  await net.call('hospital', 'restore', '--from', net.path('backup'), '--dir', net.path('h2'), '--old-machine-is-off', ...net.words);
+  await net.start('h2');
+  await until('h2 and m2 start from a state', () => hasJoined('h2') && hasJoined('m2'));
+  const { med_final } = await status('h1');
+  await until('h2 follows the chain', async () => (await status('h2')).med_final > med_final);
+}
+
+await runAndReset(net, async () => {
+  await net.up();
+  const record = await writeAndIndex();
+  await restoreAmongPruningPeers();
+  const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', record.place, '--out', net.path('receipt'));
+  assert.equal(receipt.standing, 'confirmed');
+  for (const name of hospitals) assert.equal((await ask(name, 'proof', '--record', receipt.record)).status, 0, name);
+  const opened = await net.of(
+    'dr-okafor',
+    'doctor',
+    'emergency',
+    'open',
+    '--patient',
+    card,
+    '--scan',
+    scan,
+    '--reason',
+    '1',
+    ...net.withPin,
+  );
+  assert.equal(opened.entries.length, count);
+  const read = await net.of(
+    'dr-okafor',
+    'doctor',
+    'emergency',
+    'read',
+    '--case',
+    opened.case,
+    '--all',
+    '--out',
+    net.path('read'),
+    ...net.withPin,
+  );
+  assert.equal(read.records.length, count);
+  await net.of('h2', 'hospital', 'audit');
+  for (const name of miners) await net.daemon(name).stop();
+  await sleep(3000);
+  await net.down();
+
+  await net.call('chain', 'export', '--dir', net.path('h1'), '--out', net.path('chains'));
+  for (const chain of ['sup', 'med']) rmSync(net.path('h4', chain), { recursive: true });
+  await net.call('chain', 'import', '--from', net.path('chains'), '--dir', net.path('h4'));
+  for (const name of ['h1', 'h2', 'h4', 'm2']) {
+    const checked = await net.call('chain', 'verify', '--dir', net.path(name));
+    assert.equal(checked.records, count, name);
+    assert.deepEqual(await net.call('chain', 'verify', '--dir', net.path(name)), checked);
+  }
+});
