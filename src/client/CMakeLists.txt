@@ -81,12 +81,12 @@ caduceus_library(doctor_client
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client
-  HEADERS hospital/backup_disks.h hospital/desk.h hospital/hospital_audit.h hospital/hospital_blobs.h hospital/hospital_folder.h
+  HEADERS hospital/backup_disks.h hospital/desk.h hospital/audit_progress.h hospital/hospital_blobs.h hospital/hospital_folder.h
           hospital/hospital_directory.h hospital/intake_port.h
           hospital/audit_lists.h hospital/console_client.h hospital/csv.h hospital/invitation_lists.h hospital/representatives.h
           hospital/hospital_invite.h hospital/hospital_status.h hospital/kept_licences.h hospital/lost_periods.h hospital/peer_versions.h
           hospital/patient_numbers.h hospital/record_search.h hospital/seat_changes.h hospital/peer_progress.h
-  SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
+  SOURCES hospital/backup_disks.cpp hospital/desk.cpp hospital/audit_progress.cpp hospital/hospital_audit.cpp hospital/hospital_blobs.cpp hospital/hospital_closing.cpp
           hospital/hospital_directory.cpp
           hospital/audit_lists.cpp hospital/console_client.cpp hospital/csv.cpp hospital/hospital_emergencies.cpp
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
@@ -120,7 +120,7 @@ caduceus_test(client
   SOURCES consortium/enrolment_test.cpp consortium/member_test.cpp doctor/access_tokens_test.cpp doctor/doctor_backing_test.cpp
           doctor/doctor_grants_test.cpp doctor/doctor_status_test.cpp doctor/chart_cache_test.cpp
           doctor/emr_import_test.cpp doctor/received_content_test.cpp
-          doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/hospital_audit_test.cpp hospital/hospital_folder_test.cpp
+          doctor/record_sources_test.cpp hospital/backup_disks_test.cpp hospital/audit_progress_test.cpp hospital/hospital_folder_test.cpp
           hospital/csv_test.cpp
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp

@@ -337,7 +337,13 @@ class RecordsWorld : public testing::Test {
     return found;
   }
   [[nodiscard]] std::vector<roles::LogEntry> log() {
-    return std::move(get<roles::LogList>(hospital().identity(), roles::AskLog{}).entries.items);
+    std::vector<roles::LogEntry> all;
+    for (bool is_all = false; !is_all;) {
+      auto list = get<roles::LogList>(hospital().identity(), roles::AskLog{all.size(), {}});
+      is_all = list.is_all || list.entries.items.empty();
+      std::ranges::move(list.entries.items, std::back_inserter(all));
+    }
+    return all;
   }
 
   [[nodiscard]] SupWorld& world() { return consortium_.world; }

@@ -1,44 +1,19 @@
-#include "client/hospital/hospital_audit.h"
-
+// caduceus hospital audit: checks that nothing was left out of the access log, that every doctor signed their request,
+// and that every emergency is committed on SUP with the same content.
 #include <algorithm>
 #include <map>
 
+#include "client/hospital/audit_progress.h"
+#include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/lost_periods.h"
 #include "client/words/refusals.h"
 #include "core/roles/lookup.h"
+#include "host/runtime/sealed_tables.h"
+#include "host/runtime/system.h"
 
 namespace caduceus {
 namespace {
-
-Result<void> of_entry(const roles::LogEntry& entry, Result<void> looked, Language language) {
-  if (looked) return looked;
-  return failure(say(language, Phrase::entry_does_not_hold, {std::to_string(entry.number), in_words(language, looked.error())}));
-}
-
-class Chains {
- public:
-  explicit Chains(Language language) : language_(language) {}
-
-  [[nodiscard]] Result<void> look(const roles::LogEntry& entry) {
-    const auto asked = roles::request_of(entry.request);
-    const bool follows = roles::follows(head_, entry) && (!asked || roles::follows_of_patient(patients_[entry.patient], entry));
-    if (!follows) return failure(say(language_, Phrase::entry_is_missing));
-    head_ = {entry.number, roles::entry_hash(entry)};
-    if (!asked) return {};
-    patients_[entry.patient] = {entry.of_patient, head_.hash};
-    const Bytes32 request = std::visit([](const auto& one) { return request_hash(one); }, *asked);
-    const auto [first, is_new] = requests_.emplace(request, entry.number);
-    if (!is_new) return failure(say(language_, Phrase::entry_is_repeated, {std::to_string(first->second)}));
-    return {};
-  }
-
- private:
-  Language language_;
-  roles::LogHead head_;
-  std::map<Identity, roles::LogHead> patients_;
-  std::map<Bytes32, std::uint64_t> requests_;
-};
 
 class Audit {
  public:
@@ -46,10 +21,11 @@ class Audit {
       : genesis_(genesis), hospital_(hospital), sup_(sup), language_(language) {}
 
   // Failure without the entry's number.
-  [[nodiscard]] Result<void> look(const roles::LogEntry& entry) {
-    return std::visit([&](const auto& request) { return look(entry, request); }, entry.request);
+  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const AuditedLog::CountUse& count_use) {
+    constexpr std::size_t most_keys = 32'768;
+    if (keys_.size() > most_keys) keys_.clear();
+    return std::visit([&](const auto& request) { return look(entry, request, count_use); }, roles::request_of(entry.request).value());
   }
-  [[nodiscard]] const Audited& audited() const { return audited_; }
 
  private:
   [[nodiscard]] tl::unexpected<Failure> fail(Phrase phrase, std::initializer_list<std::string> with = {}) const {
@@ -71,22 +47,20 @@ class Audit {
     return said(verify_licence(genesis_.authority.parameters.signing, *issuer, licence, now));
   }
 
-  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const GrantRequest& request) {
-    ++audited_.consented;
+  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const GrantRequest& request, const AuditedLog::CountUse& count_use) {
     const Policy& policy = request.policy;
     TRY_VOID(said(policy.check()));
     const bool is_in_force = policy.not_before <= entry.time && entry.time < policy.expires;
     const bool is_of_policy = std::ranges::includes(policy.records.items, request.records.items);
     if (policy.patient != entry.patient || policy.hospital != hospital_) return fail(Phrase::grant_of_others);
     if (!is_in_force || !is_of_policy) return fail(Phrase::grant_not_for_this);
-    if (++uses_[policy_hash(policy)] > policy.uses) return fail(Phrase::right_overused);
+    if (count_use(policy_hash(policy)) > policy.uses) return fail(Phrase::right_overused);
     TRY(const VerificationKey* doctor, key_of(policy.doctor));
     TRY_VOID(said(verify(genesis_.authority.parameters.signing, *doctor, request)));
     return look_at_licence(request.licence, entry.time);
   }
 
-  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const EmergencyRequest& request) {
-    ++audited_.emergencies;
+  [[nodiscard]] Result<void> look(const roles::LogEntry& entry, const EmergencyRequest& request, const AuditedLog::CountUse& count_use) {
     const bool is_lookup = roles::is_lookup(request.scope);
     if ((request.scope.patient != entry.patient && !is_lookup) || request.scope.hospital != hospital_)
       return fail(Phrase::request_of_others);
@@ -97,7 +71,7 @@ class Audit {
                          terms.doctor == request.licence.licence.doctor && terms.hospital == request.licence.licence.hospital;
     if (!is_same) return fail(Phrase::request_differs, {to_hex(request.htxu)});
     const std::size_t most_openings = is_lookup ? roles::Candidates::most : EmergencyMemory::most_openings;
-    if (++uses_[request.htxu] > (request.kind == EmergencyKind::open ? most_openings : 1)) {
+    if (count_use(request.htxu) > (request.kind == EmergencyKind::open ? most_openings : 1)) {
       return fail(Phrase::right_overused);
     }
     TRY(const VerificationKey* doctor, key_of(terms.doctor));
@@ -105,18 +79,11 @@ class Audit {
     return look_at_licence(request.licence, entry.time);
   }
 
-  [[nodiscard]] Result<void> look(const roles::LogEntry& /*entry*/, const roles::HandedOver& /*record*/) {
-    ++audited_.handed_over;
-    return {};
-  }
-
   const sup::Genesis& genesis_;
   const Identity& hospital_;
   SupReader& sup_;
   Language language_;
-  Audited audited_;
   std::map<Identity, VerificationKey> keys_;
-  std::map<Bytes32, std::uint32_t> uses_;  // of a policy, of a tx_ur
 };
 
 struct LostPeriodRow {
@@ -127,45 +94,68 @@ struct LogCheck {
   bool ok = false;
   std::uint64_t entries = 0, consented = 0, emergencies = 0, handed_over = 0;
   std::vector<LostPeriodRow> lost;
-  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, lost);
+  std::uint64_t verified_earlier = 0, compared = 0;
+  CADUCEUS_KEYS(LogCheck, ok, entries, consented, emergencies, handed_over, lost, verified_earlier, compared);
 };
 
-Result<Reported<LogCheck>> audit(Desk& desk, const NoInput& /*input*/) {
-  TRY(const auto entries, whole_log(desk, 0));
-  TRY(const Audited audited, audit_log(desk, entries));
+struct AuditInput {
+  bool is_all = false;
+
+  void declare(const Command& command) { command.add_flag("--all", is_all, "Verify every entry again, not only the new ones"); }
+};
+
+Result<std::vector<Bytes32>> logged_hashes(Desk& desk, std::uint64_t after) {
+  TRY(const bool can_hash, desk.records().has_protocol_3(desk.self()));
+  if (can_hash) {
+    TRY(auto page, ConsoleClient(desk).ask<roles::ConsolePage<Bytes32>>(roles::HashLog{after}));
+    return std::move(page.rows.items);
+  }
+  TRY(const auto list, desk.ask<roles::LogList>(roles::AskLog{after, {}}));
+  std::vector<Bytes32> hashes;
+  std::ranges::transform(list.entries.items, std::back_inserter(hashes), [](const roles::LogEntry& one) { return roles::entry_hash(one); });
+  return hashes;
+}
+
+Result<AuditResult> audit_log(Desk& desk, bool from_start) {
+  constexpr std::uint64_t told_every = 500;
+  TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
+  SystemRandom random;
+  TRY(const auto kept, TableFolder::open(desk.folder().path() / "audit", desk.member().table_key(), random, std::chrono::minutes(1)));
+  Audit rights(desk.genesis(), desk.self(), desk.sup(), desk.language());
+  AuditedLog log;
+  log.entries = [&](std::uint64_t after) { return desk.ask<roles::LogList>(roles::AskLog{after, {}}); };
+  log.hashes = [&](std::uint64_t after) { return logged_hashes(desk, after); };
+  log.save = [&](const roles::WriteSet& step) { return kept->write(step); };
+  log.check_right = [&](const roles::LogEntry& entry, const AuditedLog::CountUse& count_use) {
+    if (entry.number % told_every == 0 && entry.number < node.log.number) {
+      desk.tell(desk.say(Phrase::audited_so_far, {std::to_string(entry.number), std::to_string(node.log.number)}));
+    }
+    return rights.look(entry, count_use);
+  };
+  return continue_audit(*kept, log, from_start, desk.language());
+}
+
+Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
+  TRY(const AuditResult result, audit_log(desk, input.is_all));
+  const AuditProgress& audited = result.progress;
   TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));
-  Reported report(LogCheck{true, entries.size(), audited.consented, audited.emergencies, audited.handed_over, {}});
+  Reported report(LogCheck{
+      true, audited.head.number, audited.consented, audited.emergencies, audited.handed_over, {}, result.earlier, result.compared});
   std::string when;
   for (const LostPeriod& one : periods) {
     report.output.lost.push_back({one.from, one.until});
     when += (when.empty() ? "" : "; ") + to_text(one.from) + " – " + to_text(one.until);
   }
   report.say(periods.empty() ? desk.say(Phrase::log_is_well) : desk.say(Phrase::log_has_gaps, {when}));
-  report.say(desk.say(Phrase::entries_of_log), entries.size());
+  report.say(desk.say(Phrase::entries_of_log), audited.head.number);
   report.say(desk.say(Phrase::given_with_consent), audited.consented);
   report.say(desk.say(Phrase::given_in_emergency), audited.emergencies);
   if (audited.handed_over > 0) report.say(desk.say(Phrase::given_to_successor), audited.handed_over);
+  if (result.earlier > 0) report.say(desk.say(Phrase::audited_earlier, {std::to_string(result.earlier), std::to_string(result.compared)}));
   return report;
 }
 
 }  // namespace
-
-Result<void> check_chains(std::span<const roles::LogEntry> entries, Language language) {
-  Chains chains(language);
-  for (const roles::LogEntry& entry : entries) TRY_VOID(of_entry(entry, chains.look(entry), language));
-  return {};
-}
-
-Result<Audited> audit_log(Desk& desk, const std::vector<roles::LogEntry>& entries) {
-  constexpr std::size_t at_once = 500;  // between two words of how far it is
-  TRY_VOID(check_chains(entries, desk.language()));
-  Audit audit(desk.genesis(), desk.self(), desk.sup(), desk.language());
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    if (i > 0 && i % at_once == 0) desk.tell(desk.say(Phrase::audited_so_far, {std::to_string(i), std::to_string(entries.size())}));
-    TRY_VOID(of_entry(entries[i], audit.look(entries[i]), desk.language()));
-  }
-  return audit.audited();
-}
 
 void add_access_log(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "audit", "Verify the audit log, and check it against SUP", "hospital audit --dir h1", audit));

@@ -286,10 +286,12 @@ constexpr std::size_t whole_name = 20;  // digits of a patient's name: it is dra
 
 // Finds a patient who has records here by the beginning of her name. A whole name need not have any.
 Result<Identity> known_patient(Desk& desk, const std::string& text) {
-  TRY(const auto all, all_records(desk));
+  constexpr std::uint64_t too_many = 256;
+  TRY(const auto all, patients_named(desk, text, too_many));
+  if (all.size() == too_many) return desk.fail(Phrase::desk_several_patients, {text});
   std::set<Identity> found;
-  for (const ListedRecord& one : all) {
-    if (is_named(one.patient, text)) found.insert(one.patient);
+  for (const roles::FoundPatient& one : all) {
+    if (one.last) found.insert(one.patient);
   }
   if (found.size() == 1) return *found.begin();
   // Two versions of her keys have one name: the text has to say which.

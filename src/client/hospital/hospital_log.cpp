@@ -2,10 +2,10 @@
 #include <ctime>
 
 #include "client/hospital/audit_lists.h"
+#include "client/hospital/audit_progress.h"
 #include "client/hospital/console_client.h"
 #include "client/hospital/csv.h"
-#include "client/hospital/hospital_audit.h"
-#include "client/hospital/hospital_invite.h"
+#include "client/hospital/record_search.h"
 #include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
 
@@ -152,7 +152,11 @@ std::vector<std::string> csv_cells(const Desk& desk, const AuditEntry& entry, co
 }
 
 Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>& entries) {
-  TRY(NamesOfPatients names, all_patient_names(desk));
+  std::set<Identity> patients;
+  for (const AuditEntry& entry : entries) patients.insert(entry.patient);
+  TRY(const auto described, described_patients(desk, patients));
+  NamesOfPatients names;
+  for (const roles::FoundPatient& one : described) names[one.patient] = one.name.value_or(roles::PatientName());
   std::vector<std::vector<std::string>> rows{{""}};
   for (const char letter : desk.say(Phrase::audit_columns)) {
     if (letter == '|') {

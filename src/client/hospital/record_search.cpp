@@ -28,23 +28,92 @@ std::optional<Number> number_in(std::string_view text) {
   return number;
 }
 
-char lower(char one) { return static_cast<char>(std::tolower(static_cast<unsigned char>(one))); }
+struct PagingInput {
+  std::optional<std::uint64_t> most;
+  std::string cursor;
+  bool is_quick = false;
 
-bool has_part(std::string_view text, std::string_view part) {
-  return !std::ranges::search(text, part, [](char a, char b) { return lower(a) == lower(b); }).empty() || part.empty();
+  void declare(const Command& command, const Option& limit) {
+    command.add_option("--cursor", cursor, "Continue the same search where it stopped").needs(limit);
+    command.add_flag("--quick", is_quick, "Stop after a few thousand rows were searched, and print a cursor").needs(limit);
+  }
+};
+
+template <class Search, class Page = roles::ConsolePage<typename Search::Row>>
+Result<Page> search_in_node(Desk& desk, Search search, const PagingInput& paging) {
+  constexpr std::size_t quick_pages = 32;
+  const auto cursor = from_hex(paging.cursor);
+  if (!cursor || !decode<roles::ConsoleCursor>(encode(roles::ConsoleCursor{*cursor}))) return desk.fail(Phrase::desk_bad_cursor);
+  search.cursor.value = *cursor;
+  search.most = paging.most.value_or(UINT64_MAX);
+  Page all;
+  if (!decode<Search>(encode(search))) return all;  // no name or title is that long
+  for (std::size_t pages = 0; search.most > 0 && (!paging.is_quick || pages < quick_pages); ++pages) {
+    TRY(Page page, ConsoleClient(desk).ask<Page>(search));
+    search.most -= std::min<std::uint64_t>(search.most, page.rows.items.size());
+    std::ranges::move(page.rows.items, std::back_inserter(all.rows.items));
+    search.cursor = all.next = page.next;
+    if (page.next.value.empty()) break;
+  }
+  return all;
+}
+
+void add_cursor(const Desk& desk, const roles::ConsoleCursor& next, auto& report) {
+  if (!next.value.empty()) report.say(desk.say(Phrase::desk_more, {report.output.next.emplace(to_hex(next.value))}));
+}
+
+// A text of spaces names nobody.
+roles::IdPrefix id_prefix(const std::string& text) {
+  const std::string trimmed = trimmed_id(text);
+  return {trimmed.empty() ? text : trimmed};
+}
+
+Result<roles::ConsolePage<roles::FoundRecord>> find_records(Desk& desk, const roles::SearchRecords& search, const PagingInput& paging) {
+  TRY(const bool can_search, desk.records().has_protocol_3(desk.self()));
+  if (can_search || !paging.cursor.empty()) return search_in_node(desk, search, paging);
+  TRY(auto found, all_records(desk));
+  std::erase_if(found, [&](const ListedRecord& one) { return !search.finds(one); });
+  if (paging.most) keep_newest(found, *paging.most);
+  roles::ConsolePage<roles::FoundRecord> all;
+  for (ListedRecord& one : found) all.rows.items.push_back({std::move(one)});
+  return all;
+}
+
+Result<roles::ConsolePage<roles::FoundPatient>> find_patients(Desk& desk, const roles::SearchPatients& search, const PagingInput& paging) {
+  TRY(const bool can_search, desk.records().has_protocol_3(desk.self()));
+  if (can_search || !paging.cursor.empty() || !search.name.value.empty()) return search_in_node(desk, search, paging);
+  TRY(const auto records, all_records(desk));
+  TRY(const NamesOfPatients names, all_patient_names(desk));
+  auto found = patients_in(records, names);
+  std::erase_if(found, [&](const roles::FoundPatient& one) { return !roles::has_id_prefix(one.patient, search.patient.value); });
+  if (paging.most && found.size() > *paging.most) found.resize(*paging.most);
+  return roles::ConsolePage<roles::FoundPatient>{{std::move(found)}, {}};
 }
 
 struct RecordsInput {
-  RecordFilter search;
-  std::string since;
-  std::optional<std::uint64_t> newest;
+  std::string patient, doctor, since, title;
+  PagingInput paging;
 
   void declare(const Command& command) {
-    command.add_option("--patient", search.patient, "Only this patient: a patient id or its prefix");
-    command.add_option("--doctor", search.doctor, "Only this author: an account name or its prefix");
+    command.add_option("--patient", patient, "Only this patient: a patient id or its prefix");
+    command.add_option("--doctor", doctor, "Only this author: an account name or its prefix");
     command.add_option("--since", since, "Only records written on or after this date: 2026-12-01");
-    command.add_option("--title", search.title, "Only records with this word in the title");
-    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
+    command.add_option("--title", title, "Only records with this word in the title");
+    paging.declare(command, command.add_option("--newest", paging.most, "Show at most this many, newest first").positive());
+  }
+};
+
+struct PatientsInput {
+  std::string patient, name;
+  std::vector<std::string> ids;
+  PagingInput paging;
+
+  void declare(const Command& command) {
+    const Option by_prefix = command.add_option("--patient", patient, "Only this patient: a patient id or its prefix");
+    const Option by_name = command.add_option("--name", name, "The beginnings of a name's words or of a birth date: lee ann 1950-03");
+    const Option limit = command.add_option("--most", paging.most, "Show at most this many patients").positive();
+    paging.declare(command, limit);
+    command.add_option("--id", ids, "Only the patients with these whole ids").excludes(by_prefix).excludes(by_name).excludes(limit);
   }
 };
 
@@ -76,47 +145,38 @@ struct HospitalRecordRow {
 };
 struct HospitalRecords {
   std::vector<HospitalRecordRow> records;
-  CADUCEUS_KEYS(HospitalRecords, records);
+  Omittable<std::string> next;
+  CADUCEUS_KEYS(HospitalRecords, records, next);
 };
 
-// A node of an earlier release does not say when and why.
-void add_erasures(Desk& desk, std::vector<HospitalRecordRow>& rows) {
-  std::map<std::string, HospitalRecordRow*> erased;
-  for (HospitalRecordRow& row : rows) {
-    if (row.erased) erased.emplace(row.htxm, &row);
-  }
-  if (erased.empty()) return;
-  for (const auto& receipt : ConsoleClient(desk).list(roles::ListErasures{}).value_or(std::vector<roles::ErasureReceipt>())) {
-    const auto found = erased.find(to_hex(receipt.htxm));
-    if (found == erased.end()) continue;
-    found->second->erased_at = receipt.time;
-    found->second->erased_because = receipt.reason.value;
-  }
-}
-
 Result<Reported<HospitalRecords>> records(Desk& desk, const RecordsInput& input) {
-  RecordFilter search = input.search;
+  roles::SearchRecords search{id_prefix(input.patient), id_prefix(input.doctor), {input.title}};
   if (!input.since.empty()) {
     const auto day = day_in(input.since);
     if (!day) return desk.fail(Phrase::desk_bad_day, {input.since});
     search.since = *day;
   }
-  TRY(auto found, all_records(desk));
-  std::erase_if(found, [&](const ListedRecord& one) { return !search.finds(one); });
-  if (input.newest) keep_newest(found, *input.newest);
+  TRY(auto found, find_records(desk, search, input.paging));
+  if (!input.paging.most) {
+    std::ranges::sort(found.rows.items, {}, [](const roles::FoundRecord& one) { return std::tie(one.record.patient, one.record.place); });
+  }
   Reported<HospitalRecords> report;
   std::vector<std::vector<std::string>> rows;
-  for (const ListedRecord& one : found) {
+  for (const auto& [one, erasure] : found.rows.items) {
     const roles::RecordOrigin origin = roles::origin_of(one.doctor);
     report.output.records.push_back({place_name(one.place), to_hex(one.htxm), to_string(one.patient), to_string(one.doctor), one.written,
                                      one.title.value, one.size, one.is_erased, origin});
+    if (erasure) {
+      report.output.records.back().erased_at = erasure->first;
+      report.output.records.back().erased_because = erasure->second.value;
+    }
     rows.push_back({place_name(one.place), day_of(one.written), one.is_erased ? desk.say(Phrase::desk_erased) : one_line(one.title.value),
                     author_in_words(desk.language(), origin, plain_name(one.doctor)),
                     desk.say(Phrase::desk_of_patient, {plain_name(one.patient)})});
   }
-  add_erasures(desk, report.output.records);
   report.say_in_columns(rows);
-  if (rows.empty()) report.say(desk.say(Phrase::desk_no_records));
+  if (rows.empty() && found.next.value.empty()) report.say(desk.say(Phrase::desk_no_records));
+  add_cursor(desk, found.next, report);
   return report;
 }
 
@@ -128,52 +188,61 @@ struct HospitalPatientRow {
   Omittable<std::string> born;
   Omittable<RepresentativeOutput> representative{};
   Omittable<std::string> replaced_by{};  // a former identity, which the audit log may still name
-  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born, representative, replaced_by);
+  Omittable<std::vector<std::string>> former{};  // the identities that this one has replaced
+  CADUCEUS_KEYS(HospitalPatientRow, patient, records, last, known_as, born, representative, replaced_by, former);
 };
 struct HospitalPatients {
   std::vector<HospitalPatientRow> patients;
-  CADUCEUS_KEYS(HospitalPatients, patients);
+  Omittable<std::string> next;
+  CADUCEUS_KEYS(HospitalPatients, patients, next);
 };
 
-// A node of an earlier release has no such list.
-template <class Question, class Value = typename Question::Row::second_type>
-Result<std::map<Identity, Value>> list_by_patient(Desk& desk) {
-  TRY(const bool is_known, desk.records().has_protocol_3(desk.self()));
-  if (!is_known) return std::map<Identity, Value>();
-  TRY(const auto rows, ConsoleClient(desk).list(Question{}));
-  return std::map<Identity, Value>(rows.begin(), rows.end());
+Result<roles::ConsolePage<roles::FoundPatient>> chosen_patients(Desk& desk, const PatientsInput& input) {
+  if (input.ids.empty()) return find_patients(desk, {id_prefix(input.patient), {input.name}}, input.paging);
+  std::set<Identity> wanted;
+  for (const std::string& id : input.ids) {
+    const auto patient = patient_in(id);
+    if (!patient) return desk.fail(Phrase::desk_bad_patient, {shown_text(id, 100)});
+    wanted.insert(*patient);
+  }
+  TRY(auto found, described_patients(desk, wanted));
+  return roles::ConsolePage<roles::FoundPatient>{{std::move(found)}, {}};
 }
 
-Result<Reported<HospitalPatients>> patients(Desk& desk, const NoInput& /*input*/) {
-  TRY(const auto records, all_records(desk));
-  TRY(const NamesOfPatients names, all_patient_names(desk));
-  TRY(auto represented, list_by_patient<roles::ListRepresentations>(desk));
-  TRY(const auto replaced, list_by_patient<roles::ListReplacedPatients>(desk));
+Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& input) {
+  TRY(auto found, chosen_patients(desk, input));
+  std::ranges::stable_sort(found.rows.items, std::greater(), &roles::FoundPatient::last);
   Reported<HospitalPatients> report;
   std::vector<std::vector<std::string>> rows;
-  for (const KnownPatient& one : patients_in(records, names)) {
+  for (const roles::FoundPatient& one : found.rows.items) {
     HospitalPatientRow row{to_string(one.patient), one.records, one.last, {}, {}};
     std::string known_as, has = desk.say(Phrase::desk_none_yet);
     if (one.last) {
       has = desk.say(Phrase::desk_patients_records, {std::to_string(one.records), day_of(*one.last)});
     }
-    if (const auto name = names.find(one.patient); name != names.end()) {
-      known_as = one_line(name->second.known_as.value);
-      row.known_as = name->second.known_as.value;
-      if (!name->second.born.value.empty()) row.born = name->second.born.value;
+    if (one.name) {
+      known_as = one_line(one.name->known_as.value);
+      row.known_as = one.name->known_as.value;
+      if (!one.name->born.value.empty()) row.born = one.name->born.value;
     }
-    if (const auto acting = representative_output(represented[one.patient], wall_clock())) {
+    if (const auto acting = representative_output(one.representation.value_or(roles::Representation()), wall_clock())) {
       has += "  " + in_words(desk.language(), row.representative.emplace(*acting));
     }
-    if (const auto successor = replaced.find(one.patient); successor != replaced.end()) {
-      row.replaced_by = to_string(successor->second);
+    if (!one.former.items.empty()) {
+      std::ranges::transform(one.former.items, std::back_inserter(row.former.emplace()),
+                             [](const Identity& who) { return to_string(who); });
+    }
+    if (one.replaced_by) {
+      row.replaced_by = to_string(*one.replaced_by);
     } else {
       rows.push_back({plain_name(one.patient), known_as, has});
     }
     report.output.patients.push_back(std::move(row));
   }
   report.say_in_columns(rows);
-  if (rows.empty()) report.say(desk.say(Phrase::desk_no_patients));
+  const bool is_search = !input.patient.empty() || !input.name.empty() || !input.ids.empty() || !input.paging.cursor.empty();
+  if (rows.empty() && found.next.value.empty()) report.say(desk.say(is_search ? Phrase::desk_no_such_patient : Phrase::desk_no_patients));
+  add_cursor(desk, found.next, report);
   return report;
 }
 
@@ -190,11 +259,10 @@ Result<TransactionHash> chosen_record(Desk& desk, const EraseInput& input) {
   const bool is_htxm = given.size() >= 8 && std::ranges::all_of(given, [](unsigned char one) { return std::isxdigit(one) != 0; });
   if (!place && !is_htxm) return desk.fail(Phrase::desk_bad_record, {input.record});
   if (place && input.patient.empty()) return desk.fail(Phrase::desk_whose_record, {given});
-  TRY(const auto all, all_records(desk));
+  TRY(const auto all, find_records(desk, {.patient = id_prefix(input.patient), .htxm = {place ? "" : given}}, {}));
   std::vector<TransactionHash> found;
-  for (const ListedRecord& one : all) {
-    const bool is_meant = place ? one.place == *place : to_hex(one.htxm).starts_with(given);
-    if (is_meant && (input.patient.empty() || is_named(one.patient, input.patient))) found.push_back(one.htxm);
+  for (const roles::FoundRecord& one : all.rows.items) {
+    if (!place || one.record.place == *place) found.push_back(one.record.htxm);
   }
   if (found.size() != 1) return desk.fail(Phrase::desk_no_record, {given});
   return found.front();
@@ -232,7 +300,7 @@ std::string plain_name(const Identity& identity) {
 
 bool is_named(const Identity& identity, std::string_view text) {
   const std::string beginning = trimmed_id(text);
-  return !beginning.empty() && (identity.name.value.starts_with(beginning) || to_string(identity).starts_with(beginning));
+  return !beginning.empty() && roles::has_id_prefix(identity, beginning);
 }
 
 std::optional<Identity> patient_in(std::string_view text) {
@@ -278,29 +346,41 @@ std::optional<RecordPlace> place_in(std::string_view text, const Identity& hospi
   return place;
 }
 
-bool RecordFilter::finds(const ListedRecord& record) const {
-  return (patient.empty() || is_named(record.patient, patient)) && (doctor.empty() || is_named(record.doctor, doctor)) &&
-         record.written >= since && has_part(record.title.value, title);
-}
-
 void keep_newest(std::vector<ListedRecord>& records, std::uint64_t most) {
   std::ranges::stable_sort(records, std::greater(), &ListedRecord::written);
   if (records.size() > most) records.resize(most);
 }
 
-std::vector<KnownPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names) {
-  std::map<Identity, KnownPatient> known;
-  for (const auto& [patient, name] : names) known[patient].patient = patient;
+std::vector<roles::FoundPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names) {
+  std::map<Identity, roles::FoundPatient> known;
+  for (const auto& [patient, name] : names) known[patient] = {.patient = patient, .name = name};
   for (const ListedRecord& one : records) {
-    KnownPatient& patient = known[one.patient];
+    roles::FoundPatient& patient = known[one.patient];
     patient.patient = one.patient;
     if (!one.is_erased) ++patient.records;
     patient.last = std::max(patient.last, std::optional(one.written));
   }
-  std::vector<KnownPatient> all;
+  std::vector<roles::FoundPatient> all;
   all.reserve(known.size());
   for (const auto& [identity, patient] : known) all.push_back(patient);
-  std::ranges::stable_sort(all, std::greater(), &KnownPatient::last);
+  std::ranges::stable_sort(all, std::greater(), &roles::FoundPatient::last);
+  return all;
+}
+
+Result<std::vector<roles::FoundPatient>> patients_named(Desk& desk, const std::string& text, std::uint64_t most) {
+  if (text.empty()) return std::vector<roles::FoundPatient>();
+  TRY(auto found, find_patients(desk, {id_prefix(text)}, {most, {}, false}));
+  return std::move(found.rows.items);
+}
+
+Result<std::vector<roles::FoundPatient>> described_patients(Desk& desk, const std::set<Identity>& patients) {
+  std::vector<roles::FoundPatient> all;
+  for (auto next = patients.begin(); next != patients.end();) {
+    roles::DescribePatients ask;
+    while (next != patients.end() && ask.patients.items.size() < roles::DescribePatients::most) ask.patients.items.push_back(*next++);
+    TRY(auto page, ConsoleClient(desk).ask<roles::ConsolePage<roles::FoundPatient>>(ask));
+    std::ranges::move(page.rows.items, std::back_inserter(all));
+  }
   return all;
 }
 

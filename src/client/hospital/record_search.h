@@ -3,11 +3,15 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 
-#include "core/roles/record_request.h"
+#include "client/words/phrases.h"
+#include "core/roles/hospital/register_search.h"
 
 namespace caduceus {
+
+class Desk;
 
 using ListedRecord = roles::RecordList::Record;
 
@@ -24,30 +28,18 @@ using ListedRecord = roles::RecordList::Record;
 // Reads "1.24", or "h1:1.24" at the hospital h1. Nothing: it is no place there.
 [[nodiscard]] std::optional<RecordPlace> place_in(std::string_view text, const Identity& hospital);
 
-// What is left empty leaves nothing out.
-struct RecordFilter {
-  std::string patient;
-  std::string doctor;
-  std::string title;  // A part of it, in either case.
-  Time since;
-
-  [[nodiscard]] bool finds(const ListedRecord& record) const;
-};
-
 // Keeps the records that were written last, the newest first, and at most so many.
 void keep_newest(std::vector<ListedRecord>& records, std::uint64_t most);
 
 // As whom the desk knows patients. A patient need not have a name here.
 using NamesOfPatients = std::map<Identity, roles::PatientName>;
 
-// What the hospital has of a patient.
-struct KnownPatient {
-  Identity patient;
-  std::uint64_t records = 0;  // that are not erased
-  std::optional<Time> last;   // when the newest of all was written
-  friend bool operator==(const KnownPatient&, const KnownPatient&) = default;
-};
-// Returns all patients who have records or a name here, those with the newest record first.
-[[nodiscard]] std::vector<KnownPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names);
+// Returns all patients who have records or a name here. It is for nodes of earlier releases, which cannot search.
+[[nodiscard]] std::vector<roles::FoundPatient> patients_in(std::span<const ListedRecord> records, const NamesOfPatients& names);
+
+// Returns at most so many of the patients whom the text names, as is_named() has it.
+[[nodiscard]] Result<std::vector<roles::FoundPatient>> patients_named(Desk& desk, const std::string& text, std::uint64_t most);
+// Leaves out those who are unknown. Failure: also if the node runs an earlier release.
+[[nodiscard]] Result<std::vector<roles::FoundPatient>> described_patients(Desk& desk, const std::set<Identity>& patients);
 
 }  // namespace caduceus

@@ -33,13 +33,13 @@ TEST(record_search, takes_days_and_places) {
 
 TEST(record_search, leaves_out_what_was_not_asked_for) {
   const ListedRecord record{patient_ann, {1, 24}, {}, doctor_lee, Time(86'400'000), {"Wound photo 伤口.png"}, 5, false};
-  EXPECT_TRUE(RecordFilter{}.finds(record));
-  EXPECT_TRUE((RecordFilter{"d0", "dr-lee", "PHOTO", Time(86'400'000)}.finds(record)));
-  EXPECT_TRUE((RecordFilter{{}, {}, "伤口", {}}.finds(record)));
-  EXPECT_FALSE((RecordFilter{"d1", {}, {}, {}}.finds(record)));
-  EXPECT_FALSE((RecordFilter{{}, "dr-kim", {}, {}}.finds(record)));
-  EXPECT_FALSE((RecordFilter{{}, {}, "mri", {}}.finds(record)));
-  EXPECT_FALSE((RecordFilter{{}, {}, {}, Time(86'400'001)}.finds(record)));
+  EXPECT_TRUE(roles::SearchRecords{}.finds(record));
+  EXPECT_TRUE((roles::SearchRecords{{"d0"}, {"dr-lee"}, {"PHOTO"}, Time(86'400'000)}.finds(record)));
+  EXPECT_TRUE((roles::SearchRecords{{}, {}, {"伤口"}, {}}.finds(record)));
+  EXPECT_FALSE((roles::SearchRecords{{"d1"}, {}, {}, {}}.finds(record)));
+  EXPECT_FALSE((roles::SearchRecords{{}, {"dr-kim"}, {}, {}}.finds(record)));
+  EXPECT_FALSE((roles::SearchRecords{{}, {}, {"mri"}, {}}.finds(record)));
+  EXPECT_FALSE((roles::SearchRecords{{}, {}, {}, Time(86'400'001)}.finds(record)));
 }
 
 TEST(record_search, shows_the_newest_records_first) {
@@ -61,7 +61,9 @@ TEST(record_search, counts_what_a_patient_has) {
                                       {bob, {1, 3}, {}, doctor_lee, Time(8), {}, 5, false},
                                       {bob, {2, 1}, {}, doctor_lee, Time(12), {}, 5, false}};
   const NamesOfPatients names{{eve, {{"Eve Moreau"}, {}}}, {patient_ann, {{"Ann Lee"}, {}}}};
-  EXPECT_EQ(patients_in(all, names), (std::vector<KnownPatient>{{bob, 2, Time(12)}, {patient_ann, 1, Time(9)}, {eve, 0, {}}}))
+  std::vector<std::tuple<Identity, std::uint64_t, std::optional<Time>>> found;
+  for (const auto& one : patients_in(all, names)) found.emplace_back(one.patient, one.records, one.last);
+  EXPECT_EQ(found, (decltype(found){{bob, 2, Time(12)}, {patient_ann, 1, Time(9)}, {eve, 0, {}}}))
       << "an erased record is none, and a patient may have none yet";
   EXPECT_TRUE(patients_in({}, {}).empty());
 }

@@ -120,6 +120,12 @@
     "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)")                                             \
   X(given_to_successor, "read for a hand-over")                                                                                                                                        \
   X(desk_read_some, "{0} read records of {1} in an emergency")                                                                                                                         \
+  X(audited_earlier,                                                                                                                                                                   \
+    "Earlier audits verified {0} of the entries; {1} of those were compared now and are unchanged. Use --all to verify everything again.")                                             \
+  X(entry_was_changed, "entry {0} of the audit log was changed or removed after an earlier audit verified it")                                                                         \
+  X(desk_more, "There may be more. Continue with --cursor {0}")                                                                                                                        \
+  X(desk_bad_cursor, "--cursor takes the value that the previous search printed")                                                                                                      \
+  X(desk_no_such_patient, "No patient matches.")                                                                                                                                       \
   X(audited_so_far, "{0} of {1} entries verified")                                                                                                                                     \
   X(entry_does_not_hold, "entry {0} of the audit log is invalid: {1}")                                                                                                                 \
   X(entry_is_missing, "an entry before it is missing, or was changed")                                                                                                                 \

@@ -21,9 +21,11 @@ Checked<void> is_next(const LogHead& head, std::uint64_t number, const Bytes32& 
   return {};
 }
 
+Bytes32 hash_encoded_entry(ByteView entry) { return hash({as_bytes("log entry"), entry}); }
+
 }  // namespace
 
-Bytes32 entry_hash(const LogEntry& entry) { return hash({as_bytes("log entry"), encode(entry)}); }
+Bytes32 entry_hash(const LogEntry& entry) { return hash_encoded_entry(encode(entry)); }
 
 const Identity& doctor_of(const AccessRequest& request) {
   return std::visit([](const auto& one) -> const Identity& { return one.licence.licence.doctor; }, request);
@@ -93,6 +95,16 @@ std::vector<LogEntry> AccessLog::entries_of(const Identity& patient, std::uint64
     auto entry = step_.get(log_entries, *number);
     CHECK(entry.has_value());
     found.push_back(*std::move(entry));
+  }
+  return found;
+}
+
+std::vector<Bytes32> AccessLog::hashes(std::uint64_t after, std::size_t most) const {
+  std::vector<Bytes32> found;
+  for (const std::uint64_t end = head().number; after < end && found.size() < most;) {
+    const auto stored = step_.get_bytes(log_entries.id, encode(++after));
+    if (!stored) break;
+    found.push_back(hash_encoded_entry(stored->expose()));
   }
   return found;
 }

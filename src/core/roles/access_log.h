@@ -94,6 +94,8 @@ class AccessLog {
   [[nodiscard]] std::optional<LogEntry> entry(std::uint64_t number, LogChain chain = {}) const;
   // The patient's entries after her first `after` ones, in their order, `most` at most.
   [[nodiscard]] std::vector<LogEntry> entries_of(const Identity& patient, std::uint64_t after, std::size_t most) const;
+  // Hashes the stored entries after this number without decoding them, up to the first that is missing.
+  [[nodiscard]] std::vector<Bytes32> hashes(std::uint64_t after, std::size_t most) const;
 
  private:
   // Returns the entry's hash.

@@ -1,13 +1,41 @@
 #include "core/roles/mailbox.h"
 
 #include <limits>
+#include <utility>
 
 namespace caduceus::roles {
 namespace {
 
 std::uint64_t size_of(const Envelope& envelope) { return envelope.sealed.sealed.value.size(); }
 
+constexpr Table<Byte, MailTotal> mail_total{242};
+
+void change_mail_total(WriteSet& step, const Identity& owner, std::uint64_t added, std::uint64_t removed) {
+  auto total = step.get(mail_total, Byte{0});
+  if (!total || (!total->is_complete && as_text(encode(owner)) >= as_text(total->next.value))) return;
+  total->count = total->count + added - removed;
+  step.put(mail_total, Byte{0}, *total);
+}
+
 }  // namespace
+
+MailTotal count_mail(WriteSet& step) {
+  MailTotal total = step.get(mail_total, Byte{0}).value_or(MailTotal{});
+  if (total.is_complete) return total;
+  std::size_t left = 1024;
+  const Bytes first = std::exchange(total.next.value, {});
+  step.for_each_from(mail_accounts, {}, first, [&](const Identity& owner, const MailAccount& account) {
+    if (left-- == 0) {
+      total.next.value = encode(owner);
+      return false;
+    }
+    total.count += account.count;
+    return true;
+  });
+  total.is_complete = total.next.value.empty();
+  step.put(mail_total, Byte{0}, total);
+  return total;
+}
 
 bool Mailbox::has_room(std::uint64_t bytes, std::uint64_t count, std::uint64_t size) const {
   return count < limits_.count && size <= limits_.bytes - bytes;
@@ -35,6 +63,7 @@ Checked<std::uint64_t> Mailbox::deposit(Envelope envelope, const std::optional<I
     step_.put(sponsored_shares, *sponsor, {sponsored.bytes + size, sponsored.count + 1});
     step_.put(mail_sponsors, {owner, number}, *sponsor);
   }
+  change_mail_total(step_, owner, 1, 0);
   if (account.count == 0) step_.put(mail_since, owner, now);
   account = {number + 1, account.bytes + size, account.count + 1};
   step_.put(mail_accounts, owner, account);
@@ -101,6 +130,7 @@ void Mailbox::erase_while(const Identity& owner, const std::function<bool(std::u
     return true;
   });
   if (gone.empty()) return;
+  change_mail_total(step_, owner, 0, gone.size());
   MailAccount account = step_.get(mail_accounts, owner).value_or(MailAccount{});
   for (const auto& [number, size] : gone) {
     account.bytes -= size;

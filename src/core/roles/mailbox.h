@@ -78,6 +78,17 @@ inline constexpr Table<Identity, Time> mail_since{5};
 inline constexpr Table<std::pair<Identity, std::uint64_t>, Identity> mail_sponsors{135};
 inline constexpr Table<Identity, MailShare> sponsored_shares{136};
 
+// How many envelopes all mailboxes have, or those that were counted so far. Every change of these keeps it right.
+struct MailTotal {
+  std::uint64_t count = 0;
+  bool is_complete = false;
+  Blob<0, 128> next;  // the key of the first mailbox that is not counted
+
+  static auto fields(auto& self, auto visit) { return visit(self.count, self.is_complete, self.next); }
+};
+// Counts a bounded number of further mailboxes, if any are left.
+MailTotal count_mail(WriteSet& step);
+
 class Mailbox {
  public:
   static constexpr std::size_t most_collected = 4096;

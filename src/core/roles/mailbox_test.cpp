@@ -211,5 +211,24 @@ TEST_F(MailboxTest, all_whom_one_hospital_admitted_share_one_allowance) {
   EXPECT_TRUE(leaves(12, h1));
 }
 
+TEST_F(MailboxTest, keeps_its_total_while_older_mailboxes_are_counted) {
+  const auto owner = [](int i) { return Identity{Role::patient, {std::to_string(1000 + i)}, 1}; };
+  const auto counted = [&](std::size_t most_rows) {
+    const CountedTables seen(tables);
+    WriteSet step(seen);
+    MailTotal total = count_mail(step);
+    tables.apply(step);
+    EXPECT_LE(seen.visited, most_rows);
+    return total;
+  };
+  for (int i = 0; i < 1100; ++i) ASSERT_TRUE(deposit(envelope(owner(i), 100), start, std::nullopt));
+  EXPECT_FALSE(counted(1025).is_complete);
+  for (const int i : {1023, 1024, 1200}) ASSERT_TRUE(deposit(envelope(owner(i), 100)));
+  for (const int i : {0, 1099}) discard(owner(i), 1);
+  EXPECT_EQ(counted(1025).count, 1101U);
+  discard(owner(1024), 2);
+  EXPECT_EQ(counted(0).count, 1099U);
+}
+
 }  // namespace
 }  // namespace caduceus::roles

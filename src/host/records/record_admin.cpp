@@ -7,6 +7,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/search_index.h"
 #include "host/runtime/stored_value.h"
 #include "host/store/durable_file.h"
 
@@ -14,9 +15,19 @@ namespace caduceus {
 namespace {
 
 constexpr std::size_t most_accesses = 64;
-constexpr std::size_t most_entries = 256;
+constexpr std::size_t most_entries = 32;  // decoding one takes as long as a pairing
+constexpr std::chrono::milliseconds indexing_pause{20}, index_log_every{60'000};
 
 Bytes about_record(const TransactionHash& htxm) { return encode(std::pair(Byte{6}, htxm)); }
+
+roles::ConsoleAnswer ask_console(RecordContext& context, roles::WriteSet& step, const roles::ConsoleQuestion& question) {
+  const sup::SupState& state = context.chains().sup();
+  const roles::ConsoleChain chain{[&](Height since, const roles::ConsoleChain::Visit& visit) { state.for_each_emergency(since, visit); },
+                                  [&](const TransactionHash& htxu) { return state.emergency(htxu); },
+                                  [&](const Identity& who) { return state.account(who).has_value(); },
+                                  [&](const TransactionHash& first, const auto& visit) { state.for_each_dispute(first, visit); }};
+  return roles::answer_console(step, context.self(), chain, question, context.now());
+}
 
 }  // namespace
 
@@ -78,16 +89,26 @@ void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
   context_.answer(call, list);
 }
 
+void RecordAdmin::start() {
+  roles::WriteSet step = context_.step();
+  const bool is_done = roles::count_mail(step).is_complete && roles::build_search_index(step, context_.random());
+  context_.write(step, [this, is_done] {
+    is_done ? context_.after(index_log_every, [this] { index_log(); }) : context_.after(indexing_pause, [this] { start(); });
+  });
+}
+
+void RecordAdmin::index_log() {
+  roles::WriteSet step = context_.step();
+  const bool is_done = ask_console(context_, step, roles::AskRevision{}).message.has_value();
+  context_.write(step, [this, is_done] { context_.after(is_done ? index_log_every : indexing_pause, [this] { index_log(); }); });
+}
+
 void RecordAdmin::on(RecordCall call, const roles::AskConsole& ask) {
   const auto question = decode<roles::ConsoleQuestion>(ask.question.value);
   if (!question) return context_.refuse(call, question.error());
-  const sup::SupState& state = context_.chains().sup();
-  const roles::ConsoleChain chain{[&](Height since, const roles::ConsoleChain::Visit& visit) { state.for_each_emergency(since, visit); },
-                                  [&](const TransactionHash& htxu) { return state.emergency(htxu); },
-                                  [&](const Identity& who) { return state.account(who).has_value(); },
-                                  [&](const TransactionHash& first, const auto& visit) { state.for_each_dispute(first, visit); }};
   roles::WriteSet step = context_.step();
-  roles::ConsoleAnswer answer = roles::answer_console(step, context_.self(), chain, *question, context_.now());
+  roles::ConsoleAnswer answer = ask_console(context_, step, *question);
+  if (!answer.message) roles::build_search_index(step, context_.random());
   context_.write(step, [this, call, answer = std::move(answer)] { context_.answer(call, answer); });
 }
 

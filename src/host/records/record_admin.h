@@ -15,6 +15,8 @@ class RecordAdmin {
   RecordAdmin(RecordContext& context, RecordEndings& endings, RecordLetters& letters, RecordStreams& streams,
               std::filesystem::path checkpoint)
       : context_(context), endings_(endings), letters_(letters), streams_(streams), checkpoint_(std::move(checkpoint)) {}
+  // Indexes older data, a little at a time, and keeps the indexes of the log up to date.
+  void start();
 
   [[nodiscard]] roles::RecordStatus status();
   void on(RecordCall call, const roles::AskRecordStatus& ask);
@@ -29,6 +31,7 @@ class RecordAdmin {
   void on(RecordCall call, const roles::AskNetwork& ask);
 
  private:
+  void index_log();
   void erase(const RecordCall& call, const roles::EraseRecord& order, const Bytes32& body);
 
   RecordContext& context_;

@@ -21,6 +21,7 @@ constexpr std::uint64_t most_patience = 600'000;
 // Bytes of sealed content in one answer: with what 4,096 envelopes have beside that, it fits into a response.
 constexpr std::size_t most_mail = 4U << 20U;
 constexpr std::size_t most_swept = 256;
+constexpr std::size_t most_lined_up = 1024, most_retried = 64;  // notices and lines in one turn of the loop
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
 using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
@@ -83,16 +84,11 @@ struct RecordLetters::Draft {
 };
 
 RecordLetters::RecordLetters(RecordContext& context, const std::vector<Identity>& hospitals) : context_(context), hospitals_(hospitals) {
-  // Notices of before a restart begin with any number.
-  roles::WriteSet step = context_.step();
-  step.for_each_under(roles::notices, {}, [&](std::uint64_t number, const roles::Notice& notice) {
-    lines_[notice.patient].notices.push_back(number);
-    return true;
-  });
-  next_ = roles::counts_of(step).next_notice;
+  line_up(roles::counts_of(context_.step()).next_notice);
 }
 
 void RecordLetters::start() {
+  is_retry_due_ = true;
   send_soon();
   sweep();
   context_.after(look_every, [this] { start(); });
@@ -167,7 +163,10 @@ void RecordLetters::on(RecordCall call, const roles::TellAgain& /*ask*/) {
   std::vector<std::uint64_t> waiting;
   if (line != lines_.end()) waiting.assign(line->second.notices.begin(), line->second.notices.end());
   roles::WriteSet step = context_.step();
-  for (std::uint64_t number = next_; number < roles::counts_of(step).next_notice; ++number) waiting.push_back(number);
+  step.for_each_from(roles::notices, {}, encode(next_), [&](std::uint64_t number, const roles::Notice& notice) {
+    if (notice.patient == call.caller) waiting.push_back(number);
+    return true;
+  });
   roles::tell_again(step, call.caller, waiting);
   context_.write(step, [this, call] {
     send_soon();
@@ -217,17 +216,42 @@ void RecordLetters::send(roles::LogEntry entry) {
   send_soon();
 }
 
+std::vector<Identity> RecordLetters::line_up(std::uint64_t end) {
+  std::vector<Identity> patients;
+  if (next_ >= end) return patients;
+  context_.step().for_each_from(roles::notices, {}, encode(std::exchange(next_, end)), [&](std::uint64_t number, roles::Notice notice) {
+    if (patients.size() == most_lined_up) next_ = std::min(number, end);
+    if (number >= next_) return false;
+    lines_[notice.patient].notices.push_back(number);
+    patients.push_back(std::move(notice.patient));
+    return true;
+  });
+  lined_up_ += patients.size();
+  return patients;
+}
+
 void RecordLetters::look_for_new(std::uint64_t end) {
-  const roles::WriteSet step = context_.step();
-  for (; next_ < end; ++next_) {
-    if (const auto notice = step.get(roles::notices, next_)) lines_[notice->patient].notices.push_back(next_);
+  const std::vector<Identity> patients = line_up(end);
+  if (next_ < end) send_soon();
+  if (roles::position_in_journal(context_.step()).is_restored) {
+    is_retry_due_ = true;
+    return;
   }
-  if (roles::position_in_journal(step).is_restored) return;
-  const Time now = context_.now();
-  for (auto& [patient, line] : lines_) {
-    if (line.is_at_worker || (line.under_way > 0 && line.since + line.pause > now)) continue;
-    send(patient, line);
-  }
+  if (patients.size() > most_retried) is_retry_due_ = true;
+  for (const Identity& patient : std::span(patients).first(std::min(patients.size(), most_retried)))
+    send_if_due(patient, lines_.at(patient));
+  if (!is_retrying_ && std::exchange(is_retry_due_, false) && !lines_.empty()) retry_from(lines_.begin()->first);
+}
+
+void RecordLetters::retry_from(const Identity& first) {
+  auto line = lines_.lower_bound(first);
+  for (std::size_t i = 0; i < most_retried && line != lines_.end(); ++i, ++line) send_if_due(line->first, line->second);
+  is_retrying_ = line != lines_.end();
+  if (is_retrying_) context_.after({}, [this, next = line->first] { retry_from(next); });
+}
+
+void RecordLetters::send_if_due(const Identity& patient, Line& line) {
+  if (!line.is_at_worker && (line.under_way == 0 || line.since + line.pause <= context_.now())) send(patient, line);
 }
 
 Checked<roles::Party> RecordLetters::party_of(const roles::Notice& notice) {
@@ -388,6 +412,7 @@ void RecordLetters::connected(PeerId hospital, bool has_protocol_3) {
   for (auto& [patient, line] : lines_) {
     if (line.relay == hospitals_[hospital.value() - 1]) line.pause = 0;
   }
+  is_retry_due_ = true;
   send_soon();
 }
 
@@ -412,7 +437,9 @@ void RecordLetters::arrived(const Identity& patient, std::span<const std::uint64
   context_.write(step, [] {});
   Line& line = lines_[patient];
   for (const std::uint64_t number : notices) {
-    if (std::erase(line.notices, number) > 0 && line.under_way > 0) --line.under_way;
+    if (std::erase(line.notices, number) == 0) continue;
+    --lined_up_;
+    if (line.under_way > 0) --line.under_way;
   }
   if (line.notices.empty()) {
     lines_.erase(patient);
@@ -423,14 +450,8 @@ void RecordLetters::arrived(const Identity& patient, std::span<const std::uint64
 }
 
 std::uint64_t RecordLetters::waiting() const {
-  std::uint64_t all = 0;
-  const roles::WriteSet step = context_.step();
-  step.for_each_under(roles::mail_accounts, {}, [&](const Identity& /*owner*/, const roles::MailAccount& account) {
-    all += account.count;
-    return true;
-  });
-  for (const auto& [patient, line] : lines_) all += line.notices.size();
-  return all;
+  roles::WriteSet step = context_.step();
+  return roles::count_mail(step).count + lined_up_;
 }
 
 }  // namespace caduceus

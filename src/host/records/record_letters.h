@@ -64,6 +64,11 @@ class RecordLetters {
     return PeerId(static_cast<std::uint64_t>(hospital - hospitals_.begin()) + 1);
   }
   void look_for_new(std::uint64_t end);  // of the notices that are on disk
+  // Puts a bounded number of the notices before `end` into their lines, and returns whose they are.
+  std::vector<Identity> line_up(std::uint64_t end);
+  // Goes through the lines from this patient's on, a few in each turn of the loop.
+  void retry_from(const Identity& first);
+  void send_if_due(const Identity& patient, Line& line);
   void send(const Identity& patient, Line& line);
   // Returns the step that logs the records whose content these letters carry.
   [[nodiscard]] roles::WriteSet log_records_in(const std::vector<Draft>& drafts) const;
@@ -104,6 +109,8 @@ class RecordLetters {
   std::map<std::uint64_t, Sent> sent_;  // by request
   std::uint64_t last_request_ = 0;
   bool will_look_ = false;
+  bool is_retry_due_ = false, is_retrying_ = false;
+  std::uint64_t lined_up_ = 0;  // notices in lines_
 };
 
 }  // namespace caduceus

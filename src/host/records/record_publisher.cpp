@@ -56,17 +56,25 @@ void RecordPublisher::look() {
 void RecordPublisher::look_at_bundles() {
   roles::WriteSet step = context_.step();
   std::vector<std::uint64_t> final, others;
-  step.for_each_under(roles::open_bundles, {}, [&](std::uint64_t number, const roles::OpenBundle& open) {
-    // A bundle is on chain as a whole. If its own slot is free, another bundle has this group, one of before a restore.
-    const Bundle& bundle = open.bundle.bundle;
-    switch (fate_of(context_, bundle.groups.items.front())) {
-      case ChainAccess::Fate::absent: hand_in(number, open); return true;
-      case ChainAccess::Fate::final: (context_.chains().is_spent(bundle.hospital, bundle.slot) ? final : others).push_back(number); break;
-      case ChainAccess::Fate::in_block: break;
-    }
-    refused_since_.erase(number);
-    return true;
-  });
+  std::size_t left = 128;
+  step.for_each_from(roles::open_bundles, {}, encode(std::exchange(next_bundle_, 0)),
+                     [&](std::uint64_t number, const roles::OpenBundle& open) {
+                       if (left-- == 0) {
+                         next_bundle_ = number;
+                         return false;
+                       }
+                       // A bundle is on chain as a whole. If its own slot is free, another bundle has this group, one of before a restore.
+                       const Bundle& bundle = open.bundle.bundle;
+                       switch (fate_of(context_, bundle.groups.items.front())) {
+                         case ChainAccess::Fate::absent: hand_in(number, open); return true;
+                         case ChainAccess::Fate::final:
+                           (context_.chains().is_spent(bundle.hospital, bundle.slot) ? final : others).push_back(number);
+                           break;
+                         case ChainAccess::Fate::in_block: break;
+                       }
+                       refused_since_.erase(number);
+                       return true;
+                     });
   for (const std::uint64_t number : final) roles::bundle_is_final(step, number);
   if (!final.empty()) context_.write(step, [] {});
   for (const std::uint64_t number : others) dissolve(number, Reject::slot_used);

@@ -33,6 +33,7 @@ class RecordPublisher {
   bool is_making_ = false;
   std::set<std::uint64_t> handing_in_;
   std::map<std::uint64_t, Time> refused_since_;
+  std::uint64_t next_bundle_ = 0;  // at which the next look begins: many are open while MED stands
 };
 
 }  // namespace caduceus

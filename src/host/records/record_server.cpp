@@ -94,6 +94,7 @@ void RecordServer::start(Transport& transport) {
   directories_.start();
   endings_.start();
   front_desk_.start();
+  admin_.start();
   letters_.start();
   notifications_.start();
   deliveries_.start();

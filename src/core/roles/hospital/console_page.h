@@ -27,10 +27,11 @@ struct ConsolePage {
 // Reads one page of the rows under a prefix, and sets `next` if there are more.
 template <class K, class V>
 [[nodiscard]] std::vector<std::pair<K, V>> read_page(const WriteSet& step, const Table<K, V>& table, const Bytes& prefix,
-                                                     const ConsoleCursor& cursor, ConsoleCursor& next) {
+                                                     const ConsoleCursor& cursor, ConsoleCursor& next,
+                                                     std::size_t most = console_page_rows) {
   std::vector<std::pair<K, V>> rows;
   step.for_each_from(table, prefix, resume_at(prefix, prefix, cursor), [&](K key, V value) {
-    if (rows.size() == console_page_rows) {
+    if (rows.size() == most) {
       next.value = encode(key);
       return false;
     }

@@ -3,10 +3,9 @@
 #include "core/clinical/person.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_patients.h"
-#include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
-#include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/number_table.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -50,10 +49,13 @@ class ConsoleService {
 
   bool catch_up_for(const ConsoleQuestion& question) {
     if (std::holds_alternative<PendingInvitation>(question) || std::holds_alternative<ListInvitations>(question)) return true;
-    if (std::holds_alternative<ListRepresentations>(question) || std::holds_alternative<ListReplacedPatients>(question)) return true;
+    if (std::holds_alternative<SearchRecords>(question) || std::holds_alternative<SearchPatients>(question) ||
+        std::holds_alternative<DescribePatients>(question)) {
+      return has_search_index(step_);
+    }
     if (std::holds_alternative<ListNamesakes>(question)) return index_names();
     if (const auto* const search = std::get_if<SearchLog>(&question)) return index_log(search->chain);
-    if (std::holds_alternative<ListErasures>(question)) return true;
+    if (std::holds_alternative<HashLog>(question)) return true;
     if (!index_log(LogChain::accesses) || !index_sup()) return false;
     sweep_disputes();
     return true;
@@ -153,11 +155,7 @@ class ConsoleService {
   [[nodiscard]] ConsolePage<ListErrorReports::Row> on(const ListErrorReports& list) const { return list_error_reports(step_, list); }
   std::optional<ErrorAnswer> on(const AnswerErrorReport& answer) { return answer_error_report(step_, answer, now_); }
 
-  ConsolePage<ErasureReceipt> on(const ListErasures& list) {
-    ConsolePage<ErasureReceipt> page;
-    for (auto& row : read_page(step_, erasure_receipts, {}, list.cursor, page.next)) page.rows.items.push_back(std::move(row.second));
-    return page;
-  }
+  ConsolePage<Bytes32> on(const HashLog& ask) { return {{AccessLog(step_).hashes(ask.after, console_page_rows)}, {}}; }
 
   Done on(const PendingInvitation& invitation) {
     step_.put(pending_invitations, invitation.newcomer, invitation.expires);
@@ -179,14 +177,9 @@ class ConsoleService {
     return page;
   }
 
-  template <class K, class V>
-  ConsolePage<std::pair<K, V>> page_of(const Table<K, V>& table, const ConsoleCursor& cursor) {
-    ConsolePage<std::pair<K, V>> page;
-    page.rows.items = read_page(step_, table, {}, cursor, page.next);
-    return page;
-  }
-  ConsolePage<ListRepresentations::Row> on(const ListRepresentations& list) { return page_of(representations, list.cursor); }
-  ConsolePage<ListReplacedPatients::Row> on(const ListReplacedPatients& list) { return page_of(replaced_patients, list.cursor); }
+  ConsolePage<FoundRecord> on(const SearchRecords& search) { return search_records(step_, search); }
+  ConsolePage<FoundPatient> on(const SearchPatients& search) { return search_patients(step_, search); }
+  ConsolePage<FoundPatient> on(const DescribePatients& ask) { return describe_patients(step_, ask.patients.items); }
 
   ConsolePage<NamePatient> on(const ListNamesakes& list) {
     ConsolePage<NamePatient> page;

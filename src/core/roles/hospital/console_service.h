@@ -4,8 +4,8 @@
 
 #include "core/roles/hospital/emergency_review.h"
 #include "core/roles/hospital/hospital_error_reports.h"
+#include "core/roles/hospital/register_search.h"
 #include "core/roles/record_request.h"
-#include "core/roles/representation.h"
 
 namespace caduceus::roles {
 
@@ -36,40 +36,24 @@ struct ListNamesakes {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.cursor); }
 };
 
-struct ListRepresentations {
-  using Row = std::pair<Identity, Representation>;
-
-  ConsoleCursor cursor{};
-
-  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
-};
-
-// Asks for the identities whose records have moved, each with its successor.
-struct ListReplacedPatients {
-  using Row = std::pair<Identity, Identity>;
-
-  ConsoleCursor cursor{};
-
-  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
-};
-
 // Answered by a u64 that changes with every emergency request, error report, review and invitation.
 struct AskRevision {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
 
-struct ListErasures {
-  using Row = ErasureReceipt;
+// Asks for one page of the hashes of the access log's entries, as they are stored now. It ends where one is missing.
+struct HashLog {
+  using Row = Bytes32;
 
-  ConsoleCursor cursor{};
+  std::uint64_t after = 0;
 
-  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
 };
 
 // A question that has a Row is answered by a ConsolePage of those.
 using ConsoleQuestion =
     std::variant<SearchLog, ListAuditedDoctors, ListEmergencies, ReviewEmergency, PendingInvitation, ListInvitations, ListNamesakes,
-                 AskRevision, ListErasures, ListRepresentations, ListReplacedPatients, ListErrorReports, AnswerErrorReport>;
+                 AskRevision, SearchRecords, SearchPatients, DescribePatients, ListErrorReports, AnswerErrorReport, HashLog>;
 
 // Reads SUP's committed state, as sup::SupState does. PendingInvitation and ListNamesakes call none of these.
 struct ConsoleChain {
@@ -82,6 +66,7 @@ struct ConsoleChain {
 };
 
 // The answer is empty while an index is still behind: the caller writes the step and asks again.
+// The search index is the caller's to build, by build_search_index().
 [[nodiscard]] ConsoleAnswer answer_console(WriteSet& step, const Identity& hospital, const ConsoleChain& chain,
                                            const ConsoleQuestion& question, Time now);
 

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/hospital_publishing.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/search_index.h"
 #include "core/roles/record_origin.h"
 
 namespace caduceus::roles {
@@ -98,8 +99,7 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
     const TransactionHash htxm = hash_of(terms);
     HeldRecord held{patient, place, terms, n, one.upload.body, one.title, one.media_type, one.upload.size, std::move(factors.at(i)), {}};
     if (one.note != RecordNote{}) held.note.value = one.note;
-    step.put(held_records, htxm, held);
-    step.put(records_by_place, {patient, place}, htxm);
+    hold_record(step, htxm, held);
     step.erase(bodies_in_doubt, one.upload.body);
     if (origin_of(parties.signer) == RecordOrigin::patient) {
       notify(step, {patient, NewRecord{htxm}});

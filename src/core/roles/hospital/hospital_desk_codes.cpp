@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_numbers.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -17,11 +18,6 @@ constexpr Table<std::pair<Time, Identity>, Byte> invited_by_expiry{235};
 std::optional<DeskCode> indexed_code(const WriteSet& step, const Table<Identity, Bytes32>& index, const Identity& who) {
   const auto locator = step.get(index, who);
   return locator ? step.get(desk_codes, *locator) : std::nullopt;
-}
-
-void forget_invited_name(WriteSet& step, const Identity& invited) {
-  if (const auto name = step.get(names_of_patients, invited)) step.erase(patients_by_birth, {name->born, invited});
-  step.erase(names_of_patients, invited);
 }
 
 // Locators are random, so the codes behind a new one are a random sample.
@@ -149,7 +145,7 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
 }
 
 void forget_invited_person(WriteSet& step, const Identity& invited) {
-  forget_invited_name(step, invited);
+  set_registered_name(step, invited, std::nullopt);
   step.erase(representations, invited);
 }
 
@@ -169,17 +165,14 @@ void forget_expired_invitations(WriteSet& step, Time now) {
       step.put(invited_by_expiry, {newest->expires, invited}, Byte{0});
     } else {
       // An appointment stays, or a representative who enrolled in time and links later would pass for the patient.
-      forget_invited_name(step, invited);
+      set_registered_name(step, invited, std::nullopt);
     }
   }
 }
 
 void pass_entry_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto name = step.get(names_of_patients, before), own = step.get(names_of_patients, successor);
-  if (name && (!own || own->born.value.empty())) {
-    step.put(names_of_patients, successor, *name);
-    step.put(patients_by_birth, {name->born, successor}, Byte{0});
-  }
+  if (name && (!own || own->born.value.empty())) set_registered_name(step, successor, name);
   pass_representation_on(step, before, successor, is_desks_order, now);
   pass_numbers_on(step, before, successor, now);
   cancel_desk_code(step, before);

@@ -6,6 +6,7 @@
 
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_records.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -74,8 +75,7 @@ Checked<void> check(const PatientName& name, Time now) {
 Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now) {
   if (order.patient.role != Role::patient) return reject(Reject::patient_name);
   TRY_VOID(check(order.name, now));
-  step.put(names_of_patients, order.patient, order.name);
-  step.put(patients_by_birth, {order.name.born, order.patient}, Byte{0});
+  set_registered_name(step, order.patient, order.name);
   return {};
 }
 

@@ -35,7 +35,7 @@ inline constexpr Table<Identity, Identity> med_accounts{38};
 // As whom a hospital's desk knows its patients. Their identities are random, so no list would tell the clerk of whom it
 // speaks (docs/protocol.md §1).
 inline constexpr Table<Identity, PatientName> names_of_patients{39};
-// Every birth date that a patient has had there. console_service.h adds the patients of earlier releases.
+// Their birth dates. console_service.h adds the patients of earlier releases.
 inline constexpr Table<std::pair<Text<0, 10>, Identity>, Byte> patients_by_birth{207};
 
 // Judges a name before anything is done with it.

@@ -12,6 +12,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -100,14 +101,13 @@ void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, 
       counts.bytes += held->size;
     });
   } else if (had_place) {
-    step.erase(records_by_place, {held->patient, held->place});
+    release_record(step, *held);
   }
   held->patient = patient;
   held->place = place;
   held->batch_size = n;
   if (!held->is_erased) held->factor = std::move(factor);
-  step.put(held_records, name, *held);
-  step.put(records_by_place, {patient, place}, name);
+  hold_record(step, name, *held);
 }
 
 // Letters that wait for whom the patient was before, about what is hers now, go to her.
@@ -193,8 +193,7 @@ void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& 
   held.size = notice.size;
   held.factor = std::move(new_factors(visit->agreement.factors(), held.place.batch, 1).front());
   const TransactionHash htxm = hash_of(held.terms);
-  step.put(held_records, htxm, held);
-  step.put(records_by_place, {order.before, held.place}, htxm);
+  hold_record(step, htxm, held);
   step.put(batches_of_patients, order.before, held.place.batch);
   step.erase(bodies_in_doubt, notice.body);
   count(step, [&](HospitalCounts& counts) {
@@ -290,8 +289,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, step.get(readmissions, one).value().reason.value != own_order, now);
     step.erase(readmissions, one);
-    step.put(replaced_patients, one, patient);
-    step.erase(replaced_patients, patient);
+    set_successor(step, one, patient);
     step.erase(wanted_records, patient);
   }
   step.put(visits, patient, visit);
@@ -334,8 +332,7 @@ void replace_name(WriteSet& step, const Identity& before, const Identity& succes
     end_agreement(step, one);
     if (one != successor) step.put(readmissions, one, Readmission{successor, {std::string(own_order)}, never, {}});
   }
-  step.put(replaced_patients, before, successor);
-  step.erase(replaced_patients, successor);
+  set_successor(step, before, successor);
   if (!owners.empty()) bring_waiting_records(step, successor, now);
 }
 

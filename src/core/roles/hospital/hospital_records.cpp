@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_intake.h"
 #include "core/roles/hospital/hospital_patients.h"
+#include "core/roles/hospital/search_index.h"
 
 namespace caduceus::roles {
 namespace {
@@ -82,6 +83,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   const auto& table = waits ? inherited_records : held_records;
   auto record = step.get(table, receipt.htxm);
   CHECK(record.has_value() && !record->is_erased);
+  if (!waits) release_record(step, *record);
   record->is_erased = true;
   record->title = {};
   record->factor = {};
@@ -89,7 +91,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   if (record->note.value) record->note.value->keywords = {};
   if (record->note.value == RecordNote{}) record->note = {};
   step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
-  step.put(table, receipt.htxm, *record);
+  waits ? step.put(table, receipt.htxm, *record) : hold_record(step, receipt.htxm, *record);
   erase_intake_note(step, receipt.htxm);
   step.put(erasure_receipts, receipt.htxm, receipt);
   step.erase(bodies_in_doubt, record->body);
