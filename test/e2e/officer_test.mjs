@@ -319,10 +319,37 @@ async function aLateDispute() {
   );
 }
 
+async function paging() {
+  const before = await hospital('audit');
+  const [again, all] = [await hospital('audit'), await hospital('audit', '--all')];
+  assert.deepEqual([again.verified_earlier, again.compared, all.verified_earlier], [before.entries, before.entries, 0]);
+  assert.deepEqual([all.consented, all.emergencies], [before.consented, before.emergencies]);
+  const first = await hospital('records', '--newest', '1');
+  const rest = await hospital('records', '--newest', '1000', '--cursor', first.next);
+  assert.deepEqual({ ...rest, records: [...first.records, ...rest.records] }, await hospital('records', '--newest', '1000'));
+  await assert.rejects(hospital('records', '--newest', '1', '--cursor', 'page two'), /--cursor takes/);
+
+  await account('noor');
+  const clerk = await signIn('noor');
+  const id = Array.from({ length: 200 }, (_, i) => `abcdef${String(i).padStart(14, '0')}`);
+  for (const one of id.slice(0, 53)) await post(clerk, 'hospital/name-patient', { patient: one, 'known-as': 'Inés Quiroga' });
+  assert.equal((await (await post(clerk, 'hospital/patients', { id })).json()).report.patients.length, 53);
+  const shows = (rows) =>
+    until(`${rows} patients`, async () => (await rowsOf(clerk, 'Patients').filter({ hasText: 'Quiroga' }).count()) === rows);
+  await clerk.follow('Patients');
+  await clerk.fill('Find a patient', 'quir ines');
+  await shows(50);
+  await clerk.press('Next page');
+  await shows(3);
+  await look(clerk, 'second-page');
+  await clerk.press('Previous page');
+  await shows(50);
+}
+
 await runAndReset(net, async () => {
   browser = await openBrowser();
   try {
-    for (const step of [aMonthsWork, byCommands, reviewing, exporting, theRole, inviting, everyPage, afterARestore, aLateDispute]) {
+    for (const step of [aMonthsWork, byCommands, reviewing, exporting, theRole, inviting, everyPage, afterARestore, aLateDispute, paging]) {
       await step();
       for (const context of browser.contexts()) await context.close();
       console.log(`ok      ${step.name}`);

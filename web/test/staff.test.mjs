@@ -15,7 +15,8 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join } = await load("doctor/reading.tsx");
 const { found, keywordsOf, unreadForSummary } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
-const { nameIn, whoIsMeant } = await load("desk/people.ts");
+const { searchFor } = await load("desk/patient_search.ts");
+const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
 const { headlineOf } = await load("desk/health.tsx");
 const { doctorsName } = await load("desk/admission.tsx");
@@ -143,24 +144,19 @@ const other = { patient: "patient:aa00e5ce11a4b0c95f3e#1", known_as: "Anna $& No
 const nameless = { patient: "patient:0123456789abcdef0123#2", known_as: null };
 const people = new Map([ann, other, nameless].map((one) => [one.patient, one]));
 
-test("a patient is meant by parts of her name and her day of birth, or by how her number begins", () => {
-  const meant = (text) => whoIsMeant(people, text).map((one) => one.known_as);
-  assert.deepEqual(meant("ann"), ["Ann Lee", "Anna $& Nowak"]);
-  assert.deepEqual(meant(" LEE "), ["Ann Lee"]);
-  assert.deepEqual(meant("1980-03-02"), ["Ann Lee"]);
-  assert.deepEqual(meant("2 mar 1980"), ["Ann Lee"], "as the page shows it");
-  assert.deepEqual(meant("ann 1980"), ["Ann Lee"]);
-  assert.deepEqual(meant("ann 1981"), []);
-  assert.deepEqual(meant("d077"), ["Ann Lee"]);
-  assert.deepEqual(meant("patient:0123"), [null]);
-  assert.deepEqual(meant("e5ce"), [], "a number's middle names nobody");
-  assert.deepEqual(meant("  "), []);
+test("what a clerk types is a name with a birth date, or the beginning of an id", () => {
+  for (const date of ["1980-03-02", "2 Mar 1980", "March 2, 1980", "1980年3月2日"]) {
+    assert.deepEqual(searchFor(` LEE ${date}`), { name: "lee 1980-03-02" });
+  }
+  for (const name of ["1980", "ada", "may 1980", "王小明"]) assert.deepEqual(searchFor(name), { name });
+  for (const patient of ["d077", "0770", "patient:ab"]) assert.deepEqual(searchFor(patient), { patient });
+  assert.deepEqual(searchFor(" "), {});
 });
 
 test("a patient without a name is not shown by number", () => {
   assert.equal(nameIn(people, ann.patient), "Ann Lee");
   assert.equal(nameIn(people, nameless.patient), "Name not on file");
-  assert.equal(nameIn(people, "patient:ffffffffffffffffffff#1"), "Name not on file");
+  assert.equal(nameIn(people, "patient:ffffffffffffffffffff#1"), "…", "the node has not answered yet");
 });
 
 test("a warning's headline has no command or path", () => {

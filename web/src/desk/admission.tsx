@@ -10,7 +10,8 @@ import { addressOf, go } from "../route.ts";
 import { save } from "../save.ts";
 import { say, tell } from "../words/desk.ts";
 import { call } from "./operations.ts";
-import { nameAndBirth, nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
+import { useMeant, useSettled } from "./patient_search.ts";
+import { nameAndBirth, nameIn, type People, usePeople } from "./people.ts";
 import { type DoctorProfile, DoctorProfileFields } from "./profiles.tsx";
 import { useNumberFields } from "./record_numbers.tsx";
 import { type Appointment, OptionalAppointment } from "./representative.tsx";
@@ -29,7 +30,8 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
   const [appointment, setAppointment] = useState<Appointment>();
   const { fields: numberFields, number } = useNumberFields();
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
-  const registered = whoIsMeant(people, name).filter((one) => !one.replaced_by);
+  const meant = useMeant(useSettled(name));
+  const registered = (meant.found ?? []).filter((one) => !one.replaced_by);
   const invite = async () => {
     const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined, number, ...appointment });
     onMade(report, name);
@@ -47,6 +49,7 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
         {registered.length > 0 && (
           <Card title={say("pick_registered")}>
             <RegisteredPatients of={registered} people={people} />
+            {meant.hasMore && <p class="quiet">{say("more_match")}</p>}
           </Card>
         )}
         <OptionalAppointment label={say("has_representative")} born={born} value={appointment} onValue={setAppointment} />

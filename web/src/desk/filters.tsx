@@ -6,7 +6,8 @@ import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { useReport } from "./operations.ts";
-import { nameAndBirth, type People, whoIsMeant } from "./people.ts";
+import { useMeant, useSettled } from "./patient_search.ts";
+import { nameAndBirth, type People } from "./people.ts";
 import { instantsOf, monthOf, type Period } from "./period.ts";
 
 export interface Filter extends Period {
@@ -66,7 +67,8 @@ const nobody = "nobody"; // until a patient is chosen; no patient's id begins so
 function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { people: People }) {
   const value = filter === nobody ? "" : filter;
   const [text, setText] = useKept("patient", "");
-  const found = whoIsMeant(people, text);
+  const settled = useSettled(text);
+  const { found, hasMore, error } = useMeant(value ? "" : settled);
   const type = (typed: string) => {
     setText(typed);
     onValue(typed.trim() ? nobody : "");
@@ -74,9 +76,12 @@ function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { pe
   return (
     <>
       <TextField label={sayDesk("patient")} type="search" value={value ? nameAndBirth(people, value) : text} onValue={type} />
-      {!value && text.trim() && (
+      {error && <p role="alert">{error}</p>}
+      {!value && settled.trim() && found && (
         <div class="actions">
-          <p role="status">{found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}</p>
+          <p role="status">
+            {hasMore ? sayDesk("more_match") : found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}
+          </p>
           {found.slice(0, mostSuggested).map((one) => (
             <Button key={one.patient} onPress={() => onValue(one.patient)}>
               {nameAndBirth(people, one.patient)}

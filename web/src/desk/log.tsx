@@ -79,6 +79,7 @@ function Checked({ of }: { of: LogCheck }) {
   return (
     <>
       <Notice tone="good">{sayDesk("log_holds", of)}</Notice>
+      {of.compared < of.verified_earlier && <p class="quiet">{sayDesk("log_checked_earlier", of)}</p>}
       {periods && <Notice tone="warning">{sayDesk("log_lost", { periods })}</Notice>}
     </>
   );

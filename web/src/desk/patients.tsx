@@ -8,22 +8,24 @@ import { addressOf, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { useMayChange } from "./account.ts";
 import { call, useReport } from "./operations.ts";
-import { formerEntries, nameIn, usePeople, whoIsMeant } from "./people.ts";
+import { PageButtons, pageRows, usePaging } from "./paging.tsx";
+import { searchFor, useSettled } from "./patient_search.ts";
+import { formerEntries, nameIn, usePeople } from "./people.ts";
 import { NumbersCard } from "./record_numbers.tsx";
 import { FoundRecords } from "./records.tsx";
 import { RepresentativeCard } from "./representative.tsx";
 import { Table } from "./table.tsx";
 
 export function Patients() {
-  const { report, ...rest } = useReport("patients", {});
   const people = usePeople();
   const mayChange = useMayChange();
   const [text, setText] = useKept("patient", "");
-  const numbered = useReport("numbers", /\d/.test(text) ? { number: text } : undefined).report?.patients ?? [];
+  const sought = useSettled(text);
+  const paging = usePaging(sought);
+  const { report, ...rest } = useReport("patients", { ...searchFor(sought), most: pageRows, cursor: paging.cursors.at(-1) });
+  const numbered = useReport("numbers", /\d/.test(sought) ? { number: sought } : undefined).report?.patients ?? [];
   const byNumber = numbered.flatMap((one) => people.get(one.patient) ?? []);
-  const found = (text.trim() ? [...new Set([...byNumber, ...whoIsMeant(people, text)])] : [...people.values()]).filter((one) => !one.replaced_by).sort((a, b) =>
-    nameIn(people, a.patient).localeCompare(nameIn(people, b.patient)),
-  );
+  const found = new Map([...byNumber, ...(report?.patients ?? [])].map((one) => [one.patient, one]));
   const actions = (
     <>
       <a class="button main" href={addressOf("patients", "invite")}>
@@ -37,22 +39,24 @@ export function Patients() {
   return (
     <Page title={say("patients")} actions={mayChange && actions}>
       <Troubles of={rest} />
-      {!report && !rest.error && <Loading />}
       <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
+      {!report && !rest.error && <Loading />}
       {report && (
         <Table
           name={say("patients")}
-          of={found}
+          of={[...found.values()].filter((one) => !one.replaced_by)}
+          step={Infinity}
           keyOf={(one) => one.patient}
           empty={say(text ? "none_found" : "no_patients")}
           columns={[
-            [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{nameIn(people, one.patient)}</a>],
+            [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{nameIn(found, one.patient)}</a>],
             [say("born"), (one) => one.born && formatDay(one.born)],
             [say("records"), (one) => one.records],
             [say("last_visit"), (one) => one.last && formatDate(one.last)],
           ]}
         />
       )}
+      {report && <PageButtons {...paging} next={report.next} rows={report.patients.length} />}
     </Page>
   );
 }

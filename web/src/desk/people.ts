@@ -1,19 +1,73 @@
 // Patients as the desk knows them. Their numbers are drawn at random: no list of numbers would tell of whom it speaks.
+import { useEffect, useState } from "preact/hooks";
 import type { HospitalPatientRow as Patient } from "../api_types.ts";
-import { plainName } from "../doctor/identity.ts";
 import { formatDay } from "../format.ts";
+import { onNews } from "../live.ts";
 import { say } from "../words/desk.ts";
-import { useReport } from "./operations.ts";
+import { call } from "./operations.ts";
 
-export type People = ReadonlyMap<string, Patient>;
+export interface People {
+  get(patient: string): Patient | undefined;
+  has(patient: string): boolean; // whether the node has answered about this patient
+}
+
+const mostAtOnce = 200;
+
+// Asks for the patients that a page draws, all together, and after news for those that it still draws.
+class ShownPeople implements People {
+  private readonly answered = new Map<string, Patient | undefined>();
+  private readonly asked = new Set<string>();
+  private readonly waiting = new Set<string>();
+  private isLoading = false;
+  redraw = () => {};
+
+  get(patient: string): Patient | undefined {
+    if (!patient.startsWith("patient:")) this.answered.set(patient, undefined);
+    else if (!this.asked.has(patient)) {
+      this.asked.add(patient);
+      this.waiting.add(patient);
+      queueMicrotask(() => void this.load());
+    }
+    return this.answered.get(patient);
+  }
+
+  has(patient: string): boolean {
+    return this.answered.has(patient);
+  }
+
+  refresh(): void {
+    this.asked.clear();
+    this.redraw();
+  }
+
+  private async load(): Promise<void> {
+    if (this.isLoading || this.waiting.size === 0) return;
+    this.isLoading = true;
+    const id = [...this.waiting].slice(0, mostAtOnce);
+    for (const one of id) this.waiting.delete(one);
+    try {
+      const { patients } = (await call("patients", { id })).report;
+      for (const one of id) this.answered.set(one, undefined);
+      for (const one of patients) this.answered.set(one.patient, one);
+      this.redraw();
+    } catch {
+      setTimeout(() => this.refresh(), 5000);
+    }
+    this.isLoading = false;
+    return this.load();
+  }
+}
 
 export function usePeople(): People {
-  const { report } = useReport("patients", {});
-  return new Map(report?.patients.map((one) => [one.patient, one]));
+  const [people] = useState(() => new ShownPeople());
+  const [, draw] = useState(0);
+  people.redraw = () => draw((n) => n + 1);
+  useEffect(() => onNews(() => people.refresh()), []);
+  return people;
 }
 
 export function nameIn(people: People, patient: string): string {
-  return people.get(patient)?.known_as || say("unnamed_patient");
+  return people.get(patient)?.known_as || (people.has(patient) ? say("unnamed_patient") : "…");
 }
 
 export function nameAndBirth(people: People, patient: string): string {
@@ -23,17 +77,6 @@ export function nameAndBirth(people: People, patient: string): string {
 
 // Returns the identities that a patient had before getting new keys. The audit log has their accesses under those.
 export function formerEntries(people: People, patient: string): Patient[] {
-  return [...people.values()].filter((one) => one.replaced_by === patient).flatMap((one) => [one, ...formerEntries(people, one.patient)]);
-}
-
-// Returns who may be meant by parts of a name and of the day of birth, in any order, or by the beginning of a number.
-export function whoIsMeant(people: People, text: string): Patient[] {
-  const wanted = text.trim().toLowerCase();
-  if (!wanted) return [];
-  const words = wanted.split(/\s+/);
-  const isMeant = (one: Patient) => {
-    const known = [one.known_as, one.born, one.born && formatDay(one.born)].join(" ").toLowerCase();
-    return words.every((word) => known.includes(word)) || one.patient.startsWith(wanted) || plainName(one.patient).startsWith(wanted);
-  };
-  return [...people.values()].filter(isMeant);
+  const former = people.get(patient)?.former?.flatMap((one) => people.get(one) ?? []) ?? [];
+  return former.filter((one) => one.replaced_by === patient).flatMap((one) => [one, ...formerEntries(people, one.patient)]);
 }

@@ -12,7 +12,9 @@ import { useMayChange } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { DoctorSelect } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
-import { nameAndBirth, nameIn, type People, usePeople, whoIsMeant } from "./people.ts";
+import { PageButtons, pageRows, usePaging } from "./paging.tsx";
+import { useMeant } from "./patient_search.ts";
+import { nameAndBirth, nameIn, type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
 
 interface Search {
@@ -28,7 +30,8 @@ export function Records() {
   const [typed, setTyped] = useKept<Search>("typed", {});
   const [search, setSearch] = useKept<Search>("search", {});
   const set = (part: Search) => setTyped({ ...typed, ...part });
-  const meant = whoIsMeant(people, search.patient ?? "").filter((one) => !one.replaced_by);
+  const { found, hasMore, ...rest } = useMeant(search.patient ?? "");
+  const meant = (found ?? []).filter((one) => !one.replaced_by);
   const patient = meant.length === 1 ? meant[0]!.patient : search.patient?.trim();
   return (
     <Page title={say("records")}>
@@ -40,9 +43,13 @@ export function Records() {
           <TextField label={say("since")} type="date" value={typed.since ?? ""} onValue={(value) => set({ since: value })} />
         </div>
       </Form>
-      {meant.length > 1 ? (
+      <Troubles of={rest} />
+      {!found ? (
+        !rest.error && <Loading />
+      ) : meant.length > 1 || hasMore ? (
         <section>
           <h2>{say("which_patient")}</h2>
+          {hasMore && <p class="quiet">{say("more_match")}</p>}
           <List
             of={meant}
             keyOf={(one) => one.patient}
@@ -61,21 +68,20 @@ export function Records() {
   );
 }
 
-const step = 50;
-
 export function FoundRecords({ search, people }: { search: Search; people: People }) {
-  const [most, setMost] = useKept("most", step);
+  const paging = usePaging(search);
   const given = Object.fromEntries(Object.entries(search).filter(([, value]) => value)) as Search;
-  const { report, again, ...rest } = useReport("records", { ...given, newest: most });
+  const { report, again, ...rest } = useReport("records", { ...given, newest: pageRows, quick: true, cursor: paging.cursors.at(-1) });
   const [doomed, setDoomed] = useState<KeptRecord>();
   if (!report) return rest.error ? <Troubles of={rest} /> : <Loading />;
-  const isAll = report.records.length < most;
+  const rows = report.records.length;
   return (
     <section>
-      <h2>{say(Object.keys(given).length > 0 ? "found_records" : "newest_records", { n: report.records.length })}</h2>
+      <h2>{say(Object.keys(given).length + paging.cursors.length > 0 ? "found_records" : "newest_records", { n: rows })}</h2>
       <Troubles of={rest} />
-      <RecordTable of={report.records} people={people} erase={setDoomed} />
-      {!isAll && <Button onPress={() => setMost(most + step * 4)}>{say("older_records")}</Button>}
+      {(rows > 0 || !report.next) && <RecordTable of={report.records} people={people} erase={setDoomed} />}
+      {report.next && rows < pageRows && <Notice tone="warning">{say("searched_partly")}</Notice>}
+      <PageButtons {...paging} next={report.next} rows={rows} />
       {doomed && (
         <Erase
           record={doomed}

@@ -109,7 +109,7 @@ function UnusedInvitations({ people }: { people: People }) {
   const invitations = unused.report?.invitations ?? [];
   const invited = ({ identity, known_as: name }: UnusedInvitationRow) =>
     identity.startsWith("patient:") ? (
-      people.has(identity) ? (
+      people.get(identity) ? (
         <PatientCell patient={identity} people={people} />
       ) : (
         <bdi>{name || say("unnamed_patient")}</bdi>

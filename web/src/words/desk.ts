@@ -169,7 +169,14 @@ export const { say, tell, table } = wordsOf({
   which_patient: ["Which patient?", "哪位患者？"],
   found_records: ["{n} {n|record|records}", "{n} 份病历"],
   newest_records: ["The newest {n}", "最新 {n} 份"],
-  older_records: ["Older ones", "更早的病历"],
+  previous_page: ["Previous page", "上一页"],
+  next_page: ["Next page", "下一页"],
+  search_further: ["Search further", "继续查找"],
+  searched_partly: [
+    "Older records were not searched yet. Search further, or choose a patient or a doctor.",
+    "尚未查找更早的病历。请继续查找，或指定患者或医生。",
+  ],
+  more_match: ["More patients may match. Type more of the name.", "可能还有更多符合的患者，请输入更完整的姓名。"],
   title: ["Title", "标题"],
   written: ["Written", "书写时间"],
   size: ["Size", "大小"],
@@ -231,6 +238,10 @@ export const { say, tell, table } = wordsOf({
   log_why: ["Who accessed this hospital's records, when and why.", "谁在何时、因何访问了本院的病历。"],
   older_entries: ["Older ones", "更早的记录"],
   audit: ["Check the log", "核查日志"],
+  log_checked_earlier: [
+    "Earlier checks verified {verified_earlier} of the entries. {compared} of those were compared now and are unchanged; the rest follow in later checks.",
+    "其中 {verified_earlier} 条已在此前核查。本次比对了 {compared} 条，均未改动；其余将在以后的核查中比对。",
+  ],
   log_lost: ["A restore has lost the accesses of these periods: {periods}.", "以下时段的查看记录因恢复备份而丢失：{periods}。"],
   log_holds: [
     "The log holds: {entries} {entries|entry|entries}, {consented} with the patient's consent, {emergencies} in an emergency.",

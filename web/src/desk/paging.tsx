@@ -1,0 +1,28 @@
+// Pages through a search that the node answers with cursors. News reloads only the page that is shown.
+import { Button } from "../parts/index.ts";
+import { useKept } from "../route.ts";
+import { say } from "../words/desk.ts";
+
+export const pageRows = 50;
+
+interface Paging {
+  cursors: string[]; // of the second page and on, up to the one that is shown
+  turn: (cursors: string[]) => void;
+}
+
+// Another search begins on its first page.
+export function usePaging(search: unknown): Paging {
+  const of = JSON.stringify(search);
+  const [kept, keep] = useKept("pages", { of, cursors: [] as string[] });
+  return { cursors: kept.of === of ? kept.cursors : [], turn: (cursors) => keep({ of, cursors }) };
+}
+
+export function PageButtons({ cursors, turn, next, rows }: Paging & { next: string | undefined; rows: number }) {
+  if (cursors.length === 0 && !next) return null;
+  return (
+    <div class="actions">
+      {cursors.length > 0 && <Button onPress={() => turn(cursors.slice(0, -1))}>{say("previous_page")}</Button>}
+      {next && <Button onPress={() => turn([...cursors, next])}>{say(rows < pageRows ? "search_further" : "next_page")}</Button>}
+    </div>
+  );
+}
