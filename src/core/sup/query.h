@@ -8,6 +8,7 @@
 #include "core/base/refusal.h"
 #include "core/chain/mblock_header.h"
 #include "core/chain/sup_block.h"
+#include "core/sup/emergency_range.h"
 #include "core/sup/state.h"
 #include "core/trie/trie_proof.h"
 
@@ -67,7 +68,15 @@ struct ProvenEntry {
   static auto fields(auto& self, auto visit) { return visit(self.commit, self.proof); }
 };
 
-using Reply = std::variant<Refusal, Committed, Status, SupBlock, ProvenEntry, EpochEnds>;
+// ProvenEmergencies answers the AskProof of a range_key().
+struct ProvenEmergencies {
+  CommitProof commit;
+  EmergencyProof proof;
+
+  static auto fields(auto& self, auto visit) { return visit(self.commit, self.proof); }
+};
+
+using Reply = std::variant<Refusal, Committed, Status, SupBlock, ProvenEntry, EpochEnds, ProvenEmergencies>;
 
 // ClientRequest has a number of the client's choice. Answers come in any order, each with its request's number.
 struct ClientRequest {

@@ -10,6 +10,8 @@ namespace {
 
 using Kind = TrieNode::Kind;
 using Visit = std::function<bool(ByteView key, ByteView value)>;
+// Enter returns the node at a place in memory, or null to end a walk.
+using Enter = std::function<TrieNodePtr(const TrieNodePtr& stored_or_not, Nibbles place)>;
 
 // Side says where a subtree at this place lies in the order of keys: before `first`, wholly not before it, or on the
 // way to it.
@@ -22,9 +24,10 @@ Side side_of(Nibbles place, Nibbles first) {
 }
 
 // Visits the entries below a node that are not before `first`. `row` is the node's place. Returns false if visit() did.
-bool for_each_below(const TrieNodePtr& stored_or_not, NibbleRow& row, Nibbles first, const TrieStore* store, const Visit& visit) {
+bool for_each_below(const TrieNodePtr& stored_or_not, NibbleRow& row, Nibbles first, const Enter& enter, const Visit& visit) {
   if (side_of(row.view(), first) == Side::before) return true;
-  const TrieNodePtr node = load_node(stored_or_not, row.view(), store);
+  const TrieNodePtr node = enter(stored_or_not, row.view());
+  if (!node) return false;
   const std::size_t above = row.size();
   bool goes_on = true;
   if (node->kind == Kind::leaf) {
@@ -32,19 +35,27 @@ bool for_each_below(const TrieNodePtr& stored_or_not, NibbleRow& row, Nibbles fi
     if (side_of(row.view(), first) == Side::from) goes_on = visit(row.bytes(), as_leaf(*node).value());
   } else if (node->kind == Kind::extension) {
     row.append(as_extension(*node).path());
-    goes_on = for_each_below(as_extension(*node).child, row, first, store, visit);
+    goes_on = for_each_below(as_extension(*node).child, row, first, enter, visit);
   } else {
     const TrieSlots& slots = as_branch(*node).slots;
     if (!slots.value.empty() && side_of(row.view(), first) == Side::from) goes_on = visit(row.bytes(), slots.value);
     for (std::size_t i = 0; goes_on && i < slots.children.size(); ++i) {
       if (!slots.children[i]) continue;
       row.push(static_cast<Byte>(i));
-      goes_on = for_each_below(slots.children[i], row, first, store, visit);
+      goes_on = for_each_below(slots.children[i], row, first, enter, visit);
       row.shrink(above);
     }
   }
   row.shrink(above);
   return goes_on;
+}
+
+// Returns whether the keys at and below a node at this depth are whole bytes, and not too long.
+bool has_valid_keys(const TrieNode& node, std::size_t depth) {
+  if (node.kind == Kind::branch) return depth < NibbleRow::most && (depth % 2 == 0 || as_branch(node).slots.value.empty());
+  if (node.kind == Kind::extension) return depth + as_extension(node).path().size() < NibbleRow::most;
+  const std::size_t size = depth + as_leaf(node).path().size();
+  return size <= NibbleRow::most && size % 2 == 0;
 }
 
 TrieNodeKey stored_key(Nibbles place, const Bytes32& hash) {
@@ -198,7 +209,41 @@ void PatriciaTrie::for_each(const std::function<void(ByteView key, ByteView valu
 
 void PatriciaTrie::for_each_from(ByteView first, const Visit& visit) const {
   NibbleRow row;
-  if (root_) for_each_below(root_, row, Nibbles(first), store_, visit);
+  const Enter enter = [this](const TrieNodePtr& node, Nibbles place) { return load_node(node, place, store_); };
+  if (root_) for_each_below(root_, row, Nibbles(first), enter, visit);
+}
+
+RangeProof PatriciaTrie::prove_from(ByteView first, const Visit& visit) const {
+  RangeProof proof;
+  const Enter enter = [&](const TrieNodePtr& stored_or_not, Nibbles place) {
+    TrieNodePtr node = load_node(stored_or_not, place, store_);
+    if (place.empty() || node->reference.is_hash()) proof.nodes.items.push_back({encode_node(*node)});
+    return node;
+  };
+  NibbleRow row;
+  if (root_) for_each_below(root_, row, Nibbles(first), enter, visit);
+  return proof;
+}
+
+Checked<void> verify_from(const Bytes32& root, ByteView first, const RangeProof& proof, const Visit& visit) {
+  auto next = proof.nodes.items.begin();
+  const auto take = [&](const TrieNodePtr& stored) -> Checked<TrieNodePtr> {
+    if (next == proof.nodes.items.end()) return reject(Reject::trie_proof_short);
+    TRY(TrieNodePtr node, decode_node((next++)->value));
+    if (node->reference.hash() != stored->reference.hash()) return reject(Reject::trie_proof_hash);
+    return node;
+  };
+  Checked<TrieNodePtr> entered;
+  const Enter enter = [&](const TrieNodePtr& node, Nibbles place) {
+    entered = node->kind == Kind::stored ? take(node) : node;
+    if (entered && !has_valid_keys(**entered, place.size())) entered = reject(Reject::trie_node_path);
+    return entered.value_or(nullptr);
+  };
+  NibbleRow row;
+  if (root != empty_trie_root) for_each_below(make_stored(root), row, Nibbles(first), enter, visit);
+  if (!entered) return reject(entered.error());
+  if (next != proof.nodes.items.end()) return reject(Reject::trie_proof_long);
+  return {};
 }
 
 PatriciaTrie PatriciaTrie::updated(std::span<const TrieChange> changes) const { return {update_trie(root_, store_, changes), store_}; }

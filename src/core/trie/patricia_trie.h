@@ -87,6 +87,8 @@ class PatriciaTrie {
   // Visits the entries from this key on, in the order of keys, until visit() returns false. Finds the first of them as
   // fast as get() finds one.
   void for_each_from(ByteView first, const std::function<bool(ByteView key, ByteView value)>& visit) const;
+  // Does the same, and proves that these entries are all from `first` up to the last one visited.
+  [[nodiscard]] RangeProof prove_from(ByteView first, const std::function<bool(ByteView key, ByteView value)>& visit) const;
 
   // Returns the version after these changes. They may come in any order; of two changes of one key the later counts.
   // The time is in proportion to the changes, not to the trie. Sorted changes, as a snapshot has them, are not sorted
@@ -104,5 +106,10 @@ class PatriciaTrie {
   TrieNodePtr root_;
   const TrieStore* store_ = nullptr;
 };
+
+// Repeats the walk of prove_from() in the trie with this root. Errors: Reject::trie_proof_short and trie_proof_long if the
+// prover stopped elsewhere; trie_proof_hash, trie_node_path, and as view_node().
+[[nodiscard]] Checked<void> verify_from(const Bytes32& root, ByteView first, const RangeProof& proof,
+                                        const std::function<bool(ByteView key, ByteView value)>& visit);
 
 }  // namespace caduceus

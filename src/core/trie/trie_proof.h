@@ -33,4 +33,11 @@ struct ProvenStep {
 // Checks a proof for who reads a table through in the order of its keys, one proof a step. Errors: as verify().
 [[nodiscard]] Checked<ProvenStep> verify_step(const Bytes32& root, ByteView key, const TrieProof& proof);
 
+// RangeProof has the encoded nodes that a walk in the order of keys enters, parents before children.
+struct RangeProof {
+  List<Blob<1, most_trie_node>, 1U << 16U> nodes;
+
+  static auto fields(auto& self, auto visit) { return visit(self.nodes); }
+};
+
 }  // namespace caduceus

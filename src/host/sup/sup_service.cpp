@@ -139,6 +139,9 @@ void SupService::ask(const Asker& asker, const sup::AskProof& question) {
     return;
   }
   const PatriciaTrie& trie = question.trie == sup::SnapshotTrie::state ? ledger_.state().state() : ledger_.state().revocations();
+  if (const auto from = sup::range_asked_by(question.key.value); from && question.trie == sup::SnapshotTrie::state) {
+    return answer(asker, sup::ProvenEmergencies{*proof, sup::prove_emergencies(trie, *from)});
+  }
   answer(asker, sup::ProvenEntry{*proof, trie.prove(question.key.value)});
 }
 
