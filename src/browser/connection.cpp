@@ -1,5 +1,7 @@
 // Gives the client what host/net gives it on a computer. A connection is a session (core/door/session.h) whose frames are
 // posted to the door that served the page.
+#include <algorithm>
+
 #include "browser/worker.h"
 #include "core/crypto/hash.h"
 #include "core/door/session.h"
@@ -19,6 +21,10 @@ struct Client::State {
   std::optional<door::Session> session;
   Bytes server;  // the certificate that it showed
   std::vector<Bytes> answers;  // of send(), until they are received
+  std::optional<door::ClientHandshake> handshake;  // until the server's Welcome
+  Result<void> connected;
+  Bytes unsent;  // the next frame for post_each()
+  Result<Bytes> received;  // the frame in answer
 
   ~State() {
     if (session) static_cast<void>(exchange(session->seal({}), Patience(1000)));  // frees the place at the server
@@ -30,35 +36,92 @@ struct Client::State {
     return *std::move(value);
   }
 
-  template <class Wanted>
-  Result<Wanted> post(const door::Request& request, Patience patience) const {
-    const Bytes frame = encode(request);
-    const int size = worker::post(to.data(), to.size(), frame.data(), frame.size(), static_cast<int>(patience.count()));
+  static std::unique_ptr<State> make(const ClientOptions& options) {
+    auto state = std::make_unique<State>();
+    state->address = state->to = options.address;
+    if (options.self) state->self = options.self->copy();
+    if (const auto* const subject = std::get_if<Subject>(&options.server)) {
+      state->meant = {certificate_name(*subject), options.self ? options.self->trust : options.trust, {}};
+      if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
+    } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
+      state->meant.fingerprint = *pinned;
+      state->to = "pkg@" + options.address;
+    }
+    return state;
+  }
+
+  static Result<Bytes> post(std::string_view name, ByteView frame, Patience patience) {
+    const int size = worker::post(name.data(), name.size(), frame.data(), frame.size(), static_cast<int>(patience.count()));
     if (size == 0) return failure("there is no connection to the hospital: is this phone online?");
     if (size == -404) return failure("the hospital that serves this page does not know this address");
     if (size < 0) return failure("the hospital that serves this page cannot reach it now");
-    TRY(door::Answer answer, checked(decode<door::Answer>(worker::take(static_cast<std::size_t>(size)).expose())));
+    Bytes answer(static_cast<std::size_t>(size));
+    worker::take(answer.data());
+    return answer;
+  }
+
+  // Posts the `unsent` frames of these connections in one request, and leaves each answer in `received`.
+  static void post_each(std::span<State* const> states, Patience patience) {
+    door::Batch batch;
+    for (const State* const one : states) batch.items.push_back({{one->to}, {one->unsent}});
+    const bool fits = states.size() > 1 && states.size() <= door::most_in_batch;
+    const Bytes came = fits ? post(door::batch_name, encode(batch), patience).value_or(Bytes()) : Bytes();
+    auto frames = decode<door::BatchAnswers>(came).value_or(door::BatchAnswers());
+    frames.items.resize(states.size());
+    for (std::size_t i = 0; i < states.size(); ++i) {
+      State& one = *states[i];
+      // A Hello can be sent again alone, which gives the reason, and keeps a silent server from failing the others.
+      const bool goes_alone = !fits || (frames.items[i].value.empty() && !one.session);
+      one.received = goes_alone ? post(one.to, one.unsent, patience) : std::move(frames.items[i].value);
+    }
+  }
+
+  template <class Wanted>
+  Result<Wanted> take_received() {
+    TRY(const Bytes frame, std::exchange(received, Bytes()));
+    if (frame.empty()) return failure("the hospital that serves this page cannot reach it now");
+    TRY(door::Answer answer, checked(decode<door::Answer>(frame)));
     if (auto* const wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
     const auto* const refusal = std::get_if<Refusal>(&answer);
     return tl::unexpected(refusal != nullptr ? Failure::of(*refusal) : Failure::of(Reject::session_reordered));
   }
 
-  Result<SecretBytes> exchange(const door::Sealed& frame, Patience patience) {
-    auto opened = post<door::Sealed>(frame, patience).and_then([&](const door::Sealed& answer) { return checked(session->open(answer)); });
+  Result<SecretBytes> open_received() {
+    auto opened = take_received<door::Sealed>().and_then([&](const door::Sealed& answer) { return checked(session->open(answer)); });
     if (!opened) session.reset();
     return opened;
   }
 
-  Result<void> shake_hands(Patience patience) {
-    SystemRandom random;
-    const door::ClientHandshake handshake(meant, random);
-    TRY(const auto welcome, post<door::Welcome>(handshake.hello(), patience));
+  Result<SecretBytes> exchange(const door::Sealed& frame, Patience patience) {
+    received = post(to, encode(door::Request(frame)), patience);
+    return open_received();
+  }
+
+  Result<void> take_welcome() {
+    const auto begun = std::exchange(handshake, std::nullopt);
+    TRY(const auto welcome, take_received<door::Welcome>());
     const auto shown = self ? std::optional(door::Credentials{self->key, self->certificate}) : std::nullopt;
-    TRY(auto finished, checked(handshake.finish(welcome, shown, wall_clock())));
+    TRY(auto finished, checked(begun->finish(welcome, shown, wall_clock())));
     session = std::move(finished.first);
     server = welcome.server.certificate.value;
-    TRY_VOID(exchange(finished.second, patience));
+    unsent = encode(door::Request(finished.second));
     return {};
+  }
+
+  // Leaves each outcome in `connected`. REQUIRES: none has a session.
+  static void shake_hands(std::span<State* const> states, Patience patience) {
+    SystemRandom random;
+    for (State* const one : states) one->unsent = encode(door::Request(one->handshake.emplace(one->meant, random).hello()));
+    post_each(states, patience);
+    std::vector<State*> welcomed;
+    for (State* const one : states) {
+      one->connected = one->take_welcome();
+      if (one->connected) welcomed.push_back(one);
+    }
+    post_each(welcomed, patience);
+    for (State* const one : welcomed) {
+      if (const auto opened = one->open_received(); !opened) one->connected = tl::unexpected(opened.error());
+    }
   }
 
   // A server forgets a session that is silent, and a phone sleeps often.
@@ -67,7 +130,8 @@ struct Client::State {
       auto answer = exchange(session->seal(request), patience);
       if (answer || answer.error().reason != name(Reject::session_mixed)) return answer;
     }
-    TRY_VOID(shake_hands(patience));
+    shake_hands(std::array{this}, patience);
+    if (!connected) return tl::unexpected(connected.error());
     return exchange(session->seal(request), patience);
   }
 };
@@ -78,18 +142,38 @@ Client& Client::operator=(Client&&) noexcept = default;
 Client::~Client() = default;
 
 Result<Client> Client::connect(const ClientOptions& options, std::chrono::milliseconds timeout) {
-  auto state = std::make_unique<State>();
-  state->address = state->to = options.address;
-  if (options.self) state->self = options.self->copy();
-  if (const auto* const subject = std::get_if<Subject>(&options.server)) {
-    state->meant = {certificate_name(*subject), options.self ? options.self->trust : options.trust, {}};
-    if (std::holds_alternative<Pkg>(*subject)) state->to = "pkg";
-  } else if (const auto* const pinned = std::get_if<Bytes32>(&options.server)) {
-    state->meant.fingerprint = *pinned;
-    state->to = "pkg@" + options.address;
+  return std::move(connect_each({&options, 1}, timeout).front());
+}
+
+std::vector<Result<Client>> Client::connect_each(std::span<const ClientOptions> servers, std::chrono::milliseconds timeout) {
+  std::vector<Result<Client>> clients;
+  std::vector<State*> states(servers.size());
+  for (std::size_t i = 0; i < servers.size(); ++i) states[i] = clients.emplace_back(Client(State::make(servers[i])))->state_.get();
+  State::shake_hands(states, timeout);
+  for (std::size_t i = 0; i < servers.size(); ++i) {
+    if (!states[i]->connected) clients[i] = failure("{0}: {1}", {servers[i].address, states[i]->connected.error()});
   }
-  if (const auto done = state->shake_hands(timeout); !done) return failure("{0}: {1}", {options.address, done.error()});
-  return Client(std::move(state));
+  return clients;
+}
+
+// A session has one request under way at a time, so a second call on it waits for the next batch.
+void Client::call_each(std::span<Call> calls, std::chrono::milliseconds timeout) {
+  while (true) {
+    std::vector<State*> states;
+    for (Call& call : calls) {
+      State* const state = call.client->state_.get();
+      if (!call.answer.empty() || !state->session || std::ranges::count(states, state) > 0) continue;
+      state->unsent = encode(door::Request(state->session->seal(call.request)));
+      states.push_back(state);
+    }
+    if (states.empty()) return;
+    State::post_each(states, timeout);
+    for (State* const state : states) {
+      Call& call = *std::ranges::find_if(calls, [&](const Call& one) { return one.client->state_.get() == state && one.answer.empty(); });
+      if (const auto opened = state->open_received()) call.answer.assign(opened->expose().begin(), opened->expose().end());
+      if (call.answer.empty()) state->session.reset();
+    }
+  }
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a computer's client keeps the options

@@ -34,6 +34,31 @@ HttpResponse turned_away(const HttpRequest& request, unsigned status, Phrase why
   return secured(problem(status, say(asked_language(request, Language::english), why, with)));
 }
 
+// GatheredFrames answers a batch once each of its frames has been added, from any thread. It holds no more bytes than one
+// answer may have.
+class GatheredFrames {
+ public:
+  GatheredFrames(std::size_t count, std::function<void(HttpResponse)> answer) : answer_(std::move(answer)), missing_(count) {
+    frames_.items.resize(count);
+  }
+
+  void add(std::size_t index, Bytes frame) {
+    const std::scoped_lock lock(mutex_);
+    if (frame.size() <= room_) {
+      room_ -= frame.size();
+      frames_.items[index].value = std::move(frame);
+    }
+    if (--missing_ == 0) answer_(secured(HttpResponse::of(200, "application/octet-stream", encode(frames_))));
+  }
+
+ private:
+  std::mutex mutex_;
+  std::function<void(HttpResponse)> answer_;
+  door::BatchAnswers frames_;
+  std::size_t missing_;
+  std::size_t room_ = door::most_answer;
+};
+
 }  // namespace
 
 DoorRelay::DoorRelay(ClientOptions server) : server_(std::move(server)), thread_([this](const std::stop_token& stop) { run(stop); }) {}
@@ -130,17 +155,39 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
     return answer(turned_away(request, 429, Phrase::chain_too_many));
   }
   std::string to = request.argument("to").value_or("");
+  if (to == door::batch_name) return pass_batch(request, answer);
+  const auto then = [answer](std::optional<Bytes> came) {
+    const unsigned status = came ? 200 : 503;
+    answer(secured(HttpResponse::of(status, "application/octet-stream", std::move(came).value_or(Bytes()))));
+  };
+  if (auto refusal = pass_frame(request, std::move(to), as_bytes(request.body), then)) answer(*std::move(refusal));
+}
+
+void WalletDoor::pass_batch(const HttpRequest& request, const std::function<void(HttpResponse)>& answer) {
+  const auto batch = decode<door::Batch>(as_bytes(request.body));
+  if (!batch) return answer(turned_away(request, 400, Phrase::page_malformed));
+  if (!limits_.take(request.from, costs_request * static_cast<double>(batch->items.size()), RateLimits::Moment::clock::now())) {
+    return answer(turned_away(request, 429, Phrase::chain_too_many));
+  }
+  const auto gathered = std::make_shared<GatheredFrames>(batch->items.size(), answer);
+  for (std::size_t i = 0; i < batch->items.size(); ++i) {
+    const auto then = [gathered, i](std::optional<Bytes> came) { gathered->add(i, std::move(came).value_or(Bytes())); };
+    if (pass_frame(request, batch->items[i].first.value, batch->items[i].second.value, then)) gathered->add(i, {});
+  }
+}
+
+std::optional<HttpResponse> WalletDoor::pass_frame(const HttpRequest& request, std::string to, ByteView bytes, DoorRelay::Then then) {
   // A wallet does not know who enrols at its invitation's address: the hospital of that port, or else the authority.
   const bool enrols = to.starts_with(enrolling_at);
   if (enrols) to.erase(0, enrolling_at.size());
   if (!setting_.servers.contains(to) && setting_.add_newcomers) setting_.add_newcomers(setting_.servers);
   if (enrols && !setting_.servers.contains(to)) to = "pkg";
   const auto server = setting_.servers.find(to);
-  if (server == setting_.servers.end()) return answer(turned_away(request, 404, Phrase::page_unknown_request, {request.path}));
-  const auto frame = decode<door::Request>(as_bytes(request.body));
-  if (!frame) return answer(turned_away(request, 400, Phrase::page_malformed));
+  if (server == setting_.servers.end()) return turned_away(request, 404, Phrase::page_unknown_request, {request.path});
+  const auto frame = decode<door::Request>(bytes);
+  if (!frame) return turned_away(request, 400, Phrase::page_malformed);
   if (std::holds_alternative<door::Hello>(*frame) && !limits_.take(request.from, costs_hello, RateLimits::Moment::clock::now())) {
-    return answer(turned_away(request, 429, Phrase::chain_too_many));
+    return turned_away(request, 429, Phrase::chain_too_many);
   }
 
   const auto& [name, where] = *server;
@@ -149,11 +196,8 @@ void WalletDoor::pass_on(const HttpRequest& request, const std::function<void(Ht
   }
   ByteArray<8> network;
   std::copy_n(hash({salt_, as_bytes(caller_network(request.from))}).begin(), network.size(), network.begin());
-  const auto then = [answer](std::optional<Bytes> came) {
-    const unsigned status = came ? 200 : 503;
-    answer(secured(HttpResponse::of(status, "application/octet-stream", std::move(came).value_or(Bytes()))));
-  };
-  if (!relays_.at(name).pass(network, encode(*frame), then)) answer(turned_away(request, 429, Phrase::page_too_much));
+  if (!relays_.at(name).pass(network, encode(*frame), std::move(then))) return turned_away(request, 429, Phrase::page_too_much);
+  return std::nullopt;
 }
 
 }  // namespace caduceus

@@ -4,6 +4,7 @@
 //   GET  /wallet/…               the pages and the module
 //   GET  /wallet/hospital.json   where a lost wallet's backup is asked for first
 //   POST /wallet/relay?to=NAME   a frame for that server; its frame comes back, or status 503
+//   POST /wallet/relay?to=several   a door::Batch
 #pragma once
 
 #include <condition_variable>
@@ -89,6 +90,9 @@ class WalletDoor final : public HttpService {
 
  private:
   void pass_on(const HttpRequest& request, const std::function<void(HttpResponse)>& answer);
+  void pass_batch(const HttpRequest& request, const std::function<void(HttpResponse)>& answer);
+  // Returns the refusal, if it does not call `then`.
+  [[nodiscard]] std::optional<HttpResponse> pass_frame(const HttpRequest& request, std::string to, ByteView bytes, DoorRelay::Then then);
 
   Setting setting_;
   HttpService& others_;

@@ -145,8 +145,90 @@ Result<std::vector<roles::RecordResponse>> RecordsClient::exchange_all(const Ide
 
 void RecordsClient::bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng) {
   if (bound_.contains(hospital) || !has_protocol_3(hospital).value_or(false)) return;
+  if (ask<roles::Done>(hospital, key_binding(hospital, ppub, member, rng).value())) bound_.insert(hospital);
+}
+
+std::optional<roles::BindKey> RecordsClient::key_binding(const Identity& hospital, const G1& ppub, const SigningKey& member,
+                                                         Rng& rng) const {
+  if (bound_.contains(hospital)) return std::nullopt;
   // Its validity is over, so that the proof is no further certificate.
-  if (ask<roles::Done>(hospital, roles::BindKey{{own_certificate(self_.key, ppub, member, {}, rng)}})) bound_.insert(hospital);
+  return roles::BindKey{{own_certificate(self_.key, ppub, member, {}, rng)}};
+}
+
+void RecordsClient::connect_for(std::span<Call> calls) {
+  std::vector<Identity> hospitals;
+  std::vector<ClientOptions> servers;
+  const auto fail = [&](const Identity& hospital, const Failure& why) {
+    upgraded_.erase(hospital);
+    for (Call& call : calls) {
+      if (call.hospital == hospital && !std::exchange(call.is_done, true)) call.response = tl::unexpected(why);
+    }
+  };
+  for (const Call& call : calls) {
+    if (call.is_done || std::ranges::count(hospitals, call.hospital) > 0) continue;
+    const auto node = client_of(call.hospital);
+    if (!node) fail(call.hospital, node.error());
+    if (!node || (*node)->client_) continue;
+    hospitals.push_back(call.hospital);
+    servers.push_back((*node)->options_for_first());
+  }
+  std::vector<Result<Client>> clients = Client::connect_each(servers, connecting);
+  for (std::size_t i = 0; i < clients.size(); ++i) {
+    if (!clients[i]) {
+      fail(hospitals[i], Failure("{0}: {1}", {to_string(hospitals[i]), Failure("no node answered:\n  {0}", {clients[i].error()})}));
+      continue;
+    }
+    if (clients[i]->protocol() >= 3) upgraded_.insert(hospitals[i]);
+    hospitals_.at(hospitals[i]).client_ = *std::move(clients[i]);
+  }
+}
+
+void RecordsClient::try_each(std::span<Call> calls) {
+  connect_for(calls);
+  // A request has its index in `calls` as its number. No other is under way on these connections.
+  std::vector<Client*> clients(calls.size());
+  std::vector<Client::Call> sent;
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    const Call& call = calls[i];
+    if (call.is_done) continue;
+    Client& client = hospitals_.at(call.hospital).client_.value();
+    if (client.protocol() == 1 || (roles::needs_protocol_3(call.request) && !is_reached(call.hospital))) continue;
+    clients[i] = &client;
+    sent.push_back({&client, *frame_of(Channel::request, roles::NumberedRequest{i, call.request})});
+  }
+  Client::call_each(sent, connecting);
+  for (const Client::Call& one : sent) {
+    if (one.answer.empty() || one.answer.front() != static_cast<Byte>(Channel::answer)) continue;
+    auto answer = decode<roles::NumberedResponse>(ByteView(one.answer).subspan(1));
+    if (!answer || answer->number >= calls.size()) continue;
+    const auto index = static_cast<std::uint32_t>(answer->number);
+    if (clients[index] != one.client) continue;
+    calls[index].response = std::move(answer->response);
+    calls[index].is_done = true;
+  }
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    if (clients[i] != nullptr && !calls[i].is_done) hospitals_.at(calls[i].hospital).client_.reset();
+  }
+}
+
+void RecordsClient::exchange_each(std::span<Call> calls) {
+  connect_for(calls);
+  std::set<Identity> unknown;
+  std::vector<Call> probes;
+  for (const Call& call : calls) {
+    if (call.is_done || !roles::needs_protocol_3(call.request) || is_reached(call.hospital)) continue;
+    if (unknown.insert(call.hospital).second) probes.push_back({call.hospital, roles::protocol_probe()});
+  }
+  try_each(probes);
+  for (const Call& one : probes) {
+    if (one.answer<roles::ProtocolNumber>() != nullptr) upgraded_.insert(one.hospital);
+  }
+  try_each(calls);
+  try_each(calls);  // servers end connections that are idle
+  for (Call& call : calls) {
+    if (!call.is_done) call.response = exchange(call.hospital, call.request);  // a slow hospital, or one of an earlier release
+    if (std::holds_alternative<roles::BindKey>(call.request) && call.answer<roles::Done>() != nullptr) bound_.insert(call.hospital);
+  }
 }
 
 Result<roles::RecordResponse> RecordsClient::exchange(const Identity& hospital, roles::RecordRequest request) {

@@ -78,6 +78,7 @@ class NodeClient {
   void abandon_when(std::function<bool()> is_abandoned) { is_abandoned_ = std::move(is_abandoned); }
 
  private:
+  friend class RecordsClient;  // which uses several connections at once
   using Take = std::function<bool(ByteView answer)>;
   Result<void> exchange(const Frame& request, std::chrono::milliseconds patience, const Take& take);
   [[nodiscard]] ClientOptions options_for_first() const;
@@ -125,6 +126,22 @@ class RecordsClient {
     if (const auto client = client_of(hospital)) (*client)->connect_ahead();
   }
 
+  struct Call {
+    Identity hospital;
+    roles::RecordRequest request;
+    Result<roles::RecordResponse> response{};
+    bool is_done = false;
+
+    // Returns null after a failure, a refusal or another answer.
+    template <class T>
+    [[nodiscard]] const T* answer() const {
+      return response ? std::get_if<T>(&*response) : nullptr;
+    }
+  };
+  // Does exchange() with many hospitals, in as many round trips as with one. REQUIRES: the requests are answered quickly, and
+  // are safe to repeat.
+  void exchange_each(std::span<Call> calls);
+
   // Sends the protocol probe once. Returns nothing if the hospital runs an earlier release. Failure: no answer in time.
   [[nodiscard]] Result<std::optional<roles::ProtocolNumber>> probe(const Identity& hospital, std::chrono::milliseconds patience);
   // Says whether the hospital knows the requests of history_request.h. Failure: no node of the hospital answers.
@@ -135,6 +152,9 @@ class RecordsClient {
   // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
   // is down, or of an earlier release, is told the next time.
   void bind_key(const Identity& hospital, const G1& ppub, const SigningKey& member, Rng& rng);
+  // Returns that request for exchange_each(), unless the hospital has been told.
+  [[nodiscard]] std::optional<roles::BindKey> key_binding(const Identity& hospital, const G1& ppub, const SigningKey& member,
+                                                          Rng& rng) const;
 
   // Makes a failure of a response that is not the wanted one: the hospital refused, or answered something else.
   [[nodiscard]] static tl::unexpected<Failure> unexpected(const Identity& hospital, const roles::RecordResponse& response);
@@ -143,6 +163,11 @@ class RecordsClient {
   [[nodiscard]] Result<NodeClient*> client_of(const Identity& hospital);
 
  private:
+  // Connects for the calls that are not done. Those whose hospital cannot be reached are done afterwards.
+  void connect_for(std::span<Call> calls);
+  // Sends those calls once that are not done, and that their hospitals are known to understand.
+  void try_each(std::span<Call> calls);
+
   AddressOf address_of_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked

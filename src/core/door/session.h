@@ -110,4 +110,11 @@ class ClientHandshake {
 // Answers a Hello. Errors: Reject::session_version, session_server, point_is_identity.
 [[nodiscard]] Checked<std::pair<Session, Welcome>> welcome(const Hello& hello, const Credentials& self, Rng& rng);
 
+// A Batch has frames for several servers, each with the name by which the door knows it: a browser waits for one request at
+// a time. The door answers with their frames in this order, and with no bytes where it has none.
+inline constexpr std::string_view batch_name = "several";
+inline constexpr std::size_t most_in_batch = 128;
+using Batch = List<std::pair<Text<1, 512>, Blob<1, most_request>>, most_in_batch, 1>;
+using BatchAnswers = List<Blob<0, most_answer>, most_in_batch>;
+
 }  // namespace caduceus::door

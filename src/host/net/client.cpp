@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <future>
+#include <set>
 #include <system_error>
 #include <thread>
 
@@ -253,6 +254,31 @@ Result<Bytes> Client::call(ByteView request, std::chrono::milliseconds timeout) 
   TRY(auto answer, receive(std::max(timeout - std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began), {})));
   if (!answer) return state_->cannot("no answer in time");
   return *std::move(answer);
+}
+
+std::vector<Result<Client>> Client::connect_each(std::span<const ClientOptions> servers, std::chrono::milliseconds timeout) {
+  std::vector<std::future<Result<Client>>> attempts;
+  attempts.reserve(servers.size());
+  for (const ClientOptions& one : servers)
+    attempts.push_back(std::async(std::launch::async, [&one, timeout] { return connect(one, timeout); }));
+  std::vector<Result<Client>> clients;
+  clients.reserve(servers.size());
+  for (auto& attempt : attempts) clients.push_back(attempt.get());
+  return clients;
+}
+
+void Client::call_each(std::span<Call> calls, std::chrono::milliseconds timeout) {
+  const auto deadline = Clock::now() + timeout;
+  std::set<const Client*> failed;
+  for (const Call& call : calls) {
+    if (!failed.contains(call.client) && !call.client->send(call.request, timeout)) failed.insert(call.client);
+  }
+  for (Call& call : calls) {
+    if (failed.contains(call.client)) continue;
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now());
+    call.answer = call.client->receive(std::max(left, {})).value_or(std::nullopt).value_or(Bytes());
+    if (call.answer.empty()) failed.insert(call.client);
+  }
 }
 
 unsigned Client::protocol() const {

@@ -45,6 +45,16 @@ class Client {
   [[nodiscard]] Result<void> send(ByteView frame, std::chrono::milliseconds timeout);
   [[nodiscard]] Result<std::optional<Bytes>> receive(std::chrono::milliseconds timeout);
 
+  // Does connect() with all servers at once.
+  [[nodiscard]] static std::vector<Result<Client>> connect_each(std::span<const ClientOptions> servers, std::chrono::milliseconds timeout);
+  struct Call {
+    Client* client = nullptr;
+    Bytes request{};
+    Bytes answer{};  // stays empty after a failure
+  };
+  // Does call() on all connections at once. Calls on the same one get its answers in the order of their arrival.
+  static void call_each(std::span<Call> calls, std::chrono::milliseconds timeout);
+
   // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 if the handshake has shown it to be of 0.2.0
   // or later; and else 2.
   [[nodiscard]] unsigned protocol() const;
