@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_index.h"
 #include "test/sharing.h"
@@ -121,7 +122,7 @@ struct PatientTest : testing::Test {
   EmergencyRequest emergency_request(EmergencyKind kind, const Bytes32& htxu) {
     std::vector<SecretKey> tokens;
     if (kind == EmergencyKind::open) scope.records.items.clear();
-    for (const RecordToken& one : tokens_of(view())) {
+    for (const RecordToken& one : tokens_of(view(), all_token_slots(view()))) {
       if (std::ranges::find(scope.records.items, one.name.place) != scope.records.items.end()) tokens.push_back(one.token.copy());
     }
     return must(EmergencyRequester::begin(world.ppub, world.doctor, world.licence, kind, scope, htxu, Sharing::pointers(tokens),
@@ -130,7 +131,7 @@ struct PatientTest : testing::Test {
   }
   Emergency on_sup(EmergencyKind kind) {
     EmergencyTerms terms{kind, doctor_id, world.employer.signing.identity, emergency_hash(kind, scope), {}, 5, Sharing::now};
-    for (const RecordToken& one : tokens_of(view())) {
+    for (const RecordToken& one : tokens_of(view(), all_token_slots(view()))) {
       const bool is_read = std::ranges::find(scope.records.items, one.name.place) != scope.records.items.end();
       if (kind == EmergencyKind::read && is_read) terms.marks.items.push_back(emergency_mark(one.token, doctor_id, terms.ts3));
     }
@@ -138,7 +139,11 @@ struct PatientTest : testing::Test {
   }
   std::size_t look(const std::vector<Emergency>& all) {
     std::size_t found = 0;
-    change([&](WriteSet& one) { found = scan(one, all, Height(10)); });
+    change([&](WriteSet& one) {
+      if (!has_begun_scan(one)) begin_scan(one, Height(0));
+      plan_scan(one);
+      found = scan(one, all, Height(11));
+    });
     return found;
   }
 };

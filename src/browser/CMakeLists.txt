@@ -59,7 +59,7 @@ wallet_unit(core chains
   core/chain/ committee committee_chain mblock_header med_body med_transaction quorum_certificate revocation sup_block sup_signing
     sup_transaction
   core/med/ anchored_client emr_index receipt signing state
-  core/sup/ anchoring genesis query state_entries
+  core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
   core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
@@ -67,7 +67,7 @@ wallet_unit(core chains
     record_origin
   core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
-    patient_error_reports
+    emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
   core/base/ json_limits
@@ -90,7 +90,7 @@ wallet_unit(linked member
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input
-  client/patient/ desk_code own_entry
+  client/patient/ access_logs desk_code own_entry
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     error_reports own_documents

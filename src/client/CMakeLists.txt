@@ -41,14 +41,16 @@ caduceus_library(scan_client
   USES operation roles store finger picture)
 
 caduceus_library(patient_client
-  HEADERS patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
+  HEADERS patient/access_logs.h
+          patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
           patient/devices.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
-  SOURCES patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
+  SOURCES patient/access_logs.cpp
+          patient/access_report.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp
           patient/error_reports.cpp patient/own_documents.cpp
           patient/patient_dispute.cpp patient/patient_marks.cpp patient/patient_grants.cpp patient/patient_operations.cpp patient/patient_read.cpp
           patient/desk_code.cpp patient/own_entry.cpp

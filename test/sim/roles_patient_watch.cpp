@@ -2,6 +2,7 @@
 // client/patient/patient_biometrics.cpp do.
 #include <algorithm>
 
+#include "core/roles/patient/emergency_scan.h"
 #include "test/sim/roles_cluster.h"
 #include "test/sim/roles_patient.h"
 
@@ -46,7 +47,11 @@ void PatientNode::scan_sup(bool is_whole, Next next) {
           [this, is_whole, next = std::move(next)](bool is_heard) {
             if (!is_heard) return next();
             WriteSet scanned = step();
-            pat::scan(scanned, cluster_.ledger().emergencies(pat::scan_from(scanned)), cluster_.ledger().height());
+            if (!pat::has_begun_scan(scanned)) pat::begin_scan(scanned, Height(0));
+            pat::plan_scan(scanned);
+            do {
+              pat::scan(scanned, cluster_.ledger().emergencies(pat::scan_from(scanned)), cluster_.ledger().height() + 1);
+            } while (pat::look_further_back(scanned));
             if (is_whole) ++times_read_;
             write(scanned, next);
           });

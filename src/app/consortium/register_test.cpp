@@ -122,25 +122,25 @@ TEST_F(WithoutNode, accounts_and_the_list_are_read_as_what_they_are) {
 
 TEST_F(WithoutNode, all_emergencies_since_a_block_are_found) {
   ChainReader chains = reader();
-  const auto none = chains.sup().emergencies(Height(0));
+  const auto none = chains.sup().emergencies({});
   ASSERT_TRUE(none) << none.error().message;
-  EXPECT_TRUE(none->value.empty());
+  EXPECT_TRUE(none->value.requests.empty());
   std::vector<TransactionHash> opened;
   for (std::uint16_t reason = 0; reason < 5; ++reason) opened.push_back(open_emergency(reason));
-  const auto all = chains.sup().emergencies(Height(0));
+  const auto all = chains.sup().emergencies({});
   ASSERT_TRUE(all) << all.error().message;
-  ASSERT_EQ(all->value.size(), opened.size());
+  ASSERT_EQ(all->value.requests.size(), opened.size());
   for (std::uint16_t reason = 0; reason < 5; ++reason) {
-    const auto& [htxu, record] = all->value[reason];
+    const auto& [htxu, record] = all->value.requests[reason];
     EXPECT_EQ(htxu, opened[reason]);
     EXPECT_EQ(record.terms.reason, reason);
-    EXPECT_EQ(chains.sup().emergency(htxu)->value, record);
+    EXPECT_EQ(chains.sup().emergency(htxu)->value->committed.height, record.committed.height);
   }
-  const Height third = all->value[2].second.committed.height;
-  const auto later = chains.sup().emergencies(third + 1);
+  const Height third = all->value.requests[2].second.committed.height;
+  const auto later = chains.sup().emergencies({third + 1});
   ASSERT_TRUE(later);
-  EXPECT_EQ(later->value, (std::vector(all->value.begin() + 3, all->value.end())));
-  EXPECT_TRUE(chains.sup().emergencies(all->height + 1)->value.empty());
+  EXPECT_EQ(later->value.requests, (std::vector(all->value.requests.begin() + 3, all->value.requests.end())));
+  EXPECT_TRUE(chains.sup().emergencies({all->height + 1})->value.requests.empty());
 }
 
 TEST_F(WithoutNode, a_network_file_says_what_is_wrong_with_it) {

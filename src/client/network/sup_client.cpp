@@ -90,16 +90,26 @@ Result<std::variant<sup::Committed, Refusal>> SupClient::submit(const SupTransac
   return node_failed("it sent an unexpected reply");
 }
 
-Result<Proven> SupClient::check(const sup::AskProof& question, const sup::ProvenEntry& entry) {
+Result<Proven> SupClient::check(const sup::AskProof& question, const sup::Reply& reply) {
   const auto wrong = [&](Reject reason) { return node_failed("its proof is invalid: {0}", {Failure::of(reason)}); };
-  if (checked_ != entry.commit) {
-    TRY_VOID(reach(epoch_of(entry.commit.block.view)));
-    if (const auto holds = committees_.verify(entry.commit); !holds) return wrong(holds.error());
-    checked_ = entry.commit;
+  const auto* const entry = std::get_if<sup::ProvenEntry>(&reply);
+  const auto* const emergencies = std::get_if<sup::ProvenEmergencies>(&reply);
+  const auto from = sup::range_asked_by(question.key.value);
+  if (entry == nullptr && (emergencies == nullptr || !from)) return node_failed("it sent an unexpected reply");
+  const CommitProof& commit = entry != nullptr ? entry->commit : emergencies->commit;
+  if (checked_ != commit) {
+    TRY_VOID(reach(epoch_of(commit.block.view)));
+    if (const auto holds = committees_.verify(commit); !holds) return wrong(holds.error());
+    checked_ = commit;
   }
-  auto step = sup::verify_step(question, entry);
+  const SupHeader& block = commit.block;
+  if (entry == nullptr) {
+    auto range = sup::verify_emergencies(block.roots.state, from.value(), emergencies->proof);
+    if (!range) return wrong(range.error());
+    return Proven{{}, block.height, block.time, {}, *std::move(range)};
+  }
+  auto step = sup::verify_step(question, *entry);
   if (!step) return wrong(step.error());
-  const SupHeader& block = entry.commit.block;
   return Proven{std::move(step->value), block.height, block.time, std::move(step->next)};
 }
 
@@ -108,9 +118,7 @@ Result<std::optional<Proven>> SupClient::judge(const sup::AskProof& question, co
     if (refusal->reason.value == "no-commit-yet") return std::nullopt;
     return node_failed("{0}", {Failure::of(*refusal)});
   }
-  const auto* const entry = std::get_if<sup::ProvenEntry>(&reply);
-  if (entry == nullptr) return node_failed("it sent an unexpected reply");
-  TRY(Proven proven, check(question, *entry));
+  TRY(Proven proven, check(question, reply));
   if (proven.time < since) {
     return node_failed("its newest block is more than two minutes old: the hospital is behind, or the clock of this device is wrong");
   }
@@ -208,14 +216,26 @@ Result<Known<std::optional<sup::DisputeRecord>>> SupReader::dispute(const Transa
   return read<sup::DisputeRecord>(sup::StateKey::dispute(dispute));
 }
 
+Result<Known<sup::EmergencyRange>> SupReader::emergencies(const sup::EmergencyCursor& from) {
+  TRY(Proven proven, prove(in_state(sup::range_key(from))));
+  if (!proven.range) return emergencies_by_page(from.height);
+  return Known<sup::EmergencyRange>{*std::move(proven.range), proven.height, proven.time};
+}
+
 // What a proof shows of what follows leads from page to page, over all blocks without any.
-Result<Known<std::vector<SupReader::Emergency>>> SupReader::emergencies(Height since) {
+Result<Known<sup::EmergencyRange>> SupReader::emergencies_by_page(Height since) {
+  constexpr std::size_t enough = 16;  // for the caller to save its progress
   auto step = prove(in_state(sup::StateKey::emergency_page(since, 0)));
   if (!step) return tl::unexpected(step.error());
-  Known<std::vector<Emergency>> known{{}, step->height, step->time};
+  Known<sup::EmergencyRange> known{{}, step->height, step->time};
   while (true) {
-    if (step->value) TRY_VOID(add_page(*step, known.value));
-    if (height_in(step->next) > known.height.value()) return known;
+    if (step->value) TRY_VOID(add_page(*step, known.value.requests));
+    const Height next(height_in(step->next));
+    if (next > known.height) return known;
+    if (known.value.requests.size() >= enough && next > known.value.requests.back().second.committed.height) {
+      known.value.next = sup::EmergencyCursor{next};
+      return known;
+    }
     step = prove(in_state(*std::move(step->next)));
     if (!step) return tl::unexpected(step.error());
   }

@@ -27,6 +27,7 @@ struct Proven {
   Height height;               // of the block
   Time time;                   // its
   std::optional<Bytes> next;   // ProvenStep::next
+  std::optional<sup::EmergencyRange> range{};  // under a sup::range_key(), unless the node is of an earlier release
 };
 
 class SupClient {
@@ -66,7 +67,7 @@ class SupClient {
     return failure("{0}: {1}", {nodes_.asked(), Failure(std::move(how), std::move(with))});
   }
   // Failure: the proof does not hold.
-  [[nodiscard]] Result<Proven> check(const sup::AskProof& question, const sup::ProvenEntry& entry);
+  [[nodiscard]] Result<Proven> check(const sup::AskProof& question, const sup::Reply& reply);
   // Returns nothing if the node has no such block yet. Failure: it refuses, or its proof is false or too old.
   [[nodiscard]] Result<std::optional<Proven>> judge(const sup::AskProof& question, const sup::Reply& reply, Height at_least, Time since);
 
@@ -103,10 +104,10 @@ class SupReader {
   [[nodiscard]] Result<Known<std::optional<sup::EmergencyRecord>>> emergency(const TransactionHash& htxu);
   [[nodiscard]] Result<Known<std::optional<sup::DisputeRecord>>> dispute(const TransactionHash& dispute);
 
-  // All that was done without consent since a height: of every tx_ur that is committed from there up to `height`, in the order of blocks. A
-  // patient finds hers by their marks (§7), and nobody learns which she looks for.
+  // Returns the next range of all emergency requests. A patient finds their own by the marks (§7), and nobody learns which
+  // these are. A node of an earlier release begins with the whole block of `from`.
   using Emergency = std::pair<TransactionHash, sup::EmergencyRecord>;
-  [[nodiscard]] Result<Known<std::vector<Emergency>>> emergencies(Height since);
+  [[nodiscard]] Result<Known<sup::EmergencyRange>> emergencies(const sup::EmergencyCursor& from);
 
   // Returns the record under any key of the state.
   template <class T>
@@ -131,6 +132,7 @@ class SupReader {
 
  private:
   [[nodiscard]] Result<Proven> prove(const sup::AskProof& question);
+  [[nodiscard]] Result<Known<sup::EmergencyRange>> emergencies_by_page(Height since);
   [[nodiscard]] Result<void> add_page(const Proven& page, std::vector<Emergency>& all);
 
   SupClient client_;

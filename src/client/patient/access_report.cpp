@@ -1,8 +1,7 @@
 // caduceus patient accesses: who read what, as hospitals and SUP say (docs/protocol.md §7).
 #include "client/patient/access_report.h"
 
-#include <set>
-
+#include "client/patient/access_logs.h"
 #include "client/patient/emergency_setup.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
@@ -11,7 +10,6 @@
 #include "core/base/shown_text.h"
 #include "core/roles/emergency_reasons.h"
 #include "core/roles/patient/patient_access_list.h"
-#include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_news.h"
 #include "core/roles/patient/patient_succession.h"
 
@@ -93,43 +91,6 @@ struct AccessesInput : ListInput {
     command.add_option("--newest", newest, "Show at most this many, newest first").positive();
   }
 };
-
-// Lists whoever may have given something of hers out: hospitals that she visited, and those that hold her keyslot. Any
-// member may have helped to open a slot of version 3, since a doctor can bring it.
-std::set<Identity> keepers(Wallet& wallet) {
-  const WriteSet step = wallet.step();
-  const auto visited = pat::visited(step);
-  std::set<Identity> all(visited.begin(), visited.end());
-  const auto vault = pat::vault_of(step);
-  if (!vault) return all;
-  if (!vault->slot.keyslot) wallet.chains().look_for_epochs();
-  const std::vector<Identity> holders = vault->slot.keyslot ? vault->holders.items : wallet.chains().hospitals();
-  all.insert(holders.begin(), holders.end());
-  return all;
-}
-
-// Reads her chain of a hospital's access log, on from where she has it.
-Result<void> read_log(Wallet& wallet, const Identity& hospital) {
-  TRY(const Party party, wallet.party(hospital));
-  const bool is_only_holder = pat::has_matching_slot(wallet.step()) && !pat::visit_at(wallet.step(), hospital);
-  for (std::uint64_t after = pat::ask_log_after(wallet.step(), hospital);;) {
-    RecordRequest request = is_only_holder ? RecordRequest(about_slot(AskOpenings{after})) : AskAccesses{after};
-    TRY(const Accesses page, wallet.hospitals().ask<Accesses>(hospital, std::move(request)));
-    wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-    wallet.directory().keep_current(wallet.hospitals(), wallet.chains().sup(), hospital);
-    WriteSet step = wallet.step();
-    for (const SignedLogEntry& entry : page.entries.items) {
-      const auto taken = pat::take_entry(step, wallet.self(), party.key, entry);
-      if (!taken) return wallet.refused(Phrase::log_refused, taken.error());
-    }
-    if (page.is_all) pat::compare_reports(step, hospital);
-    TRY_VOID(wallet.commit(step));
-    if (page.is_all) return {};
-    const std::uint64_t read = page.entries.items.empty() ? after : page.entries.items.back().entry.of_patient;
-    if (read <= after) return wallet.refused(Phrase::log_refused, Reject::access_log);
-    after = read;
-  }
-}
 
 struct PatientAccessRow {
   Time time;
@@ -301,19 +262,6 @@ void add_accesses(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "accesses",
                             "See who opened your records, when and why; the hospitals' audit logs are checked against SUP",
                             "patient accesses --dir pat-a", accesses));
-}
-
-Result<void> read_access_log(Wallet& wallet, const Identity& hospital) {
-  return keepers(wallet).contains(hospital) ? read_log(wallet, hospital) : Result<void>();
-}
-
-std::vector<std::string> read_access_logs(Wallet& wallet) {
-  std::vector<std::string> troubles;
-  for (const Identity& hospital : keepers(wallet)) {
-    if (const auto read = read_log(wallet, hospital); !read) troubles.push_back(short_name(hospital) + ": " + wallet.say(read.error()));
-  }
-  if (const auto looked = hold_accesses_against_sup(wallet); !looked) troubles.push_back("SUP: " + wallet.say(looked.error()));
-  return troubles;
 }
 
 }  // namespace caduceus

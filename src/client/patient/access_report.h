@@ -33,10 +33,4 @@ class Askers {
 // Returns the records' titles, in their order. That of a record which the wallet does not know is empty.
 [[nodiscard]] std::vector<std::string> titles_of(const roles::WriteSet& step, const roles::patient::Access& access);
 
-class Wallet;
-// Reads one hospital's audit log to its end, if it may have given something out.
-[[nodiscard]] Result<void> read_access_log(Wallet& wallet, const Identity& hospital);
-// Asks every hospital that may have given something out, and SUP. Returns what could not be asked.
-[[nodiscard]] std::vector<std::string> read_access_logs(Wallet& wallet);
-
 }  // namespace caduceus

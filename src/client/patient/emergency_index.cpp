@@ -347,7 +347,6 @@ Result<void> check_slot(Wallet& wallet) {
   if (!index || !index->slot || index->slot->slot == vault->slot.hash()) return {};
   roles::WriteSet step = wallet.step();
   pat::remember_token_slot(step, index->slot->slot);
-  pat::scan_again(step);
   TRY_VOID(wallet.commit(step));
   return wallet.fail(Phrase::newer_slot);
 }

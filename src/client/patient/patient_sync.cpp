@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "client/patient/access_logs.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
 #include "client/patient/emergency_setup.h"
@@ -106,9 +107,19 @@ void send_revocations(Wallet& wallet, std::vector<std::string>& troubles) {
   }
 }
 
+std::optional<DisputeAnswerTerms> answer_in(const SupBlock& block, const TransactionHash& answer) {
+  const auto body = decode_body(block.body.value);
+  if (!body) return std::nullopt;
+  for (const SupTransaction& transaction : body->transactions.items) {
+    const auto* const said = std::get_if<DisputeAnswer>(&transaction);
+    if (said != nullptr && hash_of(said->terms) == answer) return said->terms;
+  }
+  return std::nullopt;
+}
+
 // Looks for SUP's tx_answer of a dispute whose words came by letter: the state says under which hash it stands, and its
-// block has it.
-Result<void> look_for_answer(Wallet& wallet, const pat::HeldDispute& dispute) {
+// block has it. If that was pruned, only a thorough look does without it.
+Result<void> look_for_answer(Wallet& wallet, const pat::HeldDispute& dispute, bool is_thorough) {
   SupReader& reader = wallet.chains().sup();
   TRY(const auto record, reader.dispute(dispute.hash()));
   if (!record.value || !record.value->answer) return {};
@@ -119,24 +130,20 @@ Result<void> look_for_answer(Wallet& wallet, const pat::HeldDispute& dispute) {
   if (!committed) return {};
   TRY(const sup::Reply reply, reader.client().ask(sup::AskBlock{committed->height}));
   const auto* const block = std::get_if<SupBlock>(&reply);
-  const auto body = block == nullptr ? reject(Reject::truncated) : decode_body(block->body.value);
-  if (!body) return {};
-  for (const SupTransaction& transaction : body->transactions.items) {
-    const auto* const said = std::get_if<DisputeAnswer>(&transaction);
-    if (said == nullptr || hash_of(said->terms) != answer) continue;
-    WriteSet step = wallet.step();
-    if (!pat::dispute_answered(step, dispute.transaction.terms.htxu, said->terms)) {
-      return wallet.fail(Phrase::other_words, {short_name(dispute.hospital)});
-    }
-    return wallet.commit(step);
-  }
-  return {};
+  std::optional<DisputeAnswerTerms> said;
+  if (block != nullptr) said = answer_in(*block, answer);
+  if (!said && is_thorough) said = pat::reconstruct_answer(dispute, answer, committed->time);
+  if (!said) return {};
+  WriteSet step = wallet.step();
+  if (!pat::dispute_answered(step, dispute.transaction.terms.htxu, *said))
+    return wallet.fail(Phrase::other_words, {short_name(dispute.hospital)});
+  return wallet.commit(step);
 }
 
-void look_after_disputes(Wallet& wallet, std::vector<std::string>& troubles) {
+void look_after_disputes(Wallet& wallet, bool is_thorough, std::vector<std::string>& troubles) {
   for (const pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
     if (dispute.committed && !dispute.is_told) note(wallet, troubles, send_dispute_words(wallet, dispute.transaction.terms.htxu, dispute));
-    if (dispute.reply && !dispute.is_answered) note(wallet, troubles, look_for_answer(wallet, dispute));
+    if (dispute.reply && !dispute.is_answered) note(wallet, troubles, look_for_answer(wallet, dispute, is_thorough));
   }
 }
 
@@ -176,21 +183,6 @@ Result<void> send_dispute_words(Wallet& wallet, const TransactionHash& htxu, con
   return wallet.commit(step);
 }
 
-Result<void> hold_accesses_against_sup(Wallet& wallet) {
-  TRY(const auto emergencies, wallet.chains().sup().emergencies(pat::scan_from(wallet.step())));
-  WriteSet scanned = wallet.step();
-  pat::scan(scanned, emergencies.value, emergencies.height);
-  TRY_VOID(wallet.commit(scanned));
-  WriteSet step = wallet.step();
-  for (const Identity& doctor : pat::doctors_to_verify(wallet.step())) {
-    TRY(const auto party, wallet.find_party(doctor));
-    pat::verify_requests(step, wallet.self().ppub, doctor, party ? std::optional(party->key) : std::nullopt);
-  }
-  // In the same step, so that no list shows another device's grant as forged.
-  pat::adopt_logged_grants(step, wallet.rng());
-  return wallet.commit(step);
-}
-
 Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synced) {
   TRY(const auto outcome, read_letter(wallet, envelope));
   count_letter(wallet, outcome, synced);
@@ -206,9 +198,9 @@ Result<Synced> sync(Wallet& wallet, bool asks_all) {
   compare_with_hospitals(wallet, asks_all, synced);
   refresh_own_entries(wallet, asks_all, mail);
   TRY_VOID(mail);
-  if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, hold_accesses_against_sup(wallet));
+  if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   send_revocations(wallet, synced.troubles);
-  look_after_disputes(wallet, synced.troubles);
+  look_after_disputes(wallet, asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
   send_error_reports(wallet, synced.troubles);
   look_for_custody(wallet);

@@ -33,10 +33,6 @@ void send_letters(Wallet& wallet, std::vector<std::string>& troubles);
 // Sends a dispute's words to the hospital that backed the disputed request.
 [[nodiscard]] Result<void> send_dispute_words(Wallet& wallet, const TransactionHash& htxu, const roles::patient::HeldDispute& dispute);
 
-// Reads all of SUP's emergencies since she last looked, and then verifies the doctors' requests in the hospitals' logs
-// under their keys there: they are the proof that the doctors asked. Errors: SUP does not answer.
-[[nodiscard]] Result<void> hold_accesses_against_sup(Wallet& wallet);
-
 struct Synced {
   std::size_t letters = 0;  // read
   std::size_t refused = 0;  // read and dropped

@@ -1,6 +1,7 @@
 // caduceus patient visit: the patient and a hospital agree on keys (docs/protocol.md §4). She also visits the hospital
 // that invites her, and the successor of one that has gone.
 #include "client/consortium/enrolling.h"
+#include "client/patient/access_logs.h"
 #include "client/patient/desk_code.h"
 #include "client/patient/devices.h"
 #include "client/patient/emergency_index.h"
@@ -8,6 +9,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
@@ -27,13 +29,14 @@ struct VisitInput {
 // Forgets the agreement with a hospital that was restored from a backup of before her first visit, and does not know
 // her: they agree anew. A hospital that knows her refuses another Hello.
 Result<void> forget_lost_visit(Wallet& wallet, const Identity& hospital) {
-  WriteSet step = wallet.step();
-  const auto visit = step.get(pat::visits, hospital);
+  const auto visit = wallet.step().get(pat::visits, hospital);
   if (!visit || visit->state() != AgreementState::active) return {};
-  TRY(const auto answer, wallet.hospitals().try_ask<Accesses>(hospital, AskAccesses{pat::log_head_of(step, hospital).number}));
+  TRY(const auto answer, wallet.hospitals().try_ask<Accesses>(hospital, AskAccesses{pat::log_head_of(wallet.step(), hospital).number}));
   const auto* const refusal = std::get_if<Refusal>(&answer);
   if (refusal == nullptr) return {};
   if (refusal->reason.value != name(Reject::visit_unknown)) return RecordsClient::unexpected(hospital, *refusal);
+  TRY_VOID(scan_emergencies(wallet));  // the records' tokens end with the agreement
+  WriteSet step = wallet.step();
   step.erase(pat::visits, hospital);
   step.erase(pat::hospital_cursors, hospital);
   return wallet.commit(step);
@@ -100,8 +103,10 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   }
 
   WriteSet pending = wallet.step();
+  const bool is_unanswered = !pat::visit_at(pending, hospital);
   const auto confirm = pat::visit_replied(pending, wallet.self(), hospital, reply, wallet.rng());
   if (!confirm) return wallet.refused(Phrase::visit_refused, confirm.error());
+  if (is_unanswered) pat::note_all_records_known(pending, hospital);  // no token of this agreement exists yet
   TRY_VOID(wallet.commit(pending));
 
   TRY(const Ack ack, agree<Ack>(wallet, hospital, *confirm));
@@ -186,16 +191,19 @@ Result<void> follow_departures(Wallet& wallet, std::vector<std::string>& trouble
   wallet.chains().look_for_epochs();
   const CommitteeChain committees = wallet.chains().committees();
   std::vector<Identity> gone;
-  roles::WriteSet noted = wallet.step();
   for (EpochNumber epoch = 1; epoch <= committees.epoch(); ++epoch) {
     const SeatChange& change = committees.at(epoch).began->closing.change;
     if (!change.unseats()) continue;
     gone.push_back(change.hospital);
-    if (noted.get(pat::departures, change.hospital)) continue;
+    if (wallet.step().get(pat::departures, change.hospital)) continue;
+    // The successor gives the records other tokens. They follow even if SUP cannot be read: care comes first.
+    const auto scanned = pat::visit_at(wallet.step(), change.hospital) ? scan_emergencies(wallet) : Result<void>();
+    if (!scanned) troubles.push_back(wallet.say(scanned.error()));
+    roles::WriteSet noted = wallet.step();
     TRY(const roles::Card card, wallet.card());
     noted.put(pat::departures, change.hospital, pat::Departure{change.successor, card.relay == change.hospital, false});
+    TRY_VOID(wallet.commit(noted));
   }
-  if (!noted.writes().empty()) TRY_VOID(wallet.commit(noted));
   for (const Identity& hospital : gone) {
     const pat::Departure departure = *wallet.step().get(pat::departures, hospital);
     const auto done = departure.is_followed ? Result<void>() : follow(wallet, hospital, departure, heir_of(committees, hospital));

@@ -1,7 +1,8 @@
 #include "client/patient/record_history.h"
 
-#include "client/patient/access_report.h"
+#include "client/patient/access_logs.h"
 #include "client/patient/error_reports.h"
+#include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 

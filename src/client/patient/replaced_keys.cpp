@@ -1,5 +1,6 @@
 #include "client/patient/replaced_keys.h"
 
+#include "client/patient/access_logs.h"
 #include "client/patient/access_report.h"
 #include "client/patient/emergency_choices.h"
 #include "client/patient/patient_sync.h"
@@ -140,7 +141,6 @@ class KeyReplacer {
     const auto entries = read_access_log(old_, hospital);
     if (entries) {
       std::erase(state_.unread.items, hospital);
-      static_cast<void>(hold_accesses_against_sup(old_));
     } else if (is_linked(hospital) && !says_keys_are_replaced(entries.error())) {
       add_once(state_.unread.items, hospital);
     }
@@ -153,6 +153,9 @@ class KeyReplacer {
     read_history(hospital);
     TRY_VOID(end_recovery_code(old_, hospital));
     TRY(const bool has_records, give_order(old_, wallet_, hospital));
+    // Only the old keys find the requests that were made up to the order.
+    if (has_records && !scan_emergencies(old_)) add_once(state_.unread.items, hospital);
+    static_cast<void>(verify_logged_requests(old_));
     return has_records ? link_to(hospital) : Result<void>();
   }
 

@@ -9,6 +9,7 @@
 #include "client/words/refusals.h"
 #include "core/med/emr_index.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_index.h"
 #include "host/store/public_file.h"
 
@@ -80,6 +81,7 @@ Result<roles::Card> Wallet::card() const {
 }
 
 Result<void> Wallet::make_card(const Identity& relay) {
+  chains_.set_home(relay);
   if (std::filesystem::exists(folder_ / "card")) {
     TRY(const roles::Card before, card());
     if (before.relay == relay) return {};
@@ -178,6 +180,7 @@ Result<void> look_at_records(Wallet& wallet) {
     std::optional<pat::OnMed> now;
     if (found) now = pat::OnMed{mblock_hash(found->header), found->header.height, found->is_final};
     pat::seen_on_med(step, record.name(), now);
+    if (found && found->is_final) pat::scan_for_final_record(step, record.htxm(), found->header.sblock_height);
   }
   return step.writes().empty() ? Result<void>() : wallet.commit(step);
 }

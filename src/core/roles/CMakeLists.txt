@@ -48,13 +48,14 @@ caduceus_library(doctor_roles
 
 caduceus_library(patient_roles
   HEADERS patient/patient.h patient/patient_succession.h patient/patient_news.h
+          patient/emergency_scan.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
           patient/patient_error_reports.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
-          patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
+          patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
           patient/patient_error_reports.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
@@ -74,6 +75,7 @@ caduceus_test(roles
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp
+          patient/emergency_scan_test.cpp
           patient/patient_recovery_test.cpp patient/patient_test.cpp hospital/hospital_endings_test.cpp lookup_test.cpp
           consent_request_test.cpp scan_codes_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks

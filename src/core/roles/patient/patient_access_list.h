@@ -23,7 +23,7 @@ struct LoggedAccess {  // SignedLogEntry
 [[nodiscard]] Bytes32 entry_hash(const LoggedEntry& entry);
 [[nodiscard]] Bytes32 request_hash(const LoggedGrantRequest& request);
 
-// Lists the entries of every log, as entries_of() does.
+// Lists the entries of every log.
 [[nodiscard]] std::vector<LoggedAccess> logged_accesses(const WriteSet& step);
 // Lists what doctors have reported, and no hospital's log has.
 [[nodiscard]] std::vector<ReportedAccess> unlogged_reports(const WriteSet& step);

@@ -3,7 +3,6 @@
 
 #include "core/roles/lookup.h"
 #include "core/roles/patient/patient_access_list.h"
-#include "core/roles/patient/patient_succession.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -40,31 +39,6 @@ bool is_signed(const G1& ppub, const VerificationKey& doctor, const SignedLogEnt
   return request.scope.hospital == entry.hospital && verify(ppub, doctor, request).has_value();
 }
 
-// Collects the emergency requests that hospitals told her of, by htxU.
-std::map<TransactionHash, EmergencyRequest> told_requests(const WriteSet& step) {
-  std::map<TransactionHash, EmergencyRequest> all;
-  for (const SignedLogEntry& entry : entries_of(step)) {
-    const auto* const request = std::get_if<EmergencyRequest>(&entry.entry.request);
-    if (request != nullptr) all.emplace(request->htxu, *request);
-  }
-  return all;
-}
-
-// Finds the records whose marks the request has.
-std::vector<RecordName> marked_records(const EmergencyTerms& terms, std::span<const RecordToken> tokens) {
-  const std::set<Bytes32> marks(terms.marks.items.begin(), terms.marks.items.end());
-  std::vector<RecordName> found;
-  if (marks.empty()) return found;
-  for (const auto& [name, token] : tokens) {
-    if (marks.contains(emergency_mark(token, terms.doctor, terms.ts3))) found.push_back(name);
-  }
-  return found;
-}
-
-bool is_the_same(const EmergencyRequest& told, const EmergencyTerms& terms) {
-  return terms.kind == told.kind && terms.doctor == told.licence.licence.doctor && terms.hur == emergency_hash(told.kind, told.scope);
-}
-
 void change_dispute(WriteSet& step, const TransactionHash& htxu, const auto& how) {
   auto dispute = step.get(disputes, htxu);
   CHECK(dispute.has_value());
@@ -88,8 +62,6 @@ Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const Verifica
     step.put(log_letters, place, entry);
     advance(step, entry.hospital);
   }
-  const auto* const request = std::get_if<EmergencyRequest>(&entry.entry.request);
-  if (request != nullptr && !step.get(found_emergencies, request->htxu)) scan_again(step);
   return true;
 }
 
@@ -109,17 +81,6 @@ void compare_reports(WriteSet& step, const Identity& hospital) {
     if (one.hospital != hospital || std::exchange(one.is_compared, true)) continue;
     step.put(reported_accesses, {one.report.grant, one.report.request}, one);
   }
-}
-
-std::vector<SignedLogEntry> entries_of(const WriteSet& step) {
-  std::vector<SignedLogEntry> all;
-  const auto add = [&](const auto& /*place*/, SignedLogEntry entry) {
-    all.push_back(std::move(entry));
-    return true;
-  };
-  step.for_each_under(log_letters, {}, add);
-  step.for_each_under(other_entries, {}, add);
-  return all;
 }
 
 LogHead log_head_of(const WriteSet& step, const Identity& hospital) { return step.get(log_heads, hospital).value_or(LogHead{}); }
@@ -162,29 +123,6 @@ void adopt_logged_grants(WriteSet& step, Rng& rng) {
   }
 }
 
-Height scan_from(const WriteSet& step) { return step.get(scanned_up_to, only).value_or(Height(0)); }
-void scan_again(WriteSet& step) { step.erase(scanned_up_to, only); }
-
-std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height height) {
-  const std::vector<RecordToken> tokens = tokens_of(step);
-  const auto told = told_requests(step);
-  std::set<TransactionHash> earlier;  // under keys that were replaced since
-  for (const EarlierAccess& one : earlier_accesses_of(step)) {
-    if (one.access.is_on_sup && one.access.htxu) earlier.insert(*one.access.htxu);
-  }
-  std::size_t count = 0;
-  for (const auto& [htxu, record] : emergencies) {
-    const auto request = told.find(htxu);
-    FoundEmergency found{record, {marked_records(record.terms, tokens)}};
-    const bool is_told = earlier.contains(htxu) || (request != told.end() && is_the_same(request->second, record.terms));
-    if (found.records.items.empty() && !is_told) continue;
-    step.put(found_emergencies, htxu, found);
-    ++count;
-  }
-  step.put(scanned_up_to, only, height + 1);
-  return count;
-}
-
 Checked<HeldDispute> begin_dispute(WriteSet& step, const NetworkId& net, const AggregateKey& account, const TransactionHash& htxu,
                                    const std::string& words, Time now, Rng& rng) {
   if (auto begun = step.get(disputes, htxu)) return *std::move(begun);
@@ -222,6 +160,17 @@ bool dispute_answered(WriteSet& step, const TransactionHash& htxu, const Dispute
   if (!dispute->reply || answer.dispute != dispute->hash() || answer.text != dispute_text_hash(dispute->reply->value)) return false;
   change_dispute(step, htxu, [](HeldDispute& one) { one.is_answered = true; });
   return true;
+}
+
+std::optional<DisputeAnswerTerms> reconstruct_answer(const HeldDispute& dispute, const TransactionHash& answer, Time committed) {
+  constexpr std::uint64_t furthest = 60'000;  // ms
+  if (!dispute.reply) return std::nullopt;
+  DisputeAnswerTerms terms{dispute.hospital, dispute.hash(), dispute_text_hash(dispute.reply->value), {}};
+  for (std::uint64_t i = 1; i <= 2 * furthest; ++i) {
+    terms.ts = Time(i % 2 == 0 ? committed.value() - i / 2 : committed.value() + i / 2);
+    if (hash_of(terms) == answer) return terms;
+  }
+  return std::nullopt;
 }
 
 std::vector<HeldDispute> disputes_of(const WriteSet& step) {

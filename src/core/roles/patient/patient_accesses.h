@@ -49,8 +49,6 @@ void compare_reports(WriteSet& step, const Identity& hospital);
 // elsewhere. Errors: Reject::access_log (about somebody else), signature_….
 [[nodiscard]] Checked<bool> take_entry(WriteSet& step, const PatientSelf& self, const VerificationKey& hospital,
                                        const SignedLogEntry& entry);
-// Lists the entries of every log.
-[[nodiscard]] std::vector<SignedLogEntry> entries_of(const WriteSet& step);
 // Up to this entry nothing is missing.
 [[nodiscard]] LogHead log_head_of(const WriteSet& step, const Identity& hospital);
 // Says after which of her entries to ask the hospital: the head's, and of one that has shown two logs after none.
@@ -64,15 +62,6 @@ void compare_reports(WriteSet& step, const Identity& hospital);
 void verify_requests(WriteSet& step, const G1& ppub, const Identity& doctor, const std::optional<VerificationKey>& key);
 // Adds the grants that another device made, and that the verified requests prove: only the patient can sign a policy (R11).
 void adopt_logged_grants(WriteSet& step, Rng& rng);
-
-// From which block of SUP on she has to look for what is about her.
-[[nodiscard]] Height scan_from(const WriteSet& step);
-// Lets her look from the first block on: she has records or entries that SUP may have known of before.
-void scan_again(WriteSet& step);
-// Takes all of SUP's emergencies from scan_from() up to `height`: she reads all, so that nobody learns which are hers. Hers are those with a mark of
-// her records, and those that a hospital told her of, if they are what it said. Returns how many are hers.
-using Emergency = std::pair<TransactionHash, sup::EmergencyRecord>;
-std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height height);
 
 // In a dispute the patient says on SUP that an emergency request was wrong, and tells the hospital that backed it why;
 // it answers.
@@ -105,6 +94,10 @@ void dispute_told(WriteSet& step, const TransactionHash& htxu);
 [[nodiscard]] Checked<void> take_reply(WriteSet& step, const Identity& from, const DisputeReply& reply);
 // Takes the tx_answer that SUP has of the dispute. Returns false when the hospital wrote her other words than those.
 bool dispute_answered(WriteSet& step, const TransactionHash& htxu, const DisputeAnswerTerms& answer);
+// Finds the tx_answer of this hash without its block, if it has the reply's words: only its time is unknown, which is tried
+// outward from that of the block.
+[[nodiscard]] std::optional<DisputeAnswerTerms> reconstruct_answer(const HeldDispute& dispute, const TransactionHash& answer,
+                                                                   Time committed);
 
 [[nodiscard]] std::vector<HeldDispute> disputes_of(const WriteSet& step);
 

@@ -5,6 +5,7 @@
 
 #include "core/crypto/hash.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/index_conflicts.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
@@ -190,6 +191,7 @@ void begin_vault(WriteSet& step, VaultKey key, OwnSlot slot, std::vector<Identit
   }
   vault.key = std::move(key);
   vault.slot = std::move(slot);
+  note_fresh_keyslot(step, vault.slot.hash());
   std::ranges::sort(holders);
   holders.erase(std::ranges::unique(holders).begin(), holders.end());
   vault.holders.items = std::move(holders);

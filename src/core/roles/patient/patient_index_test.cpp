@@ -383,7 +383,7 @@ TEST_F(UpkeepTest, readings_by_tokens_of_every_slot_are_found) {
   const SecretKey oldest = emergency_token(must(factors_of(view(), hospital_id, {&place, 1})).front());
   enrol();
   ASSERT_TRUE(add(4));
-  EXPECT_EQ(tokens_of(view()).size(), 3U * 3);
+  EXPECT_EQ(tokens_of(view(), all_token_slots(view())).size(), 3U * 3);
   for (const SecretKey* token : {&first, &oldest}) {
     EmergencyTerms terms{EmergencyKind::read, doctor_id, world.employer.signing.identity, {}, {}, 5, Sharing::now};
     terms.marks.items = {emergency_mark(*token, doctor_id, terms.ts3)};

@@ -133,7 +133,6 @@ struct Receiver {
     if (!is_new) return LetterOutcome::nothing_new;
     write_anew(step, hash_of(notice.terms));
     settle_notes(step, letter.from);
-    scan_again(step);
     return LetterOutcome::record;
   }
 

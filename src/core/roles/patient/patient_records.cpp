@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/record_origin.h"
 
@@ -22,15 +23,6 @@ Checked<void> check_bytes(const RecordNotice& notice) {
   const Bytes& emr = notice.emr->value;
   if (emr.size() != notice.size || record_hash(notice.salt, emr) != notice.terms.record) return reject(Reject::record_hash);
   return {};
-}
-
-std::vector<Bytes32> all_token_slots(const WriteSet& step) {
-  std::vector<Bytes32> all;
-  step.for_each_under(token_slots, {}, [&](std::uint32_t /*number*/, const Bytes32& slot) {
-    all.push_back(slot);
-    return true;
-  });
-  return all;
 }
 
 constexpr std::size_t most_of_keywords = 1'280;  // bytes, with their lengths: 4,096 such entries have room in an index (med::IndexLimits)
@@ -71,6 +63,7 @@ Checked<bool> take_notice(WriteSet& step, const Identity& from, RecordNotice not
     if (!record.erased) record.erased = moved->erased;
   }
   step.put(held_records, name, record);
+  scan_for_record(step, from, htxm, moved || erased);
   return true;
 }
 
@@ -130,13 +123,21 @@ Checked<std::vector<Secret<Scalar>>> factors_of(const WriteSet& step, const Iden
   return found;
 }
 
+std::vector<Bytes32> all_token_slots(const WriteSet& step) {
+  std::vector<Bytes32> all;
+  step.for_each_under(token_slots, {}, [&](std::uint32_t /*number*/, const Bytes32& slot) {
+    all.push_back(slot);
+    return true;
+  });
+  return all;
+}
+
 void remember_token_slot(WriteSet& step, const Bytes32& slot) {
   const std::vector<Bytes32> all = all_token_slots(step);
   if (std::ranges::find(all, slot) == all.end()) step.put(token_slots, static_cast<std::uint32_t>(all.size()), slot);
 }
 
-std::vector<RecordToken> tokens_of(const WriteSet& step) {
-  const std::vector<Bytes32> slots = all_token_slots(step);
+std::vector<RecordToken> tokens_of(const WriteSet& step, std::span<const Bytes32> slots) {
   std::map<Identity, std::vector<RecordPlace>> by_hospital;
   for (const HeldRecord& record : records_of(step)) by_hospital[record.name().hospital].push_back(record.notice.place);
   std::vector<RecordToken> all;

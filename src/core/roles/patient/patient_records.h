@@ -67,12 +67,13 @@ void seen_on_med(WriteSet& step, const RecordName& name, const std::optional<OnM
 
 // Remembers a keyslot, H(Keyslot), whose tokens stand in her index: readings by them are found for ever.
 void remember_token_slot(WriteSet& step, const Bytes32& slot);
+[[nodiscard]] std::vector<Bytes32> all_token_slots(const WriteSet& step);
 struct RecordToken {
   RecordName name;
   SecretKey token;
 };
-// Computes every τ_j that a reading of her records can be marked by: for each record that of release 0.1.0, then one a remembered keyslot (R20).
-[[nodiscard]] std::vector<RecordToken> tokens_of(const WriteSet& step);
+// Computes every τ_j that a reading of her records can be marked by: for each record that of release 0.1.0, then one for each keyslot (R20).
+[[nodiscard]] std::vector<RecordToken> tokens_of(const WriteSet& step, std::span<const Bytes32> slots);
 
 // What the writers of the patient's records say of them (core/roles/letter.h, RecordNote): keywords for her index, and
 // which earlier record one corrects or withdraws.

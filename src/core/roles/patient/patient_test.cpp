@@ -309,7 +309,6 @@ TEST_F(PatientTest, an_opening_is_found_once_the_holder_told_her_its_nonce) {
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::none) << "she has not looked since";
   change([&](WriteSet& one) { verify_requests(one, world.ppub, doctor_id, doctor.key); });
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::not_on_sup);
-  EXPECT_EQ(scan_from(view()), Height(0)) << "she looks at all of it again";
   EXPECT_EQ(look({opened}), 1U);
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::none);
 }

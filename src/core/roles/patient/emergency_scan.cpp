@@ -1,0 +1,157 @@
+#include "core/roles/patient/emergency_scan.h"
+
+#include <algorithm>
+
+#include "core/crypto/hash.h"
+#include "core/roles/patient/patient_index.h"
+#include "core/roles/patient/patient_succession.h"
+
+namespace caduceus::roles::patient {
+namespace {
+
+ScanState scan_state_of(const WriteSet& step) { return step.get(scan_states, only).value_or(ScanState{}); }
+
+void rewind_scan(WriteSet& step, Height to) {
+  to = std::max(to, scan_state_of(step).first);
+  if (to < scan_from(step)) step.put(scanned_up_to, only, to);
+}
+
+// Adds the keyslots that the wallet knows. Returns whether any was new.
+bool add_keyslots(const WriteSet& step, std::vector<Bytes32>& keyslots) {
+  std::vector<Bytes32> known = all_token_slots(step);
+  if (const auto vault = vault_of(step)) known.push_back(vault->slot.hash());
+  const std::size_t before = keyslots.size();
+  for (const Bytes32& one : known) {
+    if (std::ranges::count(keyslots, one) == 0) keyslots.push_back(one);
+  }
+  return keyslots.size() > before;
+}
+
+// Lists the requests that were found under keys that have been replaced since.
+std::set<TransactionHash> earlier_requests(const WriteSet& step) {
+  std::set<TransactionHash> all;
+  for (const EarlierAccess& one : earlier_accesses_of(step)) {
+    if (one.access.is_on_sup && one.access.htxu) all.insert(*one.access.htxu);
+  }
+  return all;
+}
+
+struct SoughtRequests {
+  Bytes32 digest{};  // zero if there are none
+  bool has_earlier = false;  // which may be older than the account
+};
+
+// A log entry is sought until it has been verified: from then on it is reported as not on SUP.
+SoughtRequests sought_requests(const WriteSet& step) {
+  SoughtRequests sought;
+  for (const LoggedAccess& one : logged_accesses(step)) {
+    if (one.consented() != nullptr || step.has_under(found_emergencies, one.emergency().htxu)) continue;
+    const Bytes32 entry = entry_hash(one.entry);
+    if (!step.has_under(verified_requests, entry)) sought.digest = hash({sought.digest, entry});
+  }
+  for (const TransactionHash& htxu : earlier_requests(step)) {
+    if (!step.has_under(found_emergencies, htxu)) sought = {hash({sought.digest, htxu}), true};
+  }
+  return sought;
+}
+
+// Finds the records whose marks the request has.
+std::vector<RecordName> marked_records(const EmergencyTerms& terms, std::span<const RecordToken> tokens) {
+  const std::set<Bytes32> marks(terms.marks.items.begin(), terms.marks.items.end());
+  std::vector<RecordName> found;
+  if (marks.empty()) return found;
+  for (const auto& [name, token] : tokens) {
+    if (marks.contains(emergency_mark(token, terms.doctor, terms.ts3))) found.push_back(name);
+  }
+  return found;
+}
+
+bool is_logged_by(const LoggedAccess& entry, const Emergency& emergency) {
+  if (entry.consented() != nullptr || entry.emergency().htxu != emergency.first) return false;
+  const LoggedEmergencyRequest& told = entry.emergency();
+  const EmergencyTerms& terms = emergency.second.terms;
+  return terms.kind == told.kind && terms.doctor == entry.licence().doctor && terms.hur == emergency_hash(told.kind, told.scope);
+}
+
+}  // namespace
+
+bool has_begun_scan(const WriteSet& step) { return step.has_under(scan_states, {}); }
+
+void begin_scan(WriteSet& step, Height account_opened) {
+  step.put(scan_states, only, ScanState{account_opened, {}, {}, account_opened});
+  step.put(scanned_up_to, only, account_opened);
+}
+
+void plan_scan(WriteSet& step) {
+  ScanState state = scan_state_of(step);
+  if (add_keyslots(step, state.keyslots.items)) rewind_scan(step, state.first);
+  const Bytes32 sought = sought_requests(step).digest;
+  state.sought_from = sought == state.sought ? std::min(state.sought_from, scan_from(step)) : scan_from(step);
+  state.sought = sought;
+  step.put(scan_states, only, state);
+}
+
+Height scan_from(const WriteSet& step) { return step.get(scanned_up_to, only).value_or(Height(0)); }
+
+std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height next) {
+  step.put(scanned_up_to, only, next);
+  if (emergencies.empty()) return 0;
+  ScanState state = scan_state_of(step);
+  const std::vector<RecordToken> tokens = tokens_of(step, state.keyslots.items);
+  const std::vector<LoggedAccess> logged = logged_accesses(step);
+  const std::set<TransactionHash> earlier = earlier_requests(step);
+  std::size_t count = 0;
+  for (const Emergency& one : emergencies) {
+    std::vector<RecordName> marked = marked_records(one.second.terms, tokens);
+    const auto tells_of_it = [&](const LoggedAccess& entry) { return is_logged_by(entry, one); };
+    if (marked.empty() && !earlier.contains(one.first) && std::ranges::none_of(logged, tells_of_it)) continue;
+    step.put(found_emergencies, one.first, FoundEmergency{one.second, {std::move(marked)}});
+    ++count;
+  }
+  if (count > 0) {
+    state.sought = sought_requests(step).digest;
+    step.put(scan_states, only, state);
+  }
+  return count;
+}
+
+bool seeks_requests(const WriteSet& step) { return sought_requests(step).digest != Bytes32{}; }
+
+bool look_further_back(WriteSet& step) {
+  constexpr std::uint64_t least_step = 1024;  // blocks: about as long as a request may be used
+  const SoughtRequests sought = sought_requests(step);
+  ScanState state = scan_state_of(step);
+  const std::uint64_t lowest = sought.has_earlier ? 0 : state.first.value(), from = state.sought_from.value();
+  if (sought.digest == Bytes32{} || from <= lowest) return false;
+  const std::uint64_t searched = std::max(scan_from(step).value(), from) - from;
+  state.sought_from = Height(from - std::min(from - lowest, std::max(least_step, 3 * searched)));
+  step.put(scan_states, only, state);
+  step.put(scanned_up_to, only, state.sought_from);
+  return true;
+}
+
+void note_all_records_known(WriteSet& step, const Identity& hospital) {
+  const Height cursor = scan_from(step);
+  if (step.get(records_known_below, hospital).value_or(Height(0)) < cursor) step.put(records_known_below, hospital, cursor);
+}
+
+void scan_for_record(WriteSet& step, const Identity& hospital, const TransactionHash& htxm, bool is_old) {
+  rewind_scan(step, is_old ? Height(0) : step.get(records_known_below, hospital).value_or(Height(0)));
+  if (scan_from(step) > scan_state_of(step).first) step.put(records_scanned_from, htxm, scan_from(step));
+}
+
+void scan_for_final_record(WriteSet& step, const TransactionHash& htxm, Height sblock) {
+  const auto scanned_from = step.get(records_scanned_from, htxm);
+  if (!scanned_from) return;
+  step.erase(records_scanned_from, htxm);
+  if (sblock + 1 < *scanned_from) rewind_scan(step, sblock + 1);
+}
+
+void note_fresh_keyslot(WriteSet& step, const Bytes32& keyslot) {
+  auto state = step.get(scan_states, only);
+  if (!state) return;
+  state->keyslots.items.push_back(keyslot);
+  step.put(scan_states, only, *state);
+}
+
+}  // namespace caduceus::roles::patient
