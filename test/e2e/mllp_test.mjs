@@ -7,6 +7,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { doctor, share } from '../../tools/demo/consent.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { untilPublished } from './notes.mjs';
@@ -86,7 +87,7 @@ async function resultsAndCorrections() {
   assert.equal(results[0].date, '2025-06-11T08:00:00+02:00');
   assert.deepEqual(
     (await wallet('pat-a', 'records')).records.map((one) => one.origin),
-    ['system', 'system', 'system'],
+    Array(5).fill('system'),
   );
   assert.deepEqual(
     (await wallet('pat-b', 'summary')).results.map((one) => one.name),
@@ -183,6 +184,57 @@ async function twinsAndCounts() {
   assert.equal(await refused(), before + 2);
 }
 
+async function changedResults() {
+  const panel = (name, ...results) => oru([ola, order(name), ...results]);
+  const stored = (...all) => expectAnswers(...all.map((one) => [one, 'AA stored']));
+  const records = async (title) => (await wallet('pat-b', 'records')).records.filter((one) => one.title.includes(title));
+  const values = ({ results }) =>
+    results
+      .map((one) => one.headline)
+      .filter((one) => /^Ion.*\d/.test(one))
+      .sort();
+  const chart = async () => (await net.of(doctor, 'doctor', 'chart', '--patient', net.path('pat-b', 'card'))).summary;
+  const grant = async ({ place }) => {
+    const id = await share(net, { patient: 'pat-b', hospital: 'h2', records: [place] });
+    return (await net.of(doctor, 'doctor', 'fetch', '--grant', id, '--out', net.path(id))).records[0];
+  };
+  const first = panel('Renal', result('IonK', 6.8, 'P'), result('IonNa', 139), result('IonCl', 80), order('Bone'), result('IonCa', 3));
+  await stored(first, panel('Renal', result('IonK', 6.8)), panel('Renal', result('IonMg', 1)));
+  const before = await records('Renal');
+  assert.deepEqual(
+    before.map((one) => one.status),
+    ['current', 'current', 'current'],
+  );
+  const original = readFileSync((await grant(before[0])).file);
+  assert.match(values(await chart()).join(), /IonK: 6.8/);
+
+  const late = panel('Renal', result('IonK', 5.5));
+  const change = panel('Renal', result('IonK', 4.6, 'C'), result('IonCl', 80, 'D'), `${order('Bone')}${'|'.repeat(18)}X`);
+  await stored(change, late);
+  await expectAnswers([first, 'AA already_stored'], [change, 'AA already_stored']);
+  const after = await records('Renal');
+  assert.deepEqual(
+    after.map((one) => one.status),
+    ['corrected', 'corrected', ...Array(5).fill('current')],
+  );
+  assert.deepEqual(values(await wallet('pat-b', 'summary')), ['IonK: 4.6 mmol/L', 'IonMg: 1 mmol/L', 'IonNa: 139 mmol/L']);
+  const told = await chart();
+  assert.deepEqual(values(told), []);
+  assert.match(JSON.stringify(told), /corrected/);
+  await grant(after[6]);
+  assert.deepEqual(values(await chart()), ['IonK: 4.6 mmol/L'], 'the late message');
+  assert.deepEqual(readFileSync((await grant(after[4])).file), original);
+  assert.deepEqual(values(await chart()), ['IonK: 4.6 mmol/L', 'IonNa: 139 mmol/L']);
+
+  await stored(panel('Trace', result('IonSe', 1), result('IonCo', 2)));
+  const held = async () => (await hospital('records')).records.filter((one) => one.title.includes('Trace'));
+  const [{ htxm }] = await held();
+  await untilPublished(net, 'h2');
+  await hospital('erase', '--record', htxm, '--reason', 'on request');
+  await stored(panel('Trace', result('IonSe', 3, 'C')));
+  assert.equal((await held()).filter((one) => one.htxm !== htxm).length, 1);
+}
+
 async function connections() {
   assert.deepEqual(await exchange(`POST / HTTP/1.1\r\n\r\n${framed(transfer())}`), []);
   assert.deepEqual(await exchange(framed('') + framed('hello') + framed(transfer())), ['AR invalid', 'AA nothing_clinical']);
@@ -276,6 +328,7 @@ await runAndReset(net, async () => {
     documents,
     wrongPatients,
     twinsAndCounts,
+    changedResults,
     connections,
     certificates,
     kills,

@@ -105,6 +105,11 @@ bool Filing::is_moving(const std::optional<Bytes32>& record) {
   return record && rows_.record_at(*record) && rows_.record_at(*record)->is_moving;
 }
 
+bool Filing::can_correct(const std::string& name, const Subject& subject) {
+  const Known row = known(name);
+  return row.record && owner_of(name, row) == subject.member && !is_moving(row.record);
+}
+
 IntakeOutcome Filing::wait_for_move() const {
   const Failure why("the earlier record can be corrected once its patient has linked their new keys to this hospital");
   return explained(Status::try_again, "patient_moved", why, source_.language);

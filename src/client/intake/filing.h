@@ -79,6 +79,13 @@ class Filing {
   [[nodiscard]] IntakeOutcome disown(const std::string& name, const Stamp& stamp, const IntakeOutcome& verdict);
   // Refuses references to a known Patient until it is written again.
   void dispute(const std::string& name, const Stamp& stamp);
+  // Says whether a name has a record of this member that is neither erased, withdrawn nor waiting for new keys.
+  [[nodiscard]] bool can_correct(const std::string& name, const Subject& subject);
+  // These REQUIRE can_correct(), and a name that is a whole record. A repeat of what was sent stays a repeat.
+  [[nodiscard]] fhir::Emr read_whole(const std::string& name) { return drafts_.read_whole(*known(name).record); }
+  void correct_whole(const std::string& name, fhir::Emr record) {
+    drafts_.put_whole(*known(name).record, &(corrections_[name] = std::move(record)));
+  }
   // Groups the new resources by patient and encounter, and passes all records to the rows.
   void finish();
 
@@ -108,6 +115,7 @@ class Filing {
   const IntakeSource& source_;
   RecordDrafts drafts_;
   std::map<std::string, Unplaced> unplaced_;
+  std::map<std::string, fhir::Emr> corrections_;
   std::size_t arrivals_ = 0;
   std::map<std::string, Bytes32> referrers_;  // for each name, the record of a corrected resource that refers to it
 };

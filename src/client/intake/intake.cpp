@@ -2,6 +2,7 @@
 
 #include <thread>
 
+#include "client/intake/changed_results.h"
 #include "client/intake/entry_writer.h"
 #include "client/intake/moves.h"
 #include "core/base/shown_text.h"
@@ -100,6 +101,7 @@ Outcomes file_documents(NodeRows& rows, Filing& filing, std::span<const IntakeDo
   for (const IntakeDocument& document : documents) {
     std::ranges::transform(document.orders.all, std::back_inserter(keys),
                            [&](const SentOrder& one) { return rows.key_of(one.numbers.front()); });
+    std::ranges::transform(document.orders.reported, std::back_inserter(keys), [&](const auto& one) { return rows.key_of(one.first); });
   }
   rows.prefetch(std::move(keys));
   filing.prefetch(names);
@@ -113,6 +115,8 @@ Outcomes file_documents(NodeRows& rows, Filing& filing, std::span<const IntakeDo
       outcomes[i] = file_document(filing, documents[i], versions[i]);
       if (outcomes[i].status == Status::written || outcomes[i].status == Status::not_member)
         outcomes[i] = follow_moves(rows, filing, documents[i], versions[i], outcomes[i]);
+      if (outcomes[i].status == Status::written && !documents[i].orders.reported.empty())
+        correct_changed_results(rows, filing, documents[i].orders, outcomes[i].location, subjects[i]);
       if (!documents[i].message.empty() && outcomes[i].status <= Status::repeat) rows.put(messages[i], true);
     }
   }

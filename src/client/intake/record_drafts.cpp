@@ -83,6 +83,15 @@ RecordDrafts::Draft& RecordDrafts::draft(const Bytes32& key, bool needs_resource
   return one;
 }
 
+fhir::Emr RecordDrafts::read_whole(const Bytes32& key) {
+  if (const auto found = drafts_.find(key); found != drafts_.end()) return *found->second.whole;
+  const std::string text = rows_.read_record(key);
+  fhir::Emr record;
+  record.title = rows_.record_at(key)->title.value;
+  record.content = Bytes(text.begin(), text.end());
+  return record;
+}
+
 std::vector<std::string> RecordDrafts::detached() const {
   std::set<std::string> before, now;
   for (const auto& [key, one] : drafts_) {

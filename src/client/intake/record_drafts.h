@@ -35,6 +35,8 @@ class RecordDrafts {
   void put_whole(const Bytes32& key, const fhir::Emr* whole) { draft(key, false).whole = whole; }
   void put(const Bytes32& key, fhir::Accepted resource, const std::string& patient_json);
   void remove(const Bytes32& key, const std::string& name);
+  // Returns at least the title and content of a record that was put whole.
+  [[nodiscard]] fhir::Emr read_whole(const Bytes32& key);
   // Corrects the record if a shared resource in it has changed.
   void refresh(const Bytes32& key) { draft(key, true); }
 

@@ -35,12 +35,26 @@ OrderMarks marks_of(const std::string& what, const std::string& time, const std:
   return marks;
 }
 
+std::string order_number(const v2::Segment& obr, const v2::Segment& orc) {
+  return obr[3].otherwise(orc[3]).otherwise(obr[2]).otherwise(orc[2]).code();
+}
+
+void add_reported(SentOrders& orders, const v2::Message& message, v2::Segments order, const v2::Segment& orc) {
+  const v2::Segment& obr = order.front();
+  const std::string number = clinical::first_of({order_number(obr, orc), obr[7].code()});
+  if (number.empty() || obr.name() != "OBR" || message.type() == "MDM") return;
+  orders.reported.emplace(clinical::joined({"results", message.sender(), number, obr[4].code()}, "\r"), sha256(as_bytes(obr[7].code())));
+  orders.revises = orders.revises || std::ranges::any_of(order, [&](const v2::Segment& one) {
+                     return is_among((one.name() == "OBX" ? one[11] : obr[25]).code(), {"C", "M", "A", "B", "D", "W", "X", "N"});
+                   });
+}
+
 std::optional<SentOrder> sent_order(const v2::Message& message, v2::Segments order, const v2::Segment& orc) {
   const v2::Segment& head = order.front();
   const std::string values = stated_values(order);
   if (values.empty()) return std::nullopt;
   if (head.name() == "OBR") {
-    const std::string number = head[3].otherwise(orc[3]).otherwise(head[2]).otherwise(orc[2]).code();
+    const std::string number = order_number(head, orc);
     const std::string test = clinical::first_of({head[4].code(), head[4].code(2)});
     if (number.empty() || is_among(head[25].code(), {"X", "D", "W"})) return std::nullopt;
     const std::string time = head[7].otherwise(v2::first_named(order, "OBX")[14]).otherwise(v2::first_named(order, "SPM")[17][1]).code();
@@ -73,7 +87,9 @@ SentOrders orders_in(std::string_view message) {
     if (!begins_order(*one)) continue;
     is_in_order = true;
     const v2::Segments segments(one, std::find_if(one + 1, all.end(), begins_order));
-    if (auto order = sent_order(*parsed, segments, std::prev(one)->name() == "ORC" ? *std::prev(one) : none)) {
+    const v2::Segment& orc = std::prev(one)->name() == "ORC" ? *std::prev(one) : none;
+    add_reported(orders, *parsed, segments, orc);
+    if (auto order = sent_order(*parsed, segments, orc)) {
       orders.all.push_back(*std::move(order));
     } else if (parsed->type() != "MDM" || !v2::first_named(segments, "OBX").text.empty()) {
       orders.has_more = true;

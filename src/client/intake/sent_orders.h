@@ -1,6 +1,7 @@
 // Reads what identifies the orders and documents of an HL7 v2 message, whichever patient it names.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ struct SentOrders {
   bool has_more = false;         // the message has other clinical content
   bool is_alone = true;          // no other patient came with it, who might share a specimen
   std::uint64_t sent = 0;        // MSH-7 in seconds
+  std::set<std::pair<std::string, Bytes32>> reported{};  // the number and a digest of the time of each OBR, even a cancelled one
+  bool revises = false;  // a status says that something is corrected, deleted or cancelled
 };
 
 // The result is empty for anything but one message with results or documents.
