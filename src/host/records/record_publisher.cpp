@@ -9,6 +9,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::uint64_t time_of_doubt = 30'000;  // ms, for which a refused bundle may still turn out to be in a block
+constexpr std::uint64_t time_in_pool = 20'000;  // ms, for which a bundle that the pool has is not verified again
 
 SlotMark mark_of(const RecordContext& context) { return context.step().get(roles::hospital_slots, Byte{0}).value_or(SlotMark{}); }
 
@@ -54,25 +55,30 @@ void RecordPublisher::look() {
 }
 
 void RecordPublisher::look_at_bundles() {
+  std::erase_if(pooled_until_, [now = context_.now()](const auto& one) { return one.second <= now || one.second > now + time_in_pool; });
   roles::WriteSet step = context_.step();
   std::vector<std::uint64_t> final, others;
-  std::size_t left = 128;
+  std::size_t left = 128, records = 0;
   step.for_each_from(roles::open_bundles, {}, encode(std::exchange(next_bundle_, 0)),
                      [&](std::uint64_t number, const roles::OpenBundle& open) {
-                       if (left-- == 0) {
+                       if (left-- == 0 || records > 2 * most_records) {
                          next_bundle_ = number;
                          return false;
                        }
                        // A bundle is on chain as a whole. If its own slot is free, another bundle has this group, one of before a restore.
                        const Bundle& bundle = open.bundle.bundle;
+                       records += bundle.records();
                        switch (fate_of(context_, bundle.groups.items.front())) {
-                         case ChainAccess::Fate::absent: hand_in(number, open); return true;
+                         case ChainAccess::Fate::absent:
+                           if (!pooled_until_.contains(number)) hand_in(number, open.bundle);
+                           return true;
                          case ChainAccess::Fate::final:
                            (context_.chains().is_spent(bundle.hospital, bundle.slot) ? final : others).push_back(number);
                            break;
                          case ChainAccess::Fate::in_block: break;
                        }
                        refused_since_.erase(number);
+                       pooled_until_.erase(number);
                        return true;
                      });
   for (const std::uint64_t number : final) roles::bundle_is_final(step, number);
@@ -80,13 +86,14 @@ void RecordPublisher::look_at_bundles() {
   for (const std::uint64_t number : others) dissolve(number, Reject::slot_used);
 }
 
-void RecordPublisher::hand_in(std::uint64_t number, const roles::OpenBundle& open) {
+void RecordPublisher::hand_in(std::uint64_t number, const med::SignedBundle& bundle) {
   if (!handing_in_.insert(number).second) return;
-  context_.work([bundle = open.bundle](RecordContext::Worker& own) { return own.verifier.verify(bundle, own.random); },
+  context_.work([bundle](RecordContext::Worker& own) { return own.verifier.verify(bundle, own.random); },
                 [this, number](Checked<med::Signed<med::SignedBundle>> verified) {
                   handing_in_.erase(number);
                   if (!verified) return refused(number, verified.error());
                   const auto taken = context_.chains().publish(*std::move(verified));
+                  if (taken || taken.error() == Reject::pool_known) pooled_until_[number] = context_.now() + time_in_pool;
                   if (!taken) refused(number, taken.error());
                 });
 }
@@ -166,11 +173,11 @@ void RecordPublisher::make_bundle() {
           return;
         }
         roles::WriteSet step = context_.step();
-        roles::keep_bundle(step, *groups, *bundle);
+        const std::uint64_t number = roles::keep_bundle(step, *groups, *bundle);
         if (const std::size_t waiting = groups->groups.size() - bundle->bundle.groups.items.size(); waiting != 0) {
           std::clog << "signatures of doctors cancel each other: " << waiting << " of their groups wait for another bundle\n";
         }
-        context_.write(step, [this] { look_at_bundles(); });
+        context_.write(step, [this, number, made = *bundle] { hand_in(number, made); });
       });
 }
 

@@ -20,7 +20,7 @@ class RecordPublisher {
   void look();
   void look_at_bundles();
   // Hands a bundle to MED's node, once a worker has verified it, as anybody's is.
-  void hand_in(std::uint64_t number, const roles::OpenBundle& open);
+  void hand_in(std::uint64_t number, const med::SignedBundle& bundle);
   void refused(std::uint64_t number, Reject reason);
   // Takes apart a bundle that MED will never have.
   void dissolve(std::uint64_t number, Reject reason);
@@ -32,7 +32,7 @@ class RecordPublisher {
   std::optional<Reject> said_;  // why no bundle is made
   bool is_making_ = false;
   std::set<std::uint64_t> handing_in_;
-  std::map<std::uint64_t, Time> refused_since_;
+  std::map<std::uint64_t, Time> refused_since_, pooled_until_;
   std::uint64_t next_bundle_ = 0;  // at which the next look begins: many are open while MED stands
 };
 

@@ -66,7 +66,7 @@ GroupsToPublish groups_to_publish(const WriteSet& step, std::size_t most_records
   return found;
 }
 
-void keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::SignedBundle& bundle) {
+std::uint64_t keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::SignedBundle& bundle) {
   const std::uint64_t number = count(step, [](HospitalCounts& counts) { return counts.next_bundle++; });
   std::map<std::pair<Identity, Slot>, const RecordGroup*> bundled;
   for (const RecordGroup& group : bundle.bundle.groups.items) bundled.emplace(std::pair(group.doctor, group.slot), &group);
@@ -84,6 +84,7 @@ void keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::Signe
   }
   step.put(open_bundles, number, open);
   keep_proofs(step, bundle.bundle);
+  return number;
 }
 
 void unsigned_record_is_final(WriteSet& step, const RecordTerms& terms) {

@@ -41,7 +41,8 @@ struct GroupsToPublish {
 };
 [[nodiscard]] GroupsToPublish groups_to_publish(const WriteSet& step, std::size_t most_records);
 // Keeps a bundle that was made of these groups, with its records' proofs. Groups that are not in it wait on.
-void keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::SignedBundle& bundle);
+// Returns its number among the open ones.
+std::uint64_t keep_bundle(WriteSet& step, const GroupsToPublish& groups, const med::SignedBundle& bundle);
 
 // Takes an unsigned record out of the queue because MED has it for good, from before the hospital was restored.
 void unsigned_record_is_final(WriteSet& step, const RecordTerms& terms);
