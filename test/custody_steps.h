@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/roles/hospital/hospital_shares.h"
+#include "core/sup/dealing_cache.h"
 #include "test/sup_steps.h"
 #include "test/sup_world.h"
 
@@ -17,7 +18,8 @@ struct CustodySteps {
   MasterSecrets master = MasterSecrets::random(rng);
   BlsKey accounts = BlsKey::random(rng);
   TestEpochs epochs{{7}};
-  SeatRules rules{epochs.genesis.newest().seats, 0, {{7}, SystemParameters::of(master), accounts.public_key, phase}};
+  SeatRules rules{
+      epochs.genesis.newest().seats, 0, {{7}, SystemParameters::of(master), accounts.public_key, phase, std::make_shared<DealingCache>()}};
   Steps steps;
   std::map<int, roles::OwnShares> disks;
   Rng* hospitals_rng = &rng;
@@ -26,7 +28,7 @@ struct CustodySteps {
   std::function<void(int hospital, CustodyWord&)> tamper = [](int /*hospital*/, CustodyWord& /*word*/) {};
 
   [[nodiscard]] TrieDraft state() const { return TrieDraft(steps.state->state()); }
-  [[nodiscard]] roles::CustodyView view() const { return roles::CustodyView::of(state(), rules).value(); }
+  [[nodiscard]] roles::CustodyView view() const { return roles::CustodyView::of(custody_excerpt(steps.state->state()), rules).value(); }
   [[nodiscard]] std::optional<Custody> custody() const { return state().record<Custody>(StateKey::custody()); }
   [[nodiscard]] std::optional<roles::HeldShares> held(int hospital) { return roles::held_shares(disks[hospital], view()); }
   [[nodiscard]] EncodedG2 key_of(int member) const { return seated_in(state(), rules).seat_of(TestEpochs::hospital(member))->key; }

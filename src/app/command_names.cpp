@@ -40,7 +40,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
      "records import erase log logged-doctors audit emergencies review disputes answer error-reports answer-report"},
     {"hospital", "Connecting other systems", "token feeds"},
     {"hospital", "Backup and recovery", "backup backup-key restore restore-shares resume"},
-    {"hospital", "Consortium membership", "members join apply admit expel rotate shares take-over close"},
+    {"hospital", "Consortium membership", "members join apply admit expel rotate rules shares take-over close"},
     {"sup", "Running the node", "init serve"},
     {"sup", "Queries and transactions", "status block proof submit"},
     {"med", "Running the node", "init serve mine"},

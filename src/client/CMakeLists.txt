@@ -94,6 +94,7 @@ caduceus_library(hospital_client
           hospital/hospital_log.cpp hospital/invitation_lists.cpp hospital/representatives.cpp
           hospital/error_work_list.cpp hospital/feed_counts.cpp hospital/intake_port.cpp
           hospital/hospital_disputes.cpp hospital/hospital_doctors.cpp hospital/hospital_folder.cpp hospital/hospital_invite.cpp
+          hospital/hospital_rules.cpp
           hospital/hospital_members.cpp hospital/hospital_status.cpp hospital/kept_licences.cpp hospital/peer_versions.cpp
           hospital/lost_periods.cpp hospital/desk_fingers.cpp
           hospital/number_commands.cpp hospital/patient_numbers.cpp

@@ -106,9 +106,9 @@ caduceus_test(runtime
 
 caduceus_library(sup_node
   HEADERS sup/remembering_committee.h sup/sup_check.h sup/sup_node.h sup/sup_replay.h sup/sup_server.h sup/sup_service.h sup/sup_store.h
-          sup/verification_queue.h sup/resumption_file.h
+          sup/verification_queue.h sup/resumption_file.h sup/dealing_precomputer.h
   SOURCES sup/remembering_committee.cpp sup/sup_check.cpp sup/sup_node.cpp sup/sup_node_epochs.cpp sup/sup_replay.cpp sup/sup_server.cpp
-          sup/sup_service.cpp sup/sup_store.cpp sup/verification_queue.cpp
+          sup/sup_service.cpp sup/sup_store.cpp sup/verification_queue.cpp sup/dealing_precomputer.cpp
   USES runtime Boost::headers)
 
 caduceus_test(sup_node

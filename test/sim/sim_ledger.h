@@ -61,6 +61,11 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   [[nodiscard]] Checked<sup::StateRef> execute(const sup::StateRef& parent, const sup::BlockPlace& place, ByteView body) override;
   [[nodiscard]] Bytes assemble(const sup::StateRef& parent, const sup::BlockPlace& place) override;
   [[nodiscard]] sup::Pooled pooled() const override;
+  // Every third epoch is linear, so that the routing changes in both directions.
+  [[nodiscard]] std::optional<sup::VoteRouting> vote_routing(const sup::StateRef& /*state*/, EpochNumber epoch) const override {
+    return epoch % 3 == 2 ? sup::VoteRouting::linear : routing_;
+  }
+  void route_votes(sup::VoteRouting routing) { routing_ = routing; }
   void let_time_go_back() { lets_time_go_back_ = true; }
   [[nodiscard]] bool lets_time_go_back(const sup::StateRef& /*state*/) const override { return lets_time_go_back_; }
   [[nodiscard]] bool has_news() const override { return false; }
@@ -84,6 +89,7 @@ class CountingLedger final : public sup::Ledger, public SimLedger {
   const std::vector<SeatChange>* changes_ = nullptr;
   std::set<std::uint64_t> pool_;
   std::vector<Equivocation> evidence_;
+  std::optional<sup::VoteRouting> routing_;
   bool lets_time_go_back_ = false;
 };
 

@@ -23,6 +23,27 @@ store::Batch number(std::uint32_t value) {
 
 bool has(const store::Store& store, std::uint32_t value) { return store.get(numbers, big_endian(value))->has_value(); }
 
+TEST(disk_writer, a_job_runs_off_the_loop_and_before_later_batches) {
+  boost::asio::io_context loop;
+  const auto work = boost::asio::make_work_guard(loop);
+  store::MemoryStore store(1);
+  DiskWriter writer(loop, store);
+  std::uint32_t ran = 0;
+  // The first job finds the writer idle, and the second finds it busy.
+  for (const std::uint32_t value : {0U, 1U}) {
+    writer.run_before_next([&, value, of_loop = std::this_thread::get_id()] {
+      EXPECT_NE(std::this_thread::get_id(), of_loop);
+      EXPECT_FALSE(has(store, value));
+      ++ran;
+    });
+    writer.write(number(value), [] {});
+  }
+  writer.write({}, [&] { loop.stop(); });
+  loop.run();
+  EXPECT_EQ(ran, 2U);
+  EXPECT_TRUE(has(store, 1));
+}
+
 TEST(disk_writer, tells_in_order_and_only_of_what_is_on_disk) {
   constexpr std::uint32_t last = 1000;
   boost::asio::io_context loop;

@@ -6,6 +6,7 @@
 #include "app/terminal.h"
 #include "client/consortium/member.h"
 #include "core/base/shown_text.h"
+#include "core/sup/rules.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -16,6 +17,7 @@ struct NewOptions : LanguageOption {
   std::filesystem::path authority;
   std::vector<std::filesystem::path> hospitals;
   unsigned depth = 2;
+  std::string votes;
   bool devnet = false;
   unsigned least_work = 0;  // 0: as the kind of network has it
   std::filesystem::path out;
@@ -27,6 +29,11 @@ struct NewOptions : LanguageOption {
     command.add_option("--hospital", hospitals, "A hospital's public file; give one per hospital, in validator order").required();
     command.add_option("--depth", depth, "How many consecutive certificates commit a block: 2, or 3 as in the published design")
         .range(2, 3);
+    command
+        .add_option(
+            "--votes", votes,
+            "Send consensus votes to the next leader (linear) or to all; by default whichever costs this many hospitals less CPU time")
+        .one_of({"linear", "all"});
     command.add_flag("--devnet", devnet, "Use fast timings, for testing");
     command
         .add_option("--least-work", least_work,
@@ -72,6 +79,7 @@ void show_genesis(const LanguageOption& words, const sup::Genesis& genesis, bool
       {"authority", words.say(Phrase::authority), to_hex(sha256(encode(genesis.authority)))},
       {"format", words.say(Phrase::format), unsigned{genesis.format.value.value_or(1)}},
       {"commit_depth", words.say(Phrase::commit_depth), genesis.commit_depth},
+      {"votes", words.say(Phrase::rule_votes), std::string(genesis.rules(genesis.committees().newest()).orders ? "all" : "linear")},
       {"faults", words.say(Phrase::hospitals_that_may_lie), genesis.committee()->faults()},
       {"mblock", words.say(Phrase::first_block_of_med), to_hex(mblock_hash(genesis.first_mblock()))},
       {"timing_ms", "", nlohmann::json{{"base", timing.base}, {"idle", timing.idle}, {"flush", timing.flush}, {"ahead", timing.ahead}}},
@@ -102,6 +110,9 @@ Result<void> make_new(const NewOptions& options) {
     genesis.hospitals.items.push_back(std::move(hospital));
   }
   genesis.format = {genesis.newest_format()};
+  // Where the default is all-to-all, genesis names no choice, so that the network turns linear as it grows.
+  const bool is_large = sup::routing_for(options.hospitals.size(), std::nullopt) == sup::VoteRouting::linear;
+  genesis.votes.value = options.votes.empty() && is_large ? sup::VoteRouting::linear : sup::routing_named(options.votes);
   genesis.commit_depth = static_cast<Byte>(options.depth);
   genesis.med = options.devnet ? sup::devnet_med : sup::production_med;
   if (options.least_work != 0) {

@@ -4,6 +4,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 #include <iostream>
+#include <mutex>
 #include <thread>
 
 #include "app/node/service_notifier.h"
@@ -22,10 +23,14 @@ class NodeFiles {
   NodeFiles(const std::filesystem::path& folder, const MemberSecrets& secrets, const SecretBytes& passphrase)
       : folder_(folder), self_(secrets.known.identity), keys_(folder, secrets), passphrase_(passphrase.expose()) {}
 
-  [[nodiscard]] std::vector<HeldKey> keys() const { return keys_.all(); }
+  [[nodiscard]] std::vector<HeldKey> keys() const {
+    const std::scoped_lock lock(mutex_);
+    return keys_.all();
+  }
 
   void keep(const CommitteeChain& committees) {
-    if (const auto kept = keep_epochs(folder_, committees); !kept) halt(kept.error().message);
+    if (const auto kept = keep_epochs_synced(folder_, committees); !kept) halt(kept.error().message);
+    const std::scoped_lock lock(mutex_);
     const bool had_first = keys_.has_first();
     keys_.destroy_older(committees.newest(), self_);
     if (!had_first || keys_.has_first()) return;
@@ -39,6 +44,7 @@ class NodeFiles {
  private:
   std::filesystem::path folder_;
   Identity self_;
+  mutable std::mutex mutex_;  // the loop reads the keys, and the disk's thread destroys them
   ConsensusKeys keys_;
   SecretBytes passphrase_;
   std::jthread sealing_;

@@ -127,6 +127,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_readmission(of_node);
   add_members(of_node);
   add_shares(of_node);
+  add_consortium_rules(of_node);
   add_closing(of_node);
   for (Operation<Desk>& one : of_node) table.push_back(with_node(std::move(one)));
   return table;

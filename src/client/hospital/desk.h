@@ -101,6 +101,7 @@ void add_record_search(std::vector<Operation<Desk>>& table);    // records, pati
 void add_disputes(std::vector<Operation<Desk>>& table);         // disputes, answer
 void add_readmission(std::vector<Operation<Desk>>& table);      // readmit
 void add_members(std::vector<Operation<Desk>>& table);          // members, apply, admit, expel, rotate
+void add_consortium_rules(std::vector<Operation<Desk>>& table);  // rules
 void add_shares(std::vector<Operation<Desk>>& table);  // shares
 void add_closing(std::vector<Operation<Desk>>& table);          // take-over, close
 void add_identifier_systems(std::vector<Operation<Desk>>& table);

@@ -19,17 +19,16 @@ Result<std::optional<sup::AdmissionRecord>> admission_on_sup(Desk& desk, const I
   return *std::move(record);
 }
 
-// Returns the height of the block that has the word.
-Result<Height> say_admitted(Desk& desk, const CommitteeChain& committees, const roles::AdmitHospital& word) {
+}  // namespace
+
+Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const roles::IssuerRequest& word) {
   if (const auto warning = seat_warning(desk, committees)) return failure(*warning);
-  TRY(const auto response, desk.records().exchange(desk.self(), roles::AskIssuer{{encode(roles::IssuerRequest(word))}}));
+  TRY(const auto response, desk.records().exchange(desk.self(), roles::AskIssuer{{encode(word)}}));
   const auto* const said = std::get_if<roles::HolderAnswer>(&response);
   const auto committed = said != nullptr ? decode<sup::Committed>(said->message.value) : reject(Reject::reply_kind);
   if (!committed) return RecordsClient::unexpected(desk.self(), response);
   return committed->height;
 }
-
-}  // namespace
 
 Result<CommitteeChain> newest_committees(Desk& desk) {
   TRY_VOID(desk.sup().client().catch_up());
@@ -87,7 +86,7 @@ Result<std::optional<Reported<MemberVote>>> admit_to_keys(Desk& desk, const Comm
     return desk.fail(Phrase::seat_other_fingerprint);
   }
   if (!record->is_made && std::ranges::count(record->admitters.items, desk.self()) == 0) {
-    TRY(const Height height, say_admitted(desk, committees, {hospital, record->seal}));
+    TRY(const Height height, say_through_node(desk, committees, roles::AdmitHospital{hospital, record->seal}));
     TRY(const auto after, admission_on_sup(desk, hospital, height));
     record = after.value_or(*record);
   }

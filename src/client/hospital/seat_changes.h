@@ -3,6 +3,7 @@
 
 #include "client/hospital/desk.h"
 #include "client/operation/report.h"
+#include "core/roles/newcomer.h"
 
 namespace caduceus {
 
@@ -15,6 +16,9 @@ namespace caduceus {
 // Has the hospital's word for a change committed, or that it takes its approval back. Errors: it lacks a seat or the key of
 // that; SUP refuses.
 [[nodiscard]] Result<void> say_on_sup(Desk& desk, const CommitteeChain& committees, const SeatChange& change, bool withdraws = false);
+// Has the hospital's node commit an AdmitHospital or a SettingVote, and returns the height of its block. Errors: as
+// say_on_sup(); the node does not run.
+[[nodiscard]] Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const roles::IssuerRequest& word);
 // Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
 [[nodiscard]] Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there);
 

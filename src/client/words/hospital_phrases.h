@@ -205,6 +205,10 @@
   X(seat_application, "the application")                                                                                                                                                                      \
   X(seat_fingerprint, "its fingerprint")                                                                                                                                                                      \
   X(seat_joined, "{0} has joined.")                                                                                                                                                                           \
+  X(rule_admissions, "enrolments per hospital and day")                                                                                                                                                       \
+  X(rule_votes, "vote routing")                                                                                                                                                                               \
+  X(rule_next_votes, "vote routing in the next epoch")                                                                                                                                                        \
+  X(rule_motion, "--{0} {1} is proposed. Approved so far by {2}; {3} approvals are needed.")                                                                                                                  \
   X(seat_rotated, "{0} has rotated its key.")                                                                                                                                                                 \
   X(seat_left, "{0} has closed; {1} keeps its records.")                                                                                                                                                      \
   X(seat_expelled, "{0} is expelled.")                                                                                                                                                                        \

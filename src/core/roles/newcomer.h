@@ -12,6 +12,7 @@
 #include "core/base/secret.h"
 #include "core/crypto/hash.h"
 #include "core/sup/genesis.h"
+#include "core/sup/settings.h"
 #include "core/threshold/issuing.h"
 
 namespace caduceus {
@@ -104,8 +105,8 @@ struct AdmitHospital {
   static auto fields(auto& self, auto visit) { return visit(self.hospital, self.seal); }
 };
 
-// IssuerRequest is the message of an AskIssuer.
-using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart, AdmitHospital>;
+// IssuerRequest is the message of an AskIssuer. A SettingVote is passed on and answered as an AdmitHospital is.
+using IssuerRequest = std::variant<KeepToken, AskNonces, AskKeyPart, AdmitHospital, sup::SettingVote>;
 
 // Returns the admission that the front has committed for this request. `account` is a patient's on MED, and else the front.
 [[nodiscard]] threshold::Admission admission_of(const RegistrationRequest& request, const Identity& account);

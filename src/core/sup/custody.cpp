@@ -1,6 +1,8 @@
 
 #include "core/sup/custody.h"
 
+#include "core/sup/dealing_cache.h"
+
 namespace caduceus::sup {
 namespace {
 
@@ -10,6 +12,19 @@ struct AdmittedToday {
 
   static auto fields(auto& self, auto visit) { return visit(self.day, self.count); }
 };
+
+template <class T>
+Bytes32 decoding_key(ByteView encoded) {
+  const std::variant<CustodyWord*, CustodyRound*, Custody*, Deals*> type = static_cast<T*>(nullptr);
+  return hash({as_bytes("decoded"), encode(static_cast<Byte>(type.index())), encoded});
+}
+
+template <class T>
+std::optional<T> cached_record(const TrieDraft& state, const Bytes& key, DealingCache* cache) {
+  const auto encoded = state.get(key);
+  if (!encoded) return std::nullopt;
+  return cached(cache, decoding_key<T>(*encoded), [&] { return as_record<T>(*encoded); });
+}
 
 // A doctor's name stays with his hospital, and his versions follow each other.
 Checked<void> check_next_keys(const TrieDraft& state, const Identity& member, Identity doctor) {
@@ -31,7 +46,7 @@ class Dealing {
         rules_(rules.custody),
         seated_(seated_in(state, rules)),
         now_(now),
-        round_(state.record<CustodyRound>(StateKey::custody_round()).value_or(no_round())) {}
+        round_(record<CustodyRound>(StateKey::custody_round()).value_or(no_round())) {}
 
   Checked<void> begin(const BeginHandOver& word) {
     if (seated_.seats.size() < fewest_seats) return reject(Reject::seat_too_few);
@@ -42,7 +57,7 @@ class Dealing {
   }
 
   Checked<void> join(const Identity& member, const JoinRound& word) {
-    const auto custody = state_.record<Custody>(StateKey::custody());
+    const auto custody = record<Custody>(StateKey::custody());
     const auto has_name = [&](const RoundRecipient& one) { return one.hospital.name == member.name; };
     if (custody && word.round == round_.number + 1 && round_.may_be_followed(seated_.epoch, now_)) {
       open(custody->secrets);
@@ -66,11 +81,15 @@ class Dealing {
     if (round_.stands(from)) return reject(Reject::custody_round);
     const auto secrets = round_.dealt_by(from);
     if (word.deals.items.size() != secrets.size()) return reject(Reject::deal_terms);
-    for (std::size_t i = 0; i < secrets.size(); ++i) {
-      if (word.deals.items[i].dealer != dealer_number(from)) return reject(Reject::holder_unknown);
-      TRY_VOID(threshold::DealRound(round_.terms(rules_.net, secrets[i])).add(word.deals.items[i]));
-    }
-    state_.put(StateKey::deals(from), encode(word));
+    const auto verify_all = [&]() -> Checked<void> {
+      for (std::size_t i = 0; i < secrets.size(); ++i) {
+        if (word.deals.items[i].dealer != dealer_number(from)) return reject(Reject::holder_unknown);
+        TRY_VOID(threshold::DealRound(round_.terms(rules_.net, secrets[i])).add(word.deals.items[i]));
+      }
+      return {};
+    };
+    TRY_VOID(once(threshold::digest("deals", from, dealer_number(from), word), verify_all));
+    put(StateKey::deals(from), word);
     round_.standing.items.push_back(from);
     const auto deals = [](const RoundRecipient& one) { return one.dealer != 0; };
     const auto dealers = std::ranges::count_if(round_.recipients.items, deals) + (round_.is_hand_over() ? 1 : 0);
@@ -101,20 +120,24 @@ class Dealing {
 
   // A holder may still confirm when the sharing is in force, until the next round opens.
   Checked<void> confirm(const Identity& member, const Receipts& word) {
-    auto custody = round_.made ? round_.made : state_.record<Custody>(StateKey::custody());
+    auto custody = round_.made ? round_.made : record<Custody>(StateKey::custody());
     if (!custody || custody->round != word.round || round_.number != word.round || custody->has_confirmed(member))
       return reject(Reject::custody_round);
     const threshold::HolderNumber holder = custody->number_of(member);
-    for (std::size_t i = 0; i < secret_count; ++i) {
-      const threshold::SharedSecret& secret = custody->secrets.at(i);
-      if (word.receipts.at(i).holder != holder) return reject(Reject::holder_unknown);
-      TRY_VOID(threshold::verify_receipt(round_.terms(rules_.net, secret.name), secret, word.receipts.at(i)));
-    }
+    const auto verify_all = [&]() -> Checked<void> {
+      for (std::size_t i = 0; i < secret_count; ++i) {
+        const threshold::SharedSecret& secret = custody->secrets.at(i);
+        if (word.receipts.at(i).holder != holder) return reject(Reject::holder_unknown);
+        TRY_VOID(threshold::verify_receipt(round_.terms(rules_.net, secret.name), secret, word.receipts.at(i)));
+      }
+      return {};
+    };
+    TRY_VOID(once(threshold::digest("receipts", holder, custody->secrets, word), verify_all));
     custody->confirmed.items.push_back(holder);
     if (custody->confirmed.items.size() < 2 * custody->threshold() - 1) {
       round_.made = std::move(custody);
     } else {
-      state_.put(StateKey::custody(), encode(*custody));
+      put(StateKey::custody(), *custody);
       if (round_.made) enter(RoundPhase::over);
     }
     return keep();
@@ -131,7 +154,28 @@ class Dealing {
     CHECK(keep());
   }
 
+  void precompute_sharing() const {
+    if (round_.phase == RoundPhase::verdicts) static_cast<void>(sharing());
+  }
+
  private:
+  template <class T>
+  [[nodiscard]] std::optional<T> record(const Bytes& key) const {
+    return cached_record<T>(state_, key, rules_.cache.get());
+  }
+  template <class T>
+  void put(Bytes key, const T& value) {
+    Bytes encoded = encode(value);
+    if (rules_.cache) rules_.cache->add(decoding_key<T>(encoded), std::make_shared<const T>(value));
+    state_.put(std::move(key), std::move(encoded));
+  }
+  // Computes something once. REQUIRES: it depends only on the round's terms and epoch, and on what `inputs` hashes.
+  template <class Make>
+  [[nodiscard]] std::invoke_result_t<Make> once(const Bytes32& inputs, Make make) const {
+    const auto terms = round_.terms(rules_.net, threshold::SecretName::vault);
+    return cached(rules_.cache.get(), threshold::digest("in-round", terms, round_.previous, round_.epoch, inputs), make);
+  }
+
   static CustodyRound no_round() {
     CustodyRound round;
     round.phase = RoundPhase::over;
@@ -167,29 +211,41 @@ class Dealing {
     const auto secrets = round_.dealt_by(accusation.from);
     const auto secret = std::ranges::find(secrets, accusation.secret);
     if (secret == secrets.end() || accusation.complaint.holder != holder) return reject(Reject::holder_unknown);
-    const Deals accused = state_.record<Deals>(StateKey::deals(accusation.from)).value();
-    threshold::DealRound alone(round_.terms(rules_.net, *secret));
-    TRY_VOID(alone.add(accused.deals.items[static_cast<std::size_t>(secret - secrets.begin())]));
-    alone.end_deals();
-    return alone.add(accusation.complaint);
+    const Deals accused = record<Deals>(StateKey::deals(accusation.from)).value();
+    return once(threshold::digest("accusation", accusation, accused), [&]() -> Checked<void> {
+      threshold::DealRound alone(round_.terms(rules_.net, *secret));
+      TRY_VOID(alone.add(accused.deals.items[static_cast<std::size_t>(secret - secrets.begin())]));
+      alone.end_deals();
+      return alone.add(accusation.complaint);
+    });
+  }
+
+  // Returns the sharing that the standing deals make, or nothing if they make none.
+  [[nodiscard]] std::optional<Custody> sharing() const {
+    Bytes32 inputs = threshold::digest("sharing", round_.standing);
+    for (const std::uint16_t from : round_.standing.items)
+      inputs = hash({as_bytes("sharing"), inputs, state_.get(StateKey::deals(from)).value()});
+    return once(inputs, [&]() -> std::optional<Custody> {
+      Custody made{round_.number, round_.epoch, {}, {}, {}};
+      for (const RoundRecipient& one : round_.recipients.items) made.holders.items.push_back(one.hospital);
+      auto rounds = deal_rounds(rules_.net, round_, standing_deals(state_, round_, rules_.cache.get()));
+      for (std::size_t i = 0; i < secret_count; ++i) {
+        auto secret = rounds[i].end_complaints();
+        if (!secret) return std::nullopt;
+        made.secrets.at(i) = *std::move(secret);
+      }
+      return made;
+    });
   }
 
   void end_verdicts() {
-    Custody made{round_.number, round_.epoch, {}, {}, {}};
-    for (const RoundRecipient& one : round_.recipients.items) made.holders.items.push_back(one.hospital);
-    auto rounds = deal_rounds(rules_.net, round_, standing_deals(state_, round_));
-    for (std::size_t i = 0; i < secret_count; ++i) {
-      auto secret = rounds[i].end_complaints();
-      if (!secret) return enter(RoundPhase::over);
-      made.secrets.at(i) = *std::move(secret);
-    }
-    round_.made = std::move(made);
-    enter(RoundPhase::receipts);
+    round_.made = sharing();
+    enter(round_.made ? RoundPhase::receipts : RoundPhase::over);
   }
 
   // The end of the phase stands apart, so that a block need not decode the round to see that nothing is due.
   Checked<void> keep() {
-    state_.put(StateKey::custody_round(), encode(round_));
+    put(StateKey::custody_round(), round_);
     state_.put(StateKey::phase_end(), round_.phase == RoundPhase::over ? Bytes() : encode(round_.ends));
     return {};
   }
@@ -236,10 +292,23 @@ threshold::DealTerms CustodyRound::terms(const NetworkId& net, threshold::Secret
   return terms;
 }
 
-StandingDeals standing_deals(const TrieDraft& state, const CustodyRound& round) {
+StandingDeals standing_deals(const TrieDraft& state, const CustodyRound& round, DealingCache* cache) {
   StandingDeals deals;
-  for (const std::uint16_t from : round.standing.items) deals.emplace(from, state.record<Deals>(StateKey::deals(from)).value());
+  for (const std::uint16_t from : round.standing.items)
+    deals.emplace(from, cached_record<Deals>(state, StateKey::deals(from), cache).value());
   return deals;
+}
+
+TrieDraft custody_excerpt(const PatriciaTrie& state) {
+  TrieDraft excerpt{PatriciaTrie()};
+  for (const Table table : {Table::tip, Table::change, Table::custody}) {
+    state.for_each_from(StateKey::table(table), [&](ByteView key, ByteView value) {
+      if (key[0] != static_cast<Byte>(table)) return false;
+      excerpt.put({key.begin(), key.end()}, {value.begin(), value.end()});
+      return true;
+    });
+  }
+  return excerpt;
 }
 
 std::vector<threshold::DealRound> deal_rounds(const NetworkId& net, const CustodyRound& round, const StandingDeals& deals) {
@@ -271,7 +340,7 @@ Checked<void> admit(TrieDraft& state, const Seated& seated, const Identity& memb
   const std::uint64_t day = now.value() / 86'400'000;
   AdmittedToday today = state.record<AdmittedToday>(StateKey::admitted_today(member)).value_or(AdmittedToday());
   if (today.day != day) today = {day, 0};
-  if (++today.count > most_admissions) return reject(Reject::admission_limit);
+  if (++today.count > daily_admissions(state)) return reject(Reject::admission_limit);
 
   // A hospital licenses doctors and backs emergencies, so one member alone must not make up another.
   admitters.push_back(member);
@@ -287,12 +356,15 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
   const bool is_authority = terms.key == EncodedG2::of(rules.custody.accounts);
   if (seat == nullptr || (!is_authority && seat->key != terms.key)) return reject(Reject::seat_signer);
   if (is_authority && state.contains(StateKey::custody())) return reject(Reject::custody_held);
-  TRY(const CustodyWord word, decode<CustodyWord>(terms.word.value));
+  DealingCache* const cache = is_quick_to_judge(terms) ? nullptr : rules.custody.cache.get();
+  TRY(const CustodyWord word,
+      cached(cache, decoding_key<CustodyWord>(terms.word.value), [&] { return decode<CustodyWord>(terms.word.value); }));
   if (is_authority) return apply_authority_word(state, rules, word, now);
   if (const auto* admission = std::get_if<Admit>(&word)) return admit(state, seated, terms.hospital, *admission, now);
   if (const auto* level = std::get_if<AnnounceLevel>(&word)) return announce(state, seated, terms.hospital, *level);
   if (const auto* endings = std::get_if<AppendEndings>(&word)) return append_endings(state, terms.hospital, *endings);
   if (const auto* key = std::get_if<RegisterTlsKey>(&word)) return register_tls_key(state, terms.hospital, *key);
+  if (const auto* vote = std::get_if<SettingVote>(&word)) return vote_on_setting(state, seated, terms.hospital, *vote, now);
   Dealing dealing(state, rules, now);
   if (const auto* join = std::get_if<JoinRound>(&word)) return dealing.join(terms.hospital, *join);
   if (const auto* deals = std::get_if<Deals>(&word)) return dealing.deal(&terms.hospital, *deals);
@@ -302,6 +374,18 @@ Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const C
 }
 
 bool is_quick_to_judge(const CustodyTerms& terms) { return terms.word.value.front() >= CustodyWord(Admit()).index(); }
+
+void precompute_dealing(const PatriciaTrie& state, const SeatRules& rules, std::span<const SupTransaction> transactions, Time now) {
+  TrieDraft draft(state);
+  bool is_dealing = false;
+  for (const SupTransaction& transaction : transactions) {
+    const auto* word = std::get_if<CustodyTransaction>(&transaction);
+    if (word == nullptr || is_quick_to_judge(word->terms)) continue;
+    if (!apply_to_custody(draft, rules, word->terms, now)) return;
+    is_dealing = true;
+  }
+  if (is_dealing) Dealing(draft, rules, now).precompute_sharing();
+}
 
 void break_off_round(TrieDraft& state, Time now) {
   if (!state.contains(StateKey::phase_end())) return;

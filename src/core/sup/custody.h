@@ -10,6 +10,7 @@
 
 #include "core/sup/endings.h"
 #include "core/sup/seating.h"
+#include "core/sup/settings.h"
 #include "core/sup/state_entries.h"
 #include "core/sup/tls_keys.h"
 #include "core/threshold/dealing.h"
@@ -115,8 +116,8 @@ struct Admit {
 };
 
 // CustodyWord is what a tx_custody can say.
-using CustodyWord =
-    std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings, RegisterTlsKey>;
+using CustodyWord = std::variant<BeginHandOver, AlreadyEnrolled, JoinRound, Deals, Verdict, Receipts, Admit, AnnounceLevel, AppendEndings,
+                                 RegisterTlsKey, SettingVote>;
 
 enum class RoundPhase : Byte { keys, deals, verdicts, receipts, over };
 constexpr bool is_known(RoundPhase phase) { return phase <= RoundPhase::over; }
@@ -166,13 +167,13 @@ struct CustodyRound {
 };
 
 using StandingDeals = std::map<std::uint16_t, Deals>;
-[[nodiscard]] StandingDeals standing_deals(const TrieDraft& state, const CustodyRound& round);
+[[nodiscard]] StandingDeals standing_deals(const TrieDraft& state, const CustodyRound& round, DealingCache* cache = nullptr);
+
+// Copies what a round of dealing depends on, still encoded. The copy reads no store, so any thread can keep it.
+[[nodiscard]] TrieDraft custody_excerpt(const PatriciaTrie& state);
 
 // Returns a DealRound for each secret, which has these deals and takes no more. REQUIRES: the deals are committed ones.
 [[nodiscard]] std::vector<threshold::DealRound> deal_rounds(const NetworkId& net, const CustodyRound& round, const StandingDeals& deals);
-
-// A member admits at most this many newcomers a day, in UTC.
-constexpr std::uint32_t most_admissions = 1000;
 
 // Decides who may admit whom (docs/protocol.md §12, "Admissions"). The holders issue keys only to who is admitted, and
 // an identity is admitted once.
@@ -183,11 +184,15 @@ constexpr std::uint32_t most_admissions = 1000;
 
 // Applies a tx_custody. A refused one leaves no trace. REQUIRES: its signature was verified. Errors: as decode();
 // Reject::seat_signer, seat_too_few, custody_none, custody_held, custody_round; as threshold::DealRound; as admit(),
-// announce(), append_endings() and register_tls_key().
+// announce(), append_endings(), register_tls_key() and vote_on_setting().
 [[nodiscard]] Checked<void> apply_to_custody(TrieDraft& state, const SeatRules& rules, const CustodyTerms& terms, Time now);
 
 // Tells whether a word is quick to judge, without decoding it. The words of a round have points, and take long.
 [[nodiscard]] bool is_quick_to_judge(const CustodyTerms& terms);
+
+// Fills the rules' cache with the slow steps of applying these transactions, in this order, and of ending the phase of
+// verdicts. Stops at the first word that is refused. REQUIRES: their signatures were verified.
+void precompute_dealing(const PatriciaTrie& state, const SeatRules& rules, std::span<const SupTransaction> transactions, Time now);
 
 // Ends the phase of a round if its time is over. That may take long, so it is a block's last step, which nobody takes who
 // only tries a transaction out.

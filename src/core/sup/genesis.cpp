@@ -39,6 +39,8 @@ Checked<void> Hospital::check() const {
 Checked<void> Genesis::check() const {
   if (format.value && (*format.value < 2 || *format.value > with_lists)) return reject(Reject::unknown_value);
   if (format.value == with_lists && newest_format() != with_lists) return reject(Reject::genesis_hospital);
+  if (votes.value && format.value < with_orders) return reject(Reject::genesis_parameters);
+  if (votes.value == VoteRouting::all && hospitals.items.size() > most_voting_to_all) return reject(Reject::genesis_parameters);
   std::set<std::string> names;
   std::set<Bytes> keys;
   for (const Hospital& hospital : hospitals.items) {
@@ -88,12 +90,14 @@ std::unique_ptr<const CommitteeKey> Genesis::committee_key(const Roster& roster,
 }
 
 Rules Genesis::rules(const Roster& roster) const {
-  return rules_of(roster.epoch() == 0 ? format.value.value_or(1) : newest_rules, roster.committee->size(), commit_depth);
+  Rules rules = rules_of(roster.epoch() == 0 ? format.value.value_or(1) : newest_rules, roster.committee->size(), commit_depth);
+  if (votes.value == VoteRouting::linear) rules.orders = false;
+  return rules;
 }
 
 SeatRules Genesis::seat_rules() const {
   constexpr std::uint64_t slot_epochs = 6;  // an hour in production
-  SeatRules rules{{}, slot_epochs * med.epoch_length, {network(), authority.parameters, authority.accounts, med.epoch_length}};
+  SeatRules rules{{}, slot_epochs * med.epoch_length, {network(), authority.parameters, authority.accounts, med.epoch_length}, votes.value};
   for (const Hospital& one : hospitals.items) {
     const auto& listed = one.consensus.for_lists;
     rules.founders.push_back({one.identity, EncodedG2::of(one.consensus.key), listed ? std::optional(listed->key) : std::nullopt, {}});

@@ -55,10 +55,12 @@ struct Genesis {
   // which on blocks are ordered; 2; or nothing in networks that were made before there was a format.
   Tail<Byte> format{with_orders};
   static constexpr Byte with_orders = 3, with_lists = 4;
+  // The founders' choice. Without one, epoch 0 is routed as its format says. REQUIRES: the format is 3 or 4.
+  Tail<VoteRouting> votes;
 
   static auto fields(auto& self, auto visit) {
     return visit(self.name, self.time, self.authority, self.hospitals, self.commit_depth, self.timing, self.med, self.anchoring,
-                 self.format);
+                 self.format, self.votes);
   }
   // Errors: Reject::genesis_hospital if a hospital is named twice, two have one key, or format 4 lacks a key for lists;
   // genesis_parameters; unknown_value for a format that only newer programs know.

@@ -34,6 +34,20 @@ TEST(genesis_format, up_to_sixteen_hospitals_have_lists) {
   }
 }
 
+TEST(genesis_format, a_choice_of_vote_routing_is_one_more_byte) {
+  Genesis genesis = genesis_with(4);
+  Bytes released = encode(genesis);
+  genesis.votes = {VoteRouting::linear};
+  released.push_back(0);
+  EXPECT_EQ(encode(genesis), released);
+  EXPECT_FALSE(genesis.rules(genesis.committees().newest()).orders);
+  genesis.format = {2};
+  EXPECT_EQ(genesis.check().error(), Reject::genesis_parameters);
+  Genesis many = genesis_with(most_voting_to_all + 1);
+  many.votes = {VoteRouting::all};
+  EXPECT_EQ(many.check().error(), Reject::genesis_parameters);
+}
+
 TEST(genesis_format, one_hospital_that_enrolled_earlier_keeps_all_on_bls) {
   Genesis genesis = genesis_with(4);
   genesis.hospitals.items[2].consensus.for_lists.reset();

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "core/chain/committee_chain.h"
+#include "core/sup/vote_routing.h"
 #include "core/trie/trie_proof.h"
 
 namespace caduceus::sup {
@@ -75,6 +76,8 @@ class Ledger {
   [[nodiscard]] virtual std::optional<Tick> next_tick() const = 0;
   // Returns the change of the committee by which this epoch begins, if the state has it.
   [[nodiscard]] virtual std::optional<SeatChange> change_into(const StateRef& /*state*/, EpochNumber /*epoch*/) const { return {}; }
+  // Returns the vote routing of this epoch, if the state has one. It overrides Rules::orders.
+  [[nodiscard]] virtual std::optional<VoteRouting> vote_routing(const StateRef& /*state*/, EpochNumber /*epoch*/) const { return {}; }
   // Returns true if a block on top of this state may be earlier than its parent (docs/protocol.md §8, "Clock jumps").
   [[nodiscard]] virtual bool lets_time_go_back(const StateRef& /*state*/) const { return false; }
   // Takes two verified proposals of one replica in one view, which are to be put into a block.

@@ -13,6 +13,7 @@ constexpr Level endings_level = 3;  // endings.h
 constexpr Level tls_keys_level = 3;  // tls_keys.h
 constexpr Level time_back_level = 3;  // a block may be earlier than its parent
 constexpr Level locks_level = 3;  // keyslots of version 4, and the lookup of patients
+constexpr Level settings_level = 3;  // settings.h
 constexpr Level newest_level = endings_level;  // of this program
 
 struct AnnounceLevel {

@@ -240,7 +240,15 @@ void Replica::enter(View view) {
   entered_.reset();
 }
 
+void Replica::learn_routing() {
+  const HeldBlock* high = knows_routing_ ? nullptr : tree_.find(safety_.high_qc.block);
+  if (high == nullptr) return;
+  knows_routing_ = true;
+  if (const auto routing = ledger_.vote_routing(high->state, me_.committee.epoch())) me_.rules.orders = routing == VoteRouting::all;
+}
+
 void Replica::act() {
+  learn_routing();
   if (is_resuming()) follow_survivors();
   while (const auto tc = timeouts_.certificate()) learn(*tc);
   if (const auto& wanted = fetch_.wanted(); wanted && is_first_of_epoch(wanted->view) && tree_.find(wanted->block) != nullptr) {

@@ -172,6 +172,8 @@ class Replica {
   void compare(Place proposer, const Proposed& heard);
 
   void enter(View view);
+  // Takes the epoch's vote routing from the state, as soon as the block on which the epoch begins, or a later one, is held.
+  void learn_routing();
   void act();  // does what the state now allows: fetch, propose, vote
   [[nodiscard]] bool takes_time_back(const HeldBlock& parent) const;
   void propose();
@@ -248,6 +250,7 @@ class Replica {
   // proposal is how the others learn of the commit.
   View news_;
   bool is_safety_changed_ = false;
+  bool knows_routing_ = false;
   bool has_ended_ = false;
   Output output_;
 };

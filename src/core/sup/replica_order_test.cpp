@@ -45,6 +45,18 @@ TEST_F(replica_order, commits_a_block_that_a_quorum_ordered) {
   EXPECT_EQ(replica_->committed().hash, block_hash(header_));
 }
 
+TEST_F(replica_order, votes_as_the_state_routes_its_epoch_and_still_follows_others_orders) {
+  ledger_->route_votes(VoteRouting::linear);
+  replica_.emplace(Membership{net_, committee_, key_, 0, rules_, {}, Time(1000)}, *ledger_, archive_, Recovered{state_, {}, {}, {}}, now_,
+                   wall());
+  hear(1, a_);
+  EXPECT_EQ(out_.send.at(0).to, Place{2});
+  hear(1, certify(header_));
+  EXPECT_TRUE(sent<Order>().empty());
+  for (Place place = 1; place < 4; ++place) order(place, header_);
+  EXPECT_EQ(out_.committed, std::vector{a_.block});
+}
+
 TEST_F(replica_order, counts_its_own_vote_when_that_is_on_disk) {
   replica_->step(*Verifier(net_, committee_, rules_, [](ByteView) { return Checked<void>(); }).verify(1, a_));
   const Output output = replica_->take_output();

@@ -60,9 +60,7 @@ Rules rules_of(unsigned format, std::size_t n, unsigned commit_depth) {
     rules.leader = [n](View view, const SupHeader* /*below*/) { return leader_in_turn(n, view); };
   }
   rules.commit_depth = commit_depth;
-  // Orders go from each to each: among many hospitals one more block costs less.
-  constexpr std::size_t most_that_order = 40;
-  rules.orders = format >= 3 && n <= most_that_order;
+  rules.orders = format >= 3 && n <= most_voting_to_all;
   return rules;
 }
 

@@ -123,7 +123,9 @@ class Seating {
     if (change_.action != SeatAction::rotate && seat_of(change_.hospital) != nullptr) break_off_round(state_, now_.time);
     state_.put(StateKey::change_into(epoch_ + 1), encode(ChangeRecord{now_, change_}));
     if (change_.unseats()) state_.put(StateKey::departure(change_.hospital), encode(change_));
-    raise_level(state_, seated_in(state_, rules_));
+    const Seated next = seated_in(state_, rules_);
+    raise_level(state_, next);
+    fix_vote_routing(state_, next, rules_.votes);
     return {};
   }
 

@@ -15,12 +15,15 @@ constexpr std::uint64_t approval_life = std::uint64_t{30} * 86'400'000;
 // Nobody leaves a committee of this size. An expulsion may leave one less: the thief was no help either.
 constexpr std::size_t fewest_seats = 4;
 
+class DealingCache;
+
 // CustodyRules are what the rules of tx_custody need of genesis (custody.h).
 struct CustodyRules {
   NetworkId net{};
   SystemParameters parameters;
   G2 accounts;              // the authority's key
   std::uint64_t phase = 0;  // ms for which a phase of dealing waits for everybody
+  std::shared_ptr<DealingCache> cache = nullptr;
 };
 
 struct SeatRules {
@@ -29,6 +32,7 @@ struct SeatRules {
   // chain has to keep the end of every epoch.
   std::uint64_t rotation_pause = 0;
   CustodyRules custody{};
+  std::optional<VoteRouting> votes = std::nullopt;  // as in genesis
 };
 
 // Seated is the committee as a state has it, with a change that the state's last block made.

@@ -53,6 +53,11 @@ Bytes StateKey::endings(const Identity& hospital) { return key(Table::ending, ha
 Bytes StateKey::ending(const Identity& hospital, std::uint64_t number) { return key(Table::ending, hashed(hospital), number); }
 Bytes StateKey::expired(Time expires, const Bytes32& revocation) { return key(Table::expired, expires, revocation); }
 Bytes StateKey::tls_key(const Identity& hospital) { return key(Table::tls_key, hashed(hospital)); }
+Bytes StateKey::setting(Setting setting) { return key(Table::setting, Byte{0}, static_cast<Byte>(setting)); }
+Bytes StateKey::setting_vote(Setting setting, const Identity& member) {
+  return key(Table::setting, Byte{1}, static_cast<Byte>(setting), hashed(member));
+}
+Bytes StateKey::vote_routing(EpochNumber epoch) { return key(Table::setting, Byte{2}, epoch); }
 
 Checked<void> check_named(const std::optional<SblockRecord>& named, const MblockHeader& header) {
   if (!named || named->hash != header.sblock) return reject(Reject::observed_sblock);

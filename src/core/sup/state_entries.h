@@ -133,7 +133,10 @@ enum class Table : Byte {
   ending = 20,
   tls_key = 21,
   expired = 22,
+  setting = 23,
 };
+
+enum class Setting : Byte;
 
 // StateKey makes keys of up to 63 bytes, so that a snapshot's cursor has room for one more.
 struct StateKey {
@@ -173,6 +176,10 @@ struct StateKey {
   static Bytes endings(const Identity& hospital);
   static Bytes ending(const Identity& hospital, std::uint64_t number);
   static Bytes tls_key(const Identity& hospital);
+  // The next keys are those of a setting's value, of a member's SettingVote, and of an epoch's VoteRouting (settings.h).
+  static Bytes setting(Setting setting);
+  static Bytes setting_vote(Setting setting, const Identity& member);
+  static Bytes vote_routing(EpochNumber epoch);
 
   // Returns the byte with which all keys of a table begin.
   static Bytes table(Table table) { return {static_cast<Byte>(table)}; }

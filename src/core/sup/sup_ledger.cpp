@@ -147,6 +147,10 @@ bool SupLedger::may_vote(const StateRef& parent, const BlockPlace& place, ByteVi
   return observations_.may_vote(after, listed, now_);
 }
 
+std::optional<VoteRouting> SupLedger::vote_routing(const StateRef& state, EpochNumber epoch) const {
+  return record_in<VoteRouting>(as_sup(state).state(), StateKey::vote_routing(epoch));
+}
+
 void SupLedger::equivocation(Place replica, const Equivocation& evidence) {
   // If evidence names nobody, it cannot show a proposal out of turn.
   const bool names_nobody = !terms_.rules.names_proposers && epoch_of(evidence.view) == 0;

@@ -80,6 +80,8 @@ class SupLedger : public Ledger {
 
   // Returns the state after the newest committed block that was committed or loaded.
   [[nodiscard]] const SupState& state() const { return *newest_; }
+  // Returns the same state for another thread to read. The archive keeps it while the pointer is held.
+  [[nodiscard]] std::shared_ptr<const SupState> shared_state() const { return newest_; }
   [[nodiscard]] const Mempool& pool() const { return pool_; }
 
   [[nodiscard]] StateRef genesis() const override { return genesis_; }
@@ -94,6 +96,7 @@ class SupLedger : public Ledger {
   [[nodiscard]] std::optional<SeatChange> change_into(const StateRef& state, EpochNumber epoch) const override {
     return as_sup(state).change_into(epoch);
   }
+  [[nodiscard]] std::optional<VoteRouting> vote_routing(const StateRef& state, EpochNumber epoch) const override;
   void equivocation(Place replica, const Equivocation& evidence) override;
   void committed(const SupBlock& block, const StateRef& state) override;
   [[nodiscard]] StateRef load(const SupHeader& committed) override;

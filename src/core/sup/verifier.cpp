@@ -26,7 +26,9 @@ Checked<void> SupBodyCheck::operator()(ByteView body) {
   TRY(const SupBody decoded, decode_body(body));
   TRY(const std::vector<Place> places, accused(rules_, committee_.size(), decoded));
   for (std::size_t i = 0; i < places.size(); ++i) TRY_VOID(caduceus::verify(net_, committee_, places[i], decoded.evidence.items[i]));
-  return transactions_.verify(decoded.transactions.items, rng_);
+  TRY_VOID(transactions_.verify(decoded.transactions.items, rng_));
+  if (passed_) passed_(decoded.transactions.items);
+  return {};
 }
 
 Checked<Verified<Message>> Verifier::verify(Place sender, Message message) const {

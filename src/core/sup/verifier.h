@@ -17,9 +17,13 @@ namespace caduceus::sup {
 // SupBodyCheck has one owner, its verifier: each thread that verifies has its own.
 class SupBodyCheck {
  public:
+  // Is given the transactions of a body that has passed the check.
+  using Passed = std::function<void(std::span<const SupTransaction>)>;
+
   // REQUIRES: all arguments outlive this object.
-  SupBodyCheck(const NetworkId& net, const Committee& committee, const Rules& rules, TransactionVerifier& transactions, Rng& rng)
-      : net_(net), committee_(committee), rules_(rules), transactions_(transactions), rng_(rng) {}
+  SupBodyCheck(const NetworkId& net, const Committee& committee, const Rules& rules, TransactionVerifier& transactions, Rng& rng,
+               Passed passed = {})
+      : net_(net), committee_(committee), rules_(rules), transactions_(transactions), rng_(rng), passed_(std::move(passed)) {}
 
   // Checks a body. Errors: as decode_body(), accused(), TransactionVerifier::verify() and verify() of evidence.
   [[nodiscard]] Checked<void> operator()(ByteView body);
@@ -30,6 +34,7 @@ class SupBodyCheck {
   const Rules& rules_;
   TransactionVerifier& transactions_;
   Rng& rng_;
+  Passed passed_;
 };
 
 // BodyCheck checks what needs no state of a block's body: its signatures (SupBodyCheck).

@@ -277,7 +277,9 @@ void MedNode::flush() {
   med::Output output = node_->take_output();
   if (output.is_diverged) halt("SUP anchored a block of MED that is invalid here, or not on the branch that it anchored before");
   if (output.has_new_epoch) {
-    if (const auto kept = keep_epochs(terms_.folder, node_->committees()); !kept) halt(kept.error().message);
+    disk_.run_before_next([folder = terms_.folder, committees = node_->committees()] {
+      if (const auto kept = keep_epochs_synced(folder, committees); !kept) halt(kept.error().message);
+    });
     meet({node_->committees(), {}});
   }
   for (med::Job& job : output.jobs) verify(std::move(job));

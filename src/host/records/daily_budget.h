@@ -16,6 +16,7 @@ class DailyBudget {
   // REQUIRES: at least one network is remembered.
   DailyBudget(std::uint64_t bytes, std::size_t networks) : bytes_(bytes), networks_(networks) {}
 
+  void set_limit(std::uint64_t bytes) { bytes_ = bytes; }
   // Counts so many bytes. Returns false, and counts nothing, if that is more than the network has left today.
   bool take(const std::string& network, std::uint64_t bytes, Time now) {
     const std::uint64_t day = now.value() / 86'400'000;
@@ -25,7 +26,7 @@ class DailyBudget {
       used_.erase(std::ranges::min_element(used_, {}, [](const auto& one) { return one.second; }));
     }
     std::uint64_t& used = used_[network];
-    if (bytes > bytes_ - used) return false;
+    if (used > bytes_ || bytes > bytes_ - used) return false;
     used += bytes;
     return true;
   }

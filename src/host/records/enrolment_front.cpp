@@ -216,6 +216,7 @@ void EnrolmentFront::on(RecordCall call, roles::AskIssuer request) {
         if (auto* const second = std::get_if<roles::AskKeyPart>(&*asked)) return issuer_.on(call.caller, std::move(*second), then);
         if (call.caller != context_.self()) return context_.refuse(call, Reject::caller_other);
         if (const auto* const word = std::get_if<roles::AdmitHospital>(&*asked)) return on(call, *word);
+        if (const auto* const vote = std::get_if<sup::SettingVote>(&*asked)) return speak_for(call, *vote);
         on(call, std::get<roles::KeepToken>(*asked));
       });
 }
@@ -237,7 +238,11 @@ void EnrolmentFront::on(const RecordCall& call, const roles::KeepToken& order) {
 
 void EnrolmentFront::on(const RecordCall& call, const roles::AdmitHospital& order) {
   if (order.hospital.role != Role::hospital) return context_.refuse(call, Reject::transaction_parties);
-  context_.chains().speak(encode(sup::CustodyWord(sup::Admit{order.hospital, order.seal})), [this, call](const sup::Reply& reply) {
+  speak_for(call, sup::Admit{order.hospital, order.seal});
+}
+
+void EnrolmentFront::speak_for(const RecordCall& call, const sup::CustodyWord& word) {
+  context_.chains().speak(encode(word), [this, call](const sup::Reply& reply) {
     if (const auto* const refusal = std::get_if<Refusal>(&reply)) return context_.answer(call, *refusal);
     context_.answer(call, roles::HolderAnswer{{encode(std::get<sup::Committed>(reply))}});
   });

@@ -89,6 +89,8 @@ class EnrolmentFront {
 
   void on(const RecordCall& call, const roles::KeepToken& order);
   void on(const RecordCall& call, const roles::AdmitHospital& order);
+  // Has a word committed in the hospital's name, and answers with the outcome.
+  void speak_for(const RecordCall& call, const sup::CustodyWord& word);
   void on(PeerId peer, const roles::AskKeys& ask);
   void on(PeerId peer, const roles::AskCodePreview& ask);
   // Has the admission committed, unless it is, and then asks the holders.

@@ -16,6 +16,7 @@ bool KeyIssuer::is_seated(const Identity& hospital) const {
 
 void KeyIssuer::on(const Identity& front, roles::AskNonces ask, Then then) {
   if (!is_seated(front)) return refuse(Reject::caller_other, std::move(then));
+  budget_.set_limit(rounds_per_admission * sup::daily_admissions(TrieDraft(context_.chains().sup().state())));
   if (!budget_.take(to_string(front), 1, context_.now())) return refuse(Reject::hospital_busy, std::move(then));
   begin(front, std::move(ask), context_.now() + block_patience, std::move(then));
 }

@@ -45,11 +45,11 @@ class KeyIssuer {
   [[nodiscard]] threshold::Issuers issuers_of(const roles::HeldShares& held) const;
 
   // A first round may cost a derivation of 64 MiB. A front may need several for each of its admissions of a day.
-  static constexpr std::uint64_t daily_rounds = 8'000;
+  static constexpr std::uint64_t rounds_per_admission = 8;
 
   RecordContext& context_;
   sup::SeatRules rules_;
-  DailyBudget budget_{daily_rounds, threshold::most_holders};
+  DailyBudget budget_{0, threshold::most_holders};
   std::map<Identity, Sessions> sessions_;  // by front
 };
 

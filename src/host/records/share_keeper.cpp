@@ -4,6 +4,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/roles/hospital/hospital_shares.h"
+#include "core/sup/dealing_cache.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 
@@ -14,6 +15,11 @@ constexpr std::chrono::milliseconds shares_look_every{100};
 constexpr std::uint64_t word_patience = 5'000;  // ms, after which a word that SUP has not taken is made anew
 
 SecretKey key_of_shares(const SecretKey& table_key) { return derive_key(KeyHash::hsk, "shares", {table_key.expose()}); }
+
+sup::SeatRules with_own_cache(sup::SeatRules rules) {
+  rules.custody.cache = std::make_shared<sup::DealingCache>();
+  return rules;
+}
 
 }  // namespace
 
@@ -50,6 +56,7 @@ void ShareFile::erase_leftovers() {
 
 struct ShareKeeper::Tended {
   Result<void> saved;
+  Time round_ends;
   std::optional<Bytes> word;
   std::shared_ptr<const roles::HeldShares> held;
 };
@@ -57,7 +64,7 @@ struct ShareKeeper::Tended {
 ShareKeeper::ShareKeeper(RecordContext& context, ShareStore* store)
     : context_(context),
       store_(store),
-      rules_(std::make_unique<sup::SeatRules>(context.genesis().seat_rules())),
+      rules_(std::make_unique<sup::SeatRules>(with_own_cache(context.genesis().seat_rules()))),
       own_(std::make_unique<roles::OwnShares>()) {}
 
 ShareKeeper::~ShareKeeper() = default;
@@ -77,7 +84,8 @@ void ShareKeeper::start() {
 
 void ShareKeeper::look() {
   context_.after(shares_look_every, [this] { look(); });
-  if (is_tending_) return;
+  // Each word of another member is news, and would have this hospital make its pending word again.
+  if (is_tending_ || (is_speaking_ && context_.now() < next_word_)) return;
   Bytes now = news();
   if (now.empty() || (now == tended_ && (next_word_ == Time() || context_.now() < next_word_))) return;
   tended_ = std::move(now);
@@ -97,12 +105,12 @@ Bytes ShareKeeper::news() const {
 
 void ShareKeeper::tend() {
   is_tending_ = true;
-  roles::CustodyView seen = roles::CustodyView::of(TrieDraft(context_.chains().sup().state()), *rules_).value();
-  round_ends_ = seen.round.ends;
   context_.work(
-      [this, view = std::move(seen)](RecordContext::Worker& worker) {
+      [this, state = sup::custody_excerpt(context_.chains().sup().state())](RecordContext::Worker& worker) {
+        const roles::CustodyView view = roles::CustodyView::of(state, *rules_).value();
         const roles::SharesStep step = roles::tend_shares(*own_, view, context_.self(), worker.random);
         Tended tended;
+        tended.round_ends = view.round.ends;
         if (step.is_changed || is_unsaved_) tended.saved = store_->write(encrypt_shares(context_.keys().tables, *own_, worker.random));
         if (step.word) tended.word = encode(*step.word);
         if (auto held = roles::held_shares(*own_, view)) tended.held = std::make_shared<const roles::HeldShares>(*std::move(held));
@@ -117,12 +125,15 @@ void ShareKeeper::tend() {
 
 void ShareKeeper::go_on(Tended tended) {
   is_tending_ = false;
+  round_ends_ = tended.round_ends;
   is_unsaved_ = !tended.saved;
   context_.hold(std::move(tended.held));
   next_word_ = tended.word || is_unsaved_ ? context_.now() + word_patience : Time();
   if (is_unsaved_) return complain("ALARM: this hospital cannot keep its shares: " + tended.saved.error().message);
   if (!tended.word) return;
+  is_speaking_ = true;
   context_.chains().speak(*std::move(tended.word), [this](const sup::Reply& reply) {
+    is_speaking_ = false;
     const auto* refusal = std::get_if<Refusal>(&reply);
     // A word may come too late, or twice: the state shows what is to be said next.
     if (refusal != nullptr && refusal->reason.value != name(Reject::custody_round)) complain("SUP refused: " + refusal->explanation.value);

@@ -72,6 +72,7 @@ class ShareKeeper {
   std::unique_ptr<const sup::SeatRules> rules_;
   std::unique_ptr<roles::OwnShares> own_;  // a worker's, while is_tending_
   bool is_tending_ = false;
+  bool is_speaking_ = false;  // a word waits for its commit
   bool is_unsaved_ = false;
   Bytes tended_;  // the news to which nothing more is to be said
   Time round_ends_;

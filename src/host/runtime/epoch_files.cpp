@@ -28,4 +28,11 @@ Result<void> keep_epochs(const std::filesystem::path& folder, const CommitteeCha
   return {};
 }
 
+Result<void> keep_epochs_synced(const std::filesystem::path& folder, const CommitteeChain& chain) {
+  if (folder.empty() || chain.epoch() == 0) return {};
+  TRY_VOID(keep_epochs(folder, chain));
+  TRY_VOID(sync_folder(folder / "epochs"));
+  return sync_folder(folder);
+}
+
 }  // namespace caduceus

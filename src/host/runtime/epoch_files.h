@@ -14,5 +14,7 @@ namespace caduceus {
 [[nodiscard]] Result<CommitteeChain> load_epochs(const std::filesystem::path& folder, CommitteeChain chain);
 // Writes the ends that the folder lacks, the oldest first. They are on disk when this returns.
 [[nodiscard]] Result<void> keep_epochs(const std::filesystem::path& folder, const CommitteeChain& chain);
+// Does the same for a node, where another thread may have written an end and not synced it yet.
+[[nodiscard]] Result<void> keep_epochs_synced(const std::filesystem::path& folder, const CommitteeChain& chain);
 
 }  // namespace caduceus

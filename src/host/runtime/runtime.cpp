@@ -62,10 +62,12 @@ struct DiskWriter::State {
     auto done = [this, then = std::exchange(thens, {}), alive = lives] {
       if (*alive) finish(then);
     };
-    if (waiting.empty()) return boost::asio::post(loop, std::move(done));
+    if (waiting.empty() && jobs.empty()) return boost::asio::post(loop, std::move(done));
     // What is written belongs to this thread until the loop hears of it.
-    boost::asio::post(thread, [this, batch = std::make_shared<const store::Batch>(std::exchange(waiting, {})), done = std::move(done)] {
-      if (const auto written = store.write(*batch); !written) halt(written.error().message);
+    boost::asio::post(thread, [this, first = std::exchange(jobs, {}),
+                               batch = std::make_shared<const store::Batch>(std::exchange(waiting, {})), done = std::move(done)] {
+      for (const auto& job : first) job();
+      if (const auto written = batch->empty() ? Result<void>() : store.write(*batch); !written) halt(written.error().message);
       boost::asio::post(loop, done);
     });
   }
@@ -80,6 +82,7 @@ struct DiskWriter::State {
   store::Store& store;
   store::Batch waiting;
   std::vector<Then> thens;
+  std::vector<std::function<void()>> jobs;
   bool is_writing = false;
   std::shared_ptr<bool> lives = std::make_shared<bool>(true);  // read and written on the loop's thread
   boost::asio::thread_pool thread{1};
@@ -96,6 +99,11 @@ void DiskWriter::write(const store::Batch& batch, Then then) {
   state_->waiting.append(batch);
   state_->thens.push_back(std::move(then));
   if (!state_->is_writing) state_->begin();
+}
+
+void DiskWriter::run_before_next(std::function<void()> job) {
+  state_->jobs.push_back(std::move(job));
+  write({}, [] {});
 }
 
 bool DiskWriter::is_idle() const { return !state_->is_writing && state_->thens.empty(); }

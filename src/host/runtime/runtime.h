@@ -101,6 +101,8 @@ class DiskWriter {
 
   // Writes batches and calls their Thens in the order of these calls. A write that fails halts the node (system.h).
   void write(const store::Batch& batch, Then then);
+  // Runs a job on the writer's thread. It ends before any later batch is written, and before that batch's Then.
+  void run_before_next(std::function<void()> job);
   // Returns true if nothing waits and no write is under way.
   [[nodiscard]] bool is_idle() const;
 

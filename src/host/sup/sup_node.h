@@ -79,7 +79,7 @@ struct NodeParts {
   CommitteeChain committees;    // as they were at the start
   std::vector<Identity> peers;  // the transport's configured peers, in their order
   std::function<OwnSeat(const Roster&)> take_seat;
-  std::function<void(const CommitteeChain&)> keep;  // makes the ends of a longer chain durable
+  std::function<void(const CommitteeChain&)> keep;  // makes the ends of a longer chain durable, on the disk's thread
   store::Store& store;
   SupStore& sup_store;
   sup::Ledger& ledger;
@@ -157,6 +157,8 @@ class SupNode final : public TransportEvents {
   // Goes on in the newest epoch of a longer chain. REQUIRES: the replica's output was taken.
   void enter(CommitteeChain longer);
   void receive_epochs(PeerId from, ByteView frame);
+  // Enters the chain that a peer's ends have made, or bans the peer. `newest` is the peer's epoch.
+  void take_epochs(PeerId from, EpochNumber newest, Checked<CommitteeChain> longer);
   void heard_in(PeerId peer, EpochNumber epoch);
 
   [[nodiscard]] std::string name_of(PeerId peer) const;
@@ -211,6 +213,7 @@ class SupNode final : public TransportEvents {
   View fence_;  // of the newest safety state that is on disk (core/sup/rules.h)
   VerificationQueue queue_;
   std::size_t verifying_ = 0;  // messages that the pool has
+  bool is_verifying_epochs_ = false;
   std::uint64_t verifications_ = 0;
   // Frames of the last verified TIMEOUT of each replica, by PeerId.
   std::vector<Bytes> timeouts_;

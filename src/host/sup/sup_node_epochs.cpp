@@ -14,6 +14,11 @@ class NoKey final : public CommitteeKey {
   [[nodiscard]] SignaturePart sign(ByteView /*statement*/) const override { halt("a hospital outside the committee was about to sign"); }
 };
 
+Checked<CommitteeChain> extended(CommitteeChain chain, const EpochEnds& ends) {
+  TRY_VOID(chain.add(ends));
+  return chain;
+}
+
 }  // namespace
 
 SupNode::Sitting::Sitting(const NodeParts& parts, CommitteeChain all)
@@ -36,7 +41,7 @@ sup::Membership SupNode::membership() const {
 }
 
 void SupNode::enter(CommitteeChain longer) {
-  parts_.keep(longer);
+  disk_.run_before_next([keep = parts_.keep, longer] { keep(longer); });
   const std::shared_ptr<Sitting> before = std::exchange(sitting_, std::make_shared<Sitting>(parts_, std::move(longer)));
   replica_ = std::make_unique<sup::Replica>(membership(), std::move(*replica_));
   places_ = ReplicaPeers(committees().newest(), parts_.peers);
@@ -63,19 +68,34 @@ void SupNode::heard_in(PeerId peer, EpochNumber epoch) {
   if (const auto word = gossip_.heard(committees(), peer.value(), epoch, now())) say(*word, peer);
 }
 
-// Ends are few, and what follows them in a peer's frames is of the next epoch: so they are verified here, on the loop.
+// A single new end is verified on the loop, since the peer's next frame may be the first proposal of the new epoch. A node
+// that lacks more has to catch up anyway, and leaves them to a worker.
 void SupNode::receive_epochs(PeerId from, ByteView frame) {
   const auto message = decode<sup::Message>(frame.subspan(1));
   if (!message) return ban(from, std::string(explain(message.error())));
   if (const auto* asked = std::get_if<AskEpochs>(&*message)) return say(committees().answer(*asked), from);
   const auto& ends = std::get<EpochEnds>(*message);
-  if (ends.newest > committees().epoch()) {
-    flush();
-    CommitteeChain longer = committees();
-    if (const auto good = longer.add(ends); !good) return ban(from, std::string(explain(good.error())));
-    if (longer.epoch() > committees().epoch()) enter(std::move(longer));
-  }
-  if (ends.newest > committees().epoch()) heard_in(from, ends.newest);
+  const EpochNumber own = committees().epoch();
+  if (ends.newest <= own) return;
+  const auto& all = ends.ends.items;
+  const auto first = std::ranges::find(all, own, &EpochEnd::epoch);
+  const bool has_several = std::ranges::find(first, all.end(), own + 1, &EpochEnd::epoch) != all.end();
+  if (!has_several) return take_epochs(from, ends.newest, extended(committees(), ends));
+  if (std::exchange(is_verifying_epochs_, true)) return;
+  parts_.pool.run([this, from, ends, known = committees(), lives = lives_](std::size_t /*thread*/) -> WorkerPool::Then {
+    return [this, from, newest = ends.newest, longer = extended(known, ends), lives] {
+      if (!*lives) return;
+      is_verifying_epochs_ = false;
+      take_epochs(from, newest, longer);
+    };
+  });
+}
+
+void SupNode::take_epochs(PeerId from, EpochNumber newest, Checked<CommitteeChain> longer) {
+  if (!longer) return ban(from, std::string(explain(longer.error())));
+  flush();
+  if (longer->epoch() > committees().epoch()) enter(*std::move(longer));
+  if (newest > committees().epoch()) heard_in(from, newest);
 }
 
 }  // namespace caduceus

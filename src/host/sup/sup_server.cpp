@@ -66,11 +66,12 @@ SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis,
       member_(std::move(member)),
       first_rules_(genesis_.rules(member_.committees.at(0))),
       store_(std::move(sup_store)),
+      dealing_(genesis_.seat_rules()),
       ledger_({genesis_.network(), *member_.committees.at(0).committee, first_rules_, mblock_hash(genesis_.first_mblock()),
-               genesis_.anchoring, genesis_.timing.observe, sup::most_verified_in_time(genesis_.timing.base), genesis_.seat_rules()},
+               genesis_.anchoring, genesis_.timing.observe, sup::most_verified_in_time(genesis_.timing.base), dealing_.rules()},
               *store_) {
   pool_.emplace(loop, options.threads);
-  service_.emplace(genesis_, ledger_, *store_, *pool_, options.threads, [this] { look_at_members(); });
+  service_.emplace(genesis_, ledger_, dealing_, *store_, *pool_, options.threads, [this] { look_at_members(); });
   const auto seat = [this](const Roster& roster) { return take_seat(genesis_, roster, member_.self, member_.keys()); };
   const auto check = [this](std::size_t thread, const Roster& roster, const sup::Rules& rules) {
     return service_->body_check(thread, roster, rules);

@@ -77,6 +77,7 @@ class SupServer {
   SupMember member_;
   sup::Rules first_rules_;
   std::unique_ptr<SupStore> store_;
+  DealingPrecomputer dealing_;
   sup::SupLedger ledger_;
   std::optional<SupService> service_;
   std::unique_ptr<SupNode> node_;

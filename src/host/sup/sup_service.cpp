@@ -38,9 +38,9 @@ struct SupService::Thread {
   TransactionVerifier transactions;
 };
 
-SupService::SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, const SupStore& store, WorkerPool& pool, std::size_t threads,
-                       std::function<void()> look_at_members)
-    : genesis_(genesis), ledger_(ledger), store_(store), workers_(pool), look_at_members_(std::move(look_at_members)) {
+SupService::SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, DealingPrecomputer& dealing, const SupStore& store,
+                       WorkerPool& pool, std::size_t threads, std::function<void()> look_at_members)
+    : genesis_(genesis), ledger_(ledger), dealing_(dealing), store_(store), workers_(pool), look_at_members_(std::move(look_at_members)) {
   const TransactionKeys keys = genesis.transaction_keys();
   const auto verified = std::make_shared<SharedSignatureCache>();
   for (std::size_t i = 0; i < threads; ++i) threads_.push_back(std::make_unique<Thread>(keys, verified));
@@ -50,7 +50,8 @@ SupService::~SupService() = default;
 
 sup::BodyCheck SupService::body_check(std::size_t thread, const Roster& roster, const sup::Rules& rules) {
   Thread& own = *threads_[thread];
-  return sup::SupBodyCheck(roster.name, *roster.committee, rules, own.transactions, own.random);
+  return sup::SupBodyCheck(roster.name, *roster.committee, rules, own.transactions, own.random,
+                           [this](std::span<const SupTransaction> passed) { dealing_.precompute(passed); });
 }
 
 void SupService::on_frame(PeerId from, Channel channel, Bytes content) {
@@ -220,6 +221,9 @@ void SupService::verify() {
   workers_.run([this, batch = std::move(batch), askers = std::move(askers)](std::size_t thread) mutable -> WorkerPool::Then {
     Thread& own = *threads_[thread];
     auto verified = std::make_shared<std::vector<Checked<VerifiedTransaction>>>(own.transactions.verify_each(std::move(batch), own.random));
+    for (const auto& one : *verified) {
+      if (one) dealing_.precompute({&one->value(), 1});
+    }
     return [this, verified = std::move(verified), askers = std::move(askers)] {
       is_verifying_ = false;
       if (!waiting_.empty()) verify();
@@ -284,6 +288,7 @@ void SupService::on_turn() {
 }
 
 void SupService::on_committed(const std::vector<SupBlock>& /*blocks*/) {
+  dealing_.follow(ledger_.shared_state());
   if (med_.follow && node_->replica().proof()) med_.follow(*node_->replica().proof());
   if (!until_current_.empty() && is_current()) {
     for (Waiting& one : std::exchange(until_current_, {})) wait(std::move(one));

@@ -7,6 +7,7 @@
 #include "core/med/query.h"
 #include "core/sup/query.h"
 #include "host/runtime/system.h"
+#include "host/sup/dealing_precomputer.h"
 #include "host/sup/sup_node.h"
 
 namespace caduceus {
@@ -17,8 +18,8 @@ using Relay = List<SupTransaction, 256, 1>;
 class SupService final : public Service {
  public:
   // `look_at_members` is called after each commit, and when an epoch begins. REQUIRES: all arguments outlive the service.
-  SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, const SupStore& store, WorkerPool& pool, std::size_t threads,
-             std::function<void()> look_at_members);
+  SupService(const sup::Genesis& genesis, sup::SupLedger& ledger, DealingPrecomputer& dealing, const SupStore& store, WorkerPool& pool,
+             std::size_t threads, std::function<void()> look_at_members);
   ~SupService() override;
 
   // Returns the check that consensus uses for bodies on a thread, in an epoch. It does not verify a transaction again
@@ -38,6 +39,7 @@ class SupService final : public Service {
   // Begins to serve. REQUIRES: the node has not started.
   void serve(SupNode& node) {
     node_ = &node;
+    dealing_.follow(ledger_.shared_state());
     found_ = node.replica().committed().height();
   }
 
@@ -70,7 +72,7 @@ class SupService final : public Service {
 
   void answer(const Asker& asker, const sup::Reply& reply);
   void receive(const Asker& asker, SupTransaction transaction);
-  // Says whether a word about the master secrets is looked at, which takes the loop's time. A client may bring the
+  // Says whether a word about the master secrets is looked at, which takes a worker's time. A client may bring the
   // authority's alone, and a peer one a second. A hospital proposes its own word itself, if its peers have dropped it.
   [[nodiscard]] bool may_bring(const Asker& asker, const CustodyTerms& terms);
   // Says whether a hospital of release 0.1.0 still follows the chain.
@@ -106,6 +108,7 @@ class SupService final : public Service {
 
   const sup::Genesis& genesis_;
   sup::SupLedger& ledger_;
+  DealingPrecomputer& dealing_;
   const SupStore& store_;
   WorkerPool& workers_;
   SupNode* node_ = nullptr;

@@ -148,7 +148,7 @@ class Tending {
 std::optional<CustodyView> CustodyView::of(const TrieDraft& state, const sup::SeatRules& rules) {
   auto round = state.record<sup::CustodyRound>(sup::StateKey::custody_round());
   if (!round) return std::nullopt;
-  auto deals = sup::standing_deals(state, *round);
+  auto deals = sup::standing_deals(state, *round, rules.custody.cache.get());
   return CustodyView{rules.custody.net,
                      sup::seated_in(state, rules),
                      state.record<sup::SblockTip>(sup::StateKey::tip()).value().time,

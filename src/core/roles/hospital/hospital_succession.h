@@ -8,7 +8,7 @@
 namespace caduceus::roles {
 
 constexpr std::uint32_t daily_successors_of_patient = 3;
-// A fifth of a hospital's daily admissions, so that patients cannot use up the front desk's.
+// At most a fifth of a hospital's daily admissions, so that patients cannot use up the front desk's.
 constexpr std::uint32_t daily_successors_of_hospital = 200;
 
 // Errors: Reject::successor_limit, if the patient or the hospital has reached today's limit.
