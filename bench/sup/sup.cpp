@@ -8,6 +8,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <ostream>
+#include <thread>
 
 #include "bench/sup/abuse.h"
 #include "host/store/durable_file.h"
@@ -61,9 +62,17 @@ void print(const nlohmann::ordered_json& figures, bool json, std::ostream& out) 
   out << std::flush;
 }
 
+sup::VoteRouting routing_of(const SupBenchOptions& options) {
+  return sup::routing_for(options.replicas, sup::routing_named(options.votes));
+}
+
 nlohmann::ordered_json heading(const SupBenchOptions& options, std::string_view mode) {
   const bool is_bls = options.bls || options.replicas > SignaturePart::most_listed;
-  return {{"mode", mode}, {"replicas", options.replicas}, {"depth", options.depth}, {"signatures", is_bls ? "bls" : "list"}};
+  return {{"mode", mode},
+          {"replicas", options.replicas},
+          {"depth", options.depth},
+          {"signatures", is_bls ? "bls" : "list"},
+          {"votes", name(routing_of(options))}};
 }
 
 void add_load(nlohmann::ordered_json& figures, LoadFigures& load) {
@@ -177,16 +186,51 @@ void measure_real(const SupBenchOptions& options, Consortium& consortium, std::o
   print(figures, options.json, out);
 }
 
+// Measures the CPU time of all hospitals for an empty block, and for a request that comes alone.
+void measure_votes(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+  const TemporaryFolder folder;
+  Cluster cluster(consortium, real_ones(folder));
+  cluster.start_all();
+  RealClient client(consortium, cluster);
+  client.wait_until_all_are_connected();
+  client.one_by_one(consortium.world.doctors());  // fills the caches of identities
+  const auto height = [&] { return client.newest(0).block.height.value(); };
+  const auto wait_for_blocks = [&](std::uint64_t blocks) {
+    for (const std::uint64_t end = height() + blocks; height() < end;) std::this_thread::sleep_for(std::chrono::milliseconds(250));
+  };
+  constexpr std::size_t count = 40;
+  nlohmann::ordered_json figures = heading(options, "votes");
+  std::uint64_t first = height();
+  const Meter requests(cluster);
+  figures["request.p50_ms"] = in_hundredths(client.one_by_one(count).quantile(0.5));
+  figures["request.cpu_ms"] = in_hundredths(1000 * requests.finish().cpu_replicas / count);
+  figures["request.blocks"] = in_hundredths(static_cast<double>(height() - first) / count);
+  wait_for_blocks(2);
+  first = height();
+  const Meter idle(cluster);
+  wait_for_blocks(count);
+  const auto blocks = static_cast<double>(height() - first);
+  const LoadFigures spent = idle.finish();
+  figures["block.cpu_ms"] = in_hundredths(1000 * spent.cpu_replicas / blocks);
+  figures["block.bytes"] = std::round(static_cast<double>(spent.bytes) / blocks);
+  print(figures, options.json, out);
+}
+
 }  // namespace
 
 Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   Consortium consortium(2026, options.replicas, 4);
   consortium.genesis.commit_depth = static_cast<Byte>(options.depth);
   if (options.bls) consortium.genesis.format = {sup::Genesis::with_orders};
+  consortium.genesis.votes = {routing_of(options)};
+  // No view may time out, although all hospitals share one machine.
+  if (options.mode == "votes") consortium.genesis.timing = {.base = 10'000, .idle = 250};
   consortium.world.move_to(consortium.genesis.network());
   if (options.mode == "door") return measure_door(options, consortium, out);
   if (options.mode == "order") {
     measure_order(options, consortium, out);
+  } else if (options.mode == "votes") {
+    measure_votes(options, consortium, out);
   } else if (options.mode == "abuse") {
     measure_abuse(options, consortium, out);
   } else {

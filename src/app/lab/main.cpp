@@ -143,11 +143,13 @@ void add_bench_sup(CLI::App& parent, int& status) {
   sup.add_flag("--json", options->json, "one JSON object a line, not a table");
   sup.add_option(
          "--mode", options->mode,
-         "order: 32-byte commands, in memory; real: signed tx_ur, verified, executed, synced; abuse: real, while one hospital lies; " "door: real, while wrk asks one hospital for pages")
-      ->check(CLI::IsMember({"order", "real", "abuse", "door"}))
+         "order: 32-byte commands, in memory; real: signed tx_ur, verified, executed, synced; abuse: real, while one hospital lies; " "door: real, while wrk asks one hospital for pages; votes: CPU time of an empty block and of a single request")
+      ->check(CLI::IsMember({"order", "real", "abuse", "door", "votes"}))
       ->capture_default_str();
   sup.add_option("--replicas", options->replicas, "hospitals")->type_name("N")->check(CLI::Range(4, 31))->capture_default_str();
   sup.add_option("--depth", options->depth, "commit depth")->check(CLI::Range(2, 3))->capture_default_str();
+  sup.add_option("--votes", options->votes, "vote routing; by default as in a new network of this size")
+      ->check(CLI::IsMember({"linear", "all"}));
   sup.add_flag("--bls", options->bls, "BLS certificates, as in older and in large networks, not lists of signatures");
   sup.add_option("--outstanding", options->outstanding, "commands under way")
       ->type_name("N")

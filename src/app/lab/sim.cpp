@@ -113,6 +113,7 @@ int run_sup(const SupOptions& options) {
 struct CountOptions {
   std::uint64_t heights = 200;
   std::uint64_t seeds = 5;
+  std::string votes;
   bool json = false;
 };
 
@@ -123,6 +124,8 @@ bool count_row(const CountOptions& options, std::uint16_t n, unsigned depth, boo
   const std::uint64_t seeds = down ? options.seeds : 1;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     SupSetup setup{.seed = seed, .replicas = n, .depth = depth, .faults = {.down = down}, .plant = {}};
+    // Format 2 differs from format 3 only in its linear votes.
+    if (caduceus::sup::routing_for(n, caduceus::sup::routing_named(options.votes)) == caduceus::sup::VoteRouting::linear) setup.format = 2;
     const DecisionCost cost = decision_cost(setup, options.heights);
     if (cost.heights == 0) has_decided = false;
     mean.messages_a_decision += cost.messages_a_decision / static_cast<double>(seeds);
@@ -297,6 +300,8 @@ void add_sim(CLI::App& app, int& status) {
       ->type_name("N")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
+  messages.add_option("--votes", count->votes, "vote routing; by default as in a new network of each size")
+      ->check(CLI::IsMember({"linear", "all"}));
   messages.add_flag("--json", count->json, "one JSON object a row");
   messages.callback([count, &status] { status = count_messages(*count); });
 
