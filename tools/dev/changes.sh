@@ -5,7 +5,7 @@
 last_unlinted_commit=4e68490
 
 # Prints the commit that the work in hand is compared with: CADUCEUS_BASE; else the upstream branch, where this one is
-# ahead of it; else, as in CI's fresh clone, the newest commit that is a day older than HEAD. Nothing if there is none.
+# ahead of it; else, as in CI's fresh clone, the newest commit that is 12 hours older than HEAD. Nothing if there is none.
 base_commit() {
   local fork newest
   if [[ -n ${CADUCEUS_BASE-} ]]; then
@@ -13,7 +13,7 @@ base_commit() {
   elif fork=$(git merge-base HEAD '@{upstream}' 2>/dev/null) && [[ $fork != "$(git rev-parse HEAD)" ]]; then
     echo "$fork"
   elif newest=$(git log -1 --format=%ct 2>/dev/null); then
-    git rev-list -1 --before="@$((newest - 86400))" HEAD
+    git rev-list -1 --before="@$((newest - 43200))" HEAD
   fi
 }
 
