@@ -944,7 +944,10 @@ export type HospitalInputs = {
   /** Show the node's storage, its progress on both chains, and any warnings */
   "status": {};
   /** Verify the audit log, and check it against SUP */
-  "audit": {};
+  "audit": {
+    /** Verify every entry again, not only the new ones */
+    "all"?: boolean;
+  };
   /** Show the audit log: who accessed which records, and on what basis */
   "log": {
     /** Only entries after this number */
@@ -1046,9 +1049,26 @@ export type HospitalInputs = {
     "title"?: string;
     /** Show at most this many, newest first */
     "newest"?: number;
+    /** Continue the same search where it stopped */
+    "cursor"?: string;
+    /** Stop after a few thousand rows were searched, and print a cursor */
+    "quick"?: boolean;
   };
   /** List the registered patients and their record counts */
-  "patients": {};
+  "patients": {
+    /** Only this patient: a patient id or its prefix */
+    "patient"?: string;
+    /** The beginnings of a name's words or of a birth date: lee ann 1950-03 */
+    "name"?: string;
+    /** Show at most this many patients */
+    "most"?: number;
+    /** Continue the same search where it stopped */
+    "cursor"?: string;
+    /** Stop after a few thousand rows were searched, and print a cursor */
+    "quick"?: boolean;
+    /** Only the patients with these whole ids */
+    "id"?: string[];
+  };
   /** Permanently erase a record by destroying its key and salt */
   "erase": {
     /** The record number, such as 1.24, with --patient; or the record's id on MED (htxM) or its prefix */
@@ -1198,6 +1218,13 @@ export type HospitalInputs = {
   };
   /** Show which hospitals hold shares of the master secrets */
   "shares": {};
+  /** Show the rules that a quorum of members sets, or vote to change one */
+  "rules": {
+    /** Vote for this limit on each hospital's enrolments per day */
+    "admissions"?: number;
+    /** Vote for this routing of consensus votes, from the next epoch on */
+    "votes"?: "linear" | "all";
+  };
   /** Agree to take over the records of a member that is closing */
   "take-over": {
     /** The member that is closing */
@@ -1256,6 +1283,7 @@ export type HospitalOperations = {
   "expel": { input: HospitalInputs["expel"]; report: MemberVote; writes: true };
   "rotate": { input: HospitalInputs["rotate"]; report: MemberKeyRotation; writes: true };
   "shares": { input: HospitalInputs["shares"]; report: MasterShares; writes: false };
+  "rules": { input: HospitalInputs["rules"]; report: ConsortiumRules; writes: true };
   "take-over": { input: HospitalInputs["take-over"]; report: AgreedTakeOver; writes: true };
   "close": { input: HospitalInputs["close"]; report: HospitalClosure; writes: true };
 };
@@ -1566,6 +1594,14 @@ export type ConsortiumMembers = {
   rotates: number | null;
   changes: MemberChangeRow[];
   motions: MemberMotionRow[];
+};
+
+export type ConsortiumRules = {
+  admissions: number;
+  quorum: number;
+  votes: "linear" | "all";
+  next_votes: "linear" | "all";
+  motions: RuleMotionRow[];
 };
 
 export type ContradictionRow = {
@@ -2017,10 +2053,12 @@ export type HospitalPatientRow = {
   born?: string;
   representative?: RepresentativeOutput;
   replaced_by?: string;
+  former?: string[];
 };
 
 export type HospitalPatients = {
   patients: HospitalPatientRow[];
+  next?: string;
 };
 
 export type HospitalRecordRow = {
@@ -2039,6 +2077,7 @@ export type HospitalRecordRow = {
 
 export type HospitalRecords = {
   records: HospitalRecordRow[];
+  next?: string;
 };
 
 export type HospitalStatus = {
@@ -2113,6 +2152,8 @@ export type LogCheck = {
   emergencies: number;
   handed_over: number;
   lost: LostPeriodRow[];
+  verified_earlier: number;
+  compared: number;
 };
 
 export type LoggedDoctors = {
@@ -2737,6 +2778,12 @@ export type RevokedConsent = {
 
 export type RevokedToken = {
   revoked: string;
+};
+
+export type RuleMotionRow = {
+  rule: "admissions" | "votes";
+  value: string;
+  approvers: string[];
 };
 
 export type SavedRecord = {
