@@ -4,7 +4,7 @@ import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
 import { formatDate, formatSize, formatTime } from "../format.ts";
 import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
-import { Button, Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
 import { RecordAuthor } from "../records/origin.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { say, tell } from "../words/desk.ts";
