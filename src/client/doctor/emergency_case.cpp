@@ -58,7 +58,10 @@ class IndexReader {
     constexpr std::uint32_t spare = 16, at_once = 128;
     std::vector<Identity> hospitals = members_ever();
     std::vector<roles::CaseHospital>& linked = opened_.hospitals.value.emplace().items;
-    for (std::uint32_t next = 0, found = 0; found < count && next < roles::most_entries; hospitals.clear()) {
+    static_assert(roles::most_entries >= med::IndexLimits::extended_entries);
+    // Entries under an earlier vault key count too, and are never found.
+    const std::uint32_t end = std::max(med::IndexLimits::entries, 4 * count);
+    for (std::uint32_t next = 0, found = 0; found < count && next < end; hospitals.clear()) {
       const std::uint32_t first = next;
       std::vector<Bytes> keys;
       for (const Identity& hospital : hospitals) keys.push_back(key_of(roles::hospital_entry_id(vault_, hospital)));

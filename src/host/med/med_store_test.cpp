@@ -482,6 +482,19 @@ TEST_F(med_pruning, a_pruned_store_proves_every_record_and_no_change_of_it_goes_
   EXPECT_EQ(fault_of(host), "");
 }
 
+TEST_F(med_pruning, a_start_reads_eleven_headers_and_no_body_or_state) {
+  fill(1, 1);
+  for (int i = 0; i < 30; ++i) host.mine();
+  anchor();
+  prune(host, Height(10));
+  store::Batch batch;
+  for (Height old; old <= Height(20); ++old) batch.erase(MedStore::Columns::headers, mblock_hash(*host.store->header_at(old)));
+  for (const store::Column column : {MedStore::Columns::state, MedStore::Columns::bodies}) batch.erase_range(column, {}, Bytes(99, 0xff));
+  ASSERT_TRUE(host.disk.write(batch));
+  host.start();
+  EXPECT_EQ(host.best().height(), Height(31));
+}
+
 TEST_F(med_pruning, a_pruned_body_cannot_leave_out_a_bundle) {
   const MedBody body = world.body({world.round(0, host.time, 1), world.round(1, host.time, 1)});
   const MerkleTree tree = transaction_tree(body);

@@ -15,7 +15,7 @@
 
 namespace caduceus::roles {
 
-constexpr std::size_t most_entries = 4096;
+constexpr std::size_t most_entries = 16'384;  // as many as an index can have
 constexpr std::uint64_t case_life = 86'400'000;  // ms
 
 enum class ListState : std::uint8_t { no_answer = 1, older_release = 2, answered = 3 };
