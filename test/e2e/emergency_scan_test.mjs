@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { concat, text, u8, u32, variable } from '../../tools/vectors/protocol/encoding.mjs';
 import { until } from './newcomers.mjs';
 import { RoundTrips } from './round_trips.mjs';
 import { networkWith } from './slow_links.mjs';
@@ -57,8 +58,27 @@ async function makeEmergencies(patient, reads) {
   for (let i = 0; i < reads; ++i) await emergency('read', '--case', opened.case, '--all', '--out', net.path(`read-${i}`));
 }
 
+// A browser asks all hospitals in one request to its gateway.
+async function gatewayTakesBatches(gateway) {
+  const post = (body) => fetch(`http://${gateway}/wallet/relay?to=several`, { method: 'POST', body });
+  const hello = concat(u8(0), u8(1), text(''), randomBytes(32));
+  const { h1, h3 } = net.network.hospitals;
+  const frameFor = (name, frame) => concat(text(name), variable(frame));
+  const frames = [frameFor(h1.records, hello), frameFor('nobody', hello), frameFor(h3.records, u8(9)), frameFor(h3.sup, hello)];
+  let rest = Buffer.from(await (await post(concat(u32(4), ...frames))).arrayBuffer()).subarray(4);
+  for (const hospital of ['h1', undefined, undefined, 'h3']) {
+    const end = 4 + rest.readUInt32BE(0);
+    assert.equal(rest.toString('latin1', 4, end).match(/hospital.(h\d)/)?.[1], hospital); // in its certificate
+    rest = rest.subarray(end);
+  }
+  for (const wrong of ['junk', u32(0), concat(u32(129), ...new Array(129).fill(frames[0]))]) assert.equal((await post(wrong)).status, 400);
+}
+
 await runAndReset(net, async () => {
+  const gateway = `127.0.0.1:${net.port + 48}`;
+  net.serveOptions.h2 = ['--door', gateway, '--door-url', `http://${gateway}`];
   await net.up();
+  await gatewayTakesBatches(gateway);
   const { sup } = net.network.hospitals.h2;
   const relay = async (hospital, address) => counter.relay(hospital, address === sup ? await metered(address) : address);
   const where = await networkWith(net, 'relayed.json', relay);
