@@ -82,7 +82,7 @@ void RecordAdmin::on(RecordCall call, const roles::AskLog& ask) {
   std::uint64_t number = ask.after;
   while (number < end && list.entries.items.size() < most_entries) {
     auto entry = log.entry(++number, chain);
-    CHECK(entry.has_value());
+    if (!entry) return context_.refuse(call, Reject::access_log);
     list.entries.items.push_back(*std::move(entry));
   }
   list.is_all = number >= end;
