@@ -44,7 +44,10 @@ async function checkFiles() {
   assert.equal(typo.status, 2);
   assert.match(typo.err, /draft\.conf: line 2: unknown setting metrcs: did you mean metrics\?/);
   assert.match((await check('metrcs = 7009', '--lang', 'zh')).err, /第 1 行.*未知设置/);
-  for (const listener of ['metrics', 'gateway', 'web', 'fhir', 'mllp']) assert.match((await check(`${listener} = 70000`)).err, /70000/);
+  for (const listener of ['metrics', 'gateway', 'web', 'fhir', 'mllp']) {
+    assert.match((await check(`${listener} = 70000`)).err, /70000/);
+    assert.match((await check(`${listener} = h1.example:7009`)).err, /h1\.example/);
+  }
 }
 
 async function startConfigured() {
@@ -56,6 +59,7 @@ async function startConfigured() {
     cpu-share = 1
     gateway = 127.0.0.1:${gatewayPort}
     gateway-connections = 9000
+    trusted-proxy = 127.0.0.2
     web = 127.0.0.1:${portalPort}
     web-connections = 32
     fhir = ${fhirPort}

@@ -131,6 +131,8 @@ Result<Report> join_steps(const HospitalJoinOptions& options) {
   TRY(JoinedNetwork joined, network_to_join(options, token, *member));
   TRY_VOID(confirm_network(options, joined.genesis));
   TRY_VOID(check_sup_member(*member, joined.genesis));
+  if (joined.genesis.place_of(self))
+    return failure("{0} is a founding member, and does not have to join: run caduceus hospital init", {self.name.value});
   TRY(const CommitteeChain committees, load_epochs(options.directory, joined.genesis.committees()));
   if (committees.newest().place_of(self))
     return join_report(options, self, "member").say(options.say(Phrase::seat_joined, {self.name.value}));

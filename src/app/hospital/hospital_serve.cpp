@@ -1,6 +1,7 @@
 // Runs `caduceus hospital serve`: a hospital's node on both chains, its records port and its public door, in one
 // process.
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/address.hpp>
 
 #include "app/fhir_options.h"
 #include "app/hospital/hospital_commands.h"
@@ -24,6 +25,7 @@
 #include "host/runtime/runtime.h"
 #include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
+#include "http/listen_address.h"
 
 namespace caduceus {
 namespace {
@@ -200,8 +202,18 @@ Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions
 
 // Opens no port and writes nothing, so the node may be running.
 Result<void> check_listeners(const HospitalServeOptions& options) {
-  if (!options.metrics.empty()) TRY_VOID(metrics_place(options.metrics));
-  if (options.fhir.is_on()) TRY_VOID(options.fhir.place(options));
+  std::vector<std::optional<HttpPlace>> places{parse_listen_address(options.door.place), parse_listen_address(options.mllp.place)};
+  if (!options.metrics.empty()) {
+    TRY(places.emplace_back(), metrics_place(options.metrics));
+  }
+  if (options.fhir.is_on()) {
+    TRY(places.emplace_back(), options.fhir.place(options));
+  }
+  for (const auto& place : places) {
+    boost::system::error_code is_name;
+    if (place) boost::asio::ip::make_address(place->address, is_name);
+    if (is_name) return failure("cannot listen on {0}: give an IP address of this machine, not a name", {place->address});
+  }
   TRY_VOID(options.door.check(options));
   TRY_VOID(options.pages.check(language_of(options.language)));
   TRY_VOID(options.mllp.check());
