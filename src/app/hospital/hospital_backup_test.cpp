@@ -173,8 +173,16 @@ TEST_F(hospital_backup, shares_table_files_with_the_last_one_but_no_erased_key) 
   EXPECT_LT(copied(), 100'000);
   EXPECT_GT(copied(" --full"), 1'000'000);
   EXPECT_TRUE(has_key());
-  const Outcome erased = caduceus("hospital erase --reason order --dir " + path("h1") + " --record " + to_hex(Bytes32{1}) + sesame());
-  ASSERT_EQ(erased.status, 0) << erased.output;
+  // The fixture's patient has no card, so the node could not send the receipt of an erasure.
+  node_.reset();
+  {
+    const auto store = store::open_rocks_store(path("h1/records"), RecordContext::columns).value();
+    const auto blobs = store::open_file_blob_store(path("h1/blobs")).value();
+    MemberSecrets secrets = secrets_of("h1");
+    SystemRandom random;
+    ASSERT_TRUE(RecordStore::open(*store, *blobs, hospital_keys(secrets).records, random)->erase(bodies_[1]));
+  }
+  serve("h1");
   EXPECT_LT(copied(), 100'000);
   EXPECT_FALSE(has_key() || fs::exists(body(1, "backup/blobs")));
   EXPECT_EQ(run("cd " + path("backup") + " && sort -k2 blobs-* | uniq -u -f1 | sha256sum --check --quiet --strict").status, 0);
