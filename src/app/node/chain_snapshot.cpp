@@ -216,7 +216,7 @@ class Taking {
     if (!med_state_) {
       if (state_) return misplaced();
       TRY_VOID(take_state());
-      med_state_.emplace(committees_, terms_.genesis, MedPruning(), state_->anchor().height);
+      med_state_.emplace(committees_, terms_.genesis, MedPruning(), state_->anchor().height, state_->anchor().block);
     }
     const auto batch = med_state_->take(content);
     if (!batch) return words_.refuse(Phrase::block_in_snapshot, batch.error());

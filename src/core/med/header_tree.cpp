@@ -109,6 +109,9 @@ Checked<const HeldHeader*> HeaderTree::add(const MblockHeader& header, Time now)
 // Makes room if anything lighter can go: the lightest tip, and an invalid one before all others. A header that becomes
 // the heaviest is taken in any case.
 bool HeaderTree::has_room_for(const HeldHeader& parent, const Work& work) {
+  // A node that is far behind holds a single branch, and must not search it for each header.
+  const bool is_one_branch = headers_.size() == best_header_->height().value() - root_->height().value() + 1;
+  if (is_one_branch) return work > best_header_->work;
   std::set<const HeldHeader*> stay{root_, best_header_, best_block_, &parent};
   for (const HeldHeader* held : by_arrival_) stay.insert(held->parent);
   const auto weight = [](const HeldHeader* held) { return held->body == BodyState::invalid ? Work() : held->work; };

@@ -39,12 +39,13 @@ class med_server : public testing::Test {
   }
 
   static Identity identity(std::size_t i) { return {Role::miner, {"m" + std::to_string(i)}, 1}; }
-  void start(std::size_t i) {
+  void start(std::size_t i, std::optional<std::uint64_t> kept_bodies = std::nullopt) {
     std::vector<Identity> peers;
     for (std::size_t other = 0; other < n; ++other) {
       if (other != i) peers.push_back(identity(other));
     }
     MedServer::Options options;
+    options.kept_bodies = kept_bodies;
     if (mines[i]) options.mining = MedServer::Mining{identity(i), 1, 20};
     auto server = MedServer::open(loop_, terms_, peers, *stores_[i], options);
     ASSERT_TRUE(server) << server.error().message;
@@ -179,6 +180,18 @@ TEST_F(med_server, miners_do_not_signal_while_a_peer_is_of_an_earlier_release) {
   earlier.reset();
   start(2);
   EXPECT_TRUE(run_until([&] { return chain(2).best().signals > 0; }));
+}
+
+TEST_F(med_server, only_a_node_that_prunes_fetches_a_state_because_it_is_far_behind) {
+  MblockHeader far = terms_.genesis;
+  far.height = Height(2 * med::HeaderTree::most_headers);
+  for (std::size_t i = 0; i < 2; ++i) nodes_[i]->server->node().follow(committee_.anchor(terms_.net, far, far.height));
+  for (int round = 0; round < 2; ++round) {  // by the second one, the others have decided, too
+    nodes_[2].reset();
+    start(2, 10);
+    ASSERT_TRUE(run_until([&] { return nodes_[2]->server->node().is_joining(); }));
+  }
+  for (std::size_t i = 0; i < 2; ++i) EXPECT_FALSE(nodes_[i]->server->node().is_joining());
 }
 
 TEST(miner, takes_no_more_than_its_share) {

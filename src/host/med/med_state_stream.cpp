@@ -94,12 +94,14 @@ Result<Bytes> MedStateWriter::next() {
   return chunk;
 }
 
-MedStateReader::MedStateReader(CommitteeChain committees, const MblockHeader& root, const MedPruning& pruning, Height least)
+MedStateReader::MedStateReader(CommitteeChain committees, const MblockHeader& root, const MedPruning& pruning, Height least,
+                               const MblockHash& anchored)
     : committees_(std::move(committees)),
       root_(mblock_hash(root)),
       pruning_(pruning),
       generation_(pruning.generation == 1 ? 2 : 1),
-      least_(std::max(least, root.height + 1)) {
+      least_(std::max(least, root.height + 1)),
+      anchored_(anchored) {
   pruning_.joining = root.height;
 }
 
@@ -134,6 +136,7 @@ Checked<void> MedStateReader::take_anchor(ByteView item, store::Batch& batch) {
   const SupRoots& roots = anchor.certificate.block.roots;
   if (roots.anchor != mblock_hash(anchor.header) || roots.anchor_height != anchor.header.height) return reject(Reject::snapshot_roots);
   if (anchor.header.height < least_) return reject(Reject::mblock_height);
+  if (epoch_of(anchor.certificate.block.view) < committees_.epoch() && roots.anchor != anchored_) return reject(Reject::epoch_ended);
   walk_ = TrieWalk(anchor.header.state);
   next_block_ = roots.anchor;
   anchor_ = std::move(anchor.certificate);

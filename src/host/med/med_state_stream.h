@@ -38,7 +38,9 @@ class MedStateWriter {
 class MedStateReader {
  public:
   // Reads for a store with this newest final block and this pruning. A state below the height `least` is refused.
-  MedStateReader(CommitteeChain committees, const MblockHeader& root, const MedPruning& pruning, Height least);
+  // An ended committee's keys may have been stolen, so its certificate counts only for the block `anchored`.
+  MedStateReader(CommitteeChain committees, const MblockHeader& root, const MedPruning& pruning, Height least,
+                 const MblockHash& anchored = {});
 
   // Takes the next chunk, and returns what is to be written. After a refusal the reader is of no use. Errors:
   // Reject::snapshot_roots, mblock_height, mblock_parent, mblock_transactions, mblock_size, truncated, trailing_bytes, and
@@ -59,6 +61,7 @@ class MedStateReader {
   MedPruning pruning_;
   Generation generation_;
   Height least_;
+  MblockHash anchored_;
   std::optional<CommitProof> anchor_;
   TrieWalk walk_{empty_trie_root};
   MblockHash next_block_{};

@@ -579,6 +579,25 @@ TEST_F(med_pruning, a_store_that_is_behind_takes_a_certified_state_even_after_an
   EXPECT_EQ(fault_of(behind), "");
 }
 
+TEST_F(med_pruning, an_ended_committee_certifies_no_state_but_that_of_the_known_anchor) {
+  const Identity member{Role::hospital, {"h1"}, 1};
+  Roster first = terms.committees.at(0);
+  first.seats.assign(5, Seat{member, {}, Bytes32{1}, {}});
+  CommitteeChain later(first, 3);
+  EpochEnd end;
+  end.closing.height = Height(100);
+  end.closing.change.action = SeatAction::leave;
+  end.closing.change.hospital = member;
+  end.proof.block.roots = closing_roots();
+  end.proof.block.body = body_hash(encode(end.closing));
+  ASSERT_TRUE(later.add_verified(end));
+  host.mine();
+  anchor();
+  const Bytes stream = *MedStateWriter::open(host.disk, Height(0))->next();
+  EXPECT_TRUE(MedStateReader(later, host.genesis, {}, {}, host.best().hash).take(stream));
+  EXPECT_EQ(MedStateReader(later, host.genesis, {}, {}, {1}).take(stream).error(), Reject::epoch_ended);
+}
+
 TEST_F(med_pruning, a_changed_short_or_old_stream_is_refused) {
   fill(1, 1);
   EXPECT_FALSE(MedStateWriter::open(host.disk, Height(0)));

@@ -136,14 +136,16 @@ bool MedUpkeep::needs_state() {
   const med::Chain& chain = node_.node().chain();
   const auto missing = chain.awaited_anchor() ? chain.missing(1) : std::vector<const med::HeldHeader*>();
   const Height needed = missing.empty() ? Height() : missing.front()->height();
-  if (std::exchange(needed_, needed) != needed) needed_since_ = now_;
+  // Time without peers does not count: one that has the body may be about to connect.
+  const bool is_scarce = !missing.empty() && enough_have_pruned(needed);
+  if (std::exchange(needed_, needed) != needed || !is_scarce) needed_since_ = now_;
 
-  // Catching up by blocks holds all of them in memory up to the anchor. A new node that prunes has no use for old bodies.
+  // A node that prunes has no use for old bodies. Any other one takes them for as long as a peer supplies them.
   std::uint64_t most_behind = med::HeaderTree::most_headers;
   if (kept_ && chain.anchor().height() == Height(0)) most_behind = std::min(most_behind, *kept_);
-  if (chain.anchored() > chain.best().height() + most_behind) return enough_have_pruned(Height(0));
+  if (kept_ && chain.anchored() > chain.best().height() + most_behind) return enough_have_pruned(Height(0));
 
-  if (missing.empty() || !enough_have_pruned(needed)) return false;
+  if (!is_scarce) return false;
   const bool is_gone = all_peers([&](const PeerState& peer) { return peer.status && peer.status->pruned >= needed; });
   return now_ > needed_since_ + (is_gone ? 1 : long_patience);
 }
@@ -164,7 +166,9 @@ void MedUpkeep::ask_for_state() {
   // The blocks that an earlier attempt has stored stay, so the state must not be below them.
   const Height least = std::max(*least_, must_read(last_final(store_)));
   const MblockHeader& root = node_.store().root();
-  taking_ = Taking{std::make_shared<MedStateReader>(node_.node().committees(), root, pruning_, least),
+  const auto& newest = node_.node().sup();
+  const MblockHash anchored = newest ? newest->block.roots.anchor : MblockHash();
+  taking_ = Taking{std::make_shared<MedStateReader>(node_.node().committees(), root, pruning_, least, anchored),
                    {NodeClock::wall().value(), 0, root.height},
                    now_,
                    now_};
