@@ -105,7 +105,8 @@ std::size_t scan(WriteSet& step, std::span<const Emergency> emergencies, Height 
     std::vector<RecordName> marked = marked_records(one.second.terms, tokens);
     const auto tells_of_it = [&](const LoggedAccess& entry) { return is_logged_by(entry, one); };
     if (marked.empty() && !earlier.contains(one.first) && std::ranges::none_of(logged, tells_of_it)) continue;
-    step.put(found_emergencies, one.first, FoundEmergency{one.second, {std::move(marked)}});
+    const auto known = step.get(found_emergencies, one.first);  // with its block's time, if no range brought it
+    step.put(found_emergencies, one.first, FoundEmergency{known ? known->record : one.second, {std::move(marked)}});
     ++count;
   }
   if (count > 0) {
