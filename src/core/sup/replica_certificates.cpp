@@ -203,6 +203,8 @@ void Replica::receive(Place sender, const FetchResponse& response) {
   }
   if (response.last.value) learn(*response.last.value);
   if (held) fetch_.advance(*held);
+  // A newer certificate has overtaken the request, so nothing vouches for its target any more.
+  if (!held && fetch_.wanted() && fetch_.wanted()->block != response.target) fetch_.ask_next();
 }
 
 void Replica::receive(Place sender, const SnapshotOffer& offer) {

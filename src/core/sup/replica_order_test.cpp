@@ -57,6 +57,17 @@ TEST_F(replica_order, votes_as_the_state_routes_its_epoch_and_still_follows_othe
   EXPECT_EQ(out_.committed, std::vector{a_.block});
 }
 
+TEST_F(replica_order, asks_again_at_once_if_a_newer_certificate_overtakes_its_fetch) {
+  hear(1, certify(header_));
+  const Place asked = out_.send.at(0).to.value();
+  const SupHeader next = propose(View(2), &header_, certify(header_), 2).block.header;
+  hear(1, certify(next));
+  EXPECT_TRUE(sent<FetchRequest>().empty());
+  hear(asked, FetchResponse{block_hash(header_), {{a_.block}}, {}});
+  ASSERT_EQ(sent<FetchRequest>().size(), 1U);
+  EXPECT_EQ(sent<FetchRequest>().front().target, block_hash(next));
+}
+
 TEST_F(replica_order, counts_its_own_vote_when_that_is_on_disk) {
   replica_->step(*Verifier(net_, committee_, rules_, [](ByteView) { return Checked<void>(); }).verify(1, a_));
   const Output output = replica_->take_output();
