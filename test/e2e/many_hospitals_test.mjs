@@ -3,6 +3,7 @@
 //   node many_hospitals_test.mjs BUILD HOSPITALS
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { inParallel, run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, forTest, hospitals, miners, patients, portsOfMyOwn, runAndReset } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
@@ -81,12 +82,11 @@ async function indexRecord() {
   writeFileSync(net.path('note.txt'), 'Allergic to penicillin.\n');
   await net.of('dr-lee', 'doctor', 'write', ...card(), net.path('note.txt'));
   assert.equal((await run(net.lab, ['scan', '--new', '--out', net.path('scan')])).status, 0);
-  const { slot } = await net.of('pat-a', 'patient', 'biometrics', 'enrol', ...scan(), '--holder', 'h1');
-  const { account } = await net.of('pat-a', 'patient', 'init', ...net.where, '--relay', 'h1');
+  await net.of('pat-a', 'patient', 'biometrics', 'enrol', ...scan(), '--holder', 'h1');
   const isIndexed = async () => {
-    await net.of('pat-a', 'patient', 'sync');
-    const index = await net.of('pat-a', 'light', 'index', '--account', account.match(/[0-9a-f]{64}/)[0]);
-    return index.slot === slot && index.entries === 1;
+    await sleep(2000);
+    const synced = await net.of('pat-a', 'patient', 'sync');
+    return synced.anchored === 1 && synced.not_in_index === 0 && !synced.locks_pending;
   };
   await until('the record is in the emergency index', isIndexed, patience);
 }
