@@ -86,7 +86,15 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
   TRY(const Card card, wallet.card());
   std::uint64_t after = 0;
   for (std::size_t page = 0; page < Mailbox::most_pages; ++page) {
-    TRY(const MailList mail, wallet.hospitals().ask<MailList>(card.relay, Collect{after}));
+    TRY(const auto answer, wallet.hospitals().try_ask<MailList>(card.relay, Collect{after}));
+    if (const auto* const refusal = std::get_if<Refusal>(&answer)) {
+      const auto why = RecordsClient::unexpected(card.relay, *refusal);
+      if (refusal->reason.value != name(Reject::hospital_busy)) return why;
+      // A message that the host cannot read at present holds up nothing else.
+      synced.troubles.push_back(wallet.say(Phrase::mail_not_fetched, {wallet.say(why.value())}));
+      return replicate(wallet, synced.troubles);
+    }
+    const auto& mail = std::get<MailList>(answer);
     TRY_VOID(take_mail(wallet, card.relay, mail.envelopes.items, synced));
     if (!mail.envelopes.items.empty()) after = mail.envelopes.items.back().number;
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));

@@ -56,6 +56,21 @@ TEST_F(long_values, an_emergency_goes_on_without_the_blob_store_and_replaces_a_l
   EXPECT_EQ(refusal(2, patient(), own_slot()), "");
 }
 
+TEST_F(long_values, a_wallet_repairs_a_lost_keyslot_and_a_newer_one_stays) {
+  move_slot();
+  const roles::EncodedSlot newer = make_slot();
+  ASSERT_EQ(leave(1, newer), "");
+  const roles::KeepSlot upkeep{holder(1).context().step().get(roles::slot_cards, patient()).value(), roles::hash_of_slot(slot_), {}};
+  EXPECT_EQ(refusal(1, patient(), upkeep), "");
+  ASSERT_TRUE(holder(1).blobs().erase(stored_slot().blob.id));
+  EXPECT_EQ(refusal(1, patient(), upkeep), name(Reject::keyslot_unknown));
+  EXPECT_EQ(leave(1, slot_), "");
+  pass();
+  holder(1).restart();
+  EXPECT_TRUE(gives_slot());
+  EXPECT_TRUE(holder(1).context().step().get(roles::matching_slots, {patient(), roles::hash_of_slot(newer)}));
+}
+
 TEST_F(long_values, a_slow_store_is_not_waited_for_and_its_keyslot_serves_the_next_try) {
   move_slot();
   holder(1).before_opening.set([&] {
@@ -66,7 +81,7 @@ TEST_F(long_values, a_slow_store_is_not_waited_for_and_its_keyslot_serves_the_ne
   EXPECT_TRUE(gives_slot());
 }
 
-TEST_F(long_values, an_outage_takes_messages_and_skips_none) {
+TEST_F(long_values, an_outage_delays_only_messages_in_blobs_and_loses_none) {
   for (const std::size_t size : {100U, 20'000U, 200U}) deposit(size);
   pass();
   EXPECT_EQ(blob_count(), 1U);
@@ -74,11 +89,24 @@ TEST_F(long_values, an_outage_takes_messages_and_skips_none) {
   deposit(30'000);
   pass();
   EXPECT_EQ(collect(), Numbers{100});
-  EXPECT_EQ(std::get<Refusal>(holder(1).ask_mail(patient(), roles::Collect{1})).reason.value, name(Reject::hospital_busy));
+  EXPECT_EQ(collect(1), (Numbers{200, 30'000}));
+  static_cast<void>(holder(1).ask_mail(patient(), roles::Discard{3}));
+  EXPECT_EQ(std::get<Refusal>(holder(1).ask_mail(patient(), roles::Collect{4})).reason.value, name(Reject::hospital_busy));
   set_down(false);
   pass();
   EXPECT_EQ(blob_count(), 2U);
-  EXPECT_EQ(collect(), (Numbers{100, 20'000, 200, 30'000}));
+  EXPECT_EQ(collect(), (Numbers{30'000, 20'000}));
+  discard_all();
+  EXPECT_EQ(holder(1).context().step().get(roles::mail_shares, patient()).value_or(roles::MailShare{}).bytes, 0U);
+}
+
+TEST_F(long_values, an_unreadable_message_lets_the_next_long_one_go_first) {
+  for (const std::size_t size : {20'000U, 30'000U}) deposit(size);
+  pass();
+  set_down(true);
+  EXPECT_TRUE(std::holds_alternative<Refusal>(holder(1).ask_mail(patient(), roles::Collect{0})));
+  set_down(false);
+  EXPECT_EQ(collect(), (Numbers{30'000, 20'000}));
 }
 
 TEST_F(long_values, a_page_of_lost_and_damaged_messages_hides_no_others) {

@@ -75,6 +75,36 @@ std::uint64_t add_envelopes(roles::MailList& list, std::vector<roles::NumberedMa
   return last;
 }
 
+// Gives a message the next number of its mailbox.
+void move_to_end_of_mailbox(roles::WriteSet& step, const Identity& owner, std::uint64_t number) {
+  roles::MailAccount account = step.get(roles::mail_accounts, owner).value();
+  const std::pair from{owner, number}, to{owner, account.next++};
+  const auto renumber = [&](const auto& table) {
+    const auto row = step.get(table, from);
+    if (!row) return;
+    step.erase(table, from);
+    step.put(table, to, *row);
+  };
+  renumber(roles::mail);
+  renumber(roles::mail_from);
+  renumber(roles::mail_sponsors);
+  step.put(roles::mail_accounts, owner, account);
+}
+
+// Lets other messages overtake one whose blob cannot be read. Skipping it would lose it, since Discard covers all lower numbers.
+void postpone_unreadable_mail(roles::WriteSet& step, const Identity& owner, std::uint64_t unreadable) {
+  std::vector<std::uint64_t> in_blobs;
+  bool is_one_ready = false;
+  step.for_each_from(roles::mail, encode(owner), encode(std::pair{owner, unreadable}), [&](const auto& key, const roles::StoredMail& one) {
+    is_one_ready = one.value.has_value();
+    if (!is_one_ready) in_blobs.push_back(key.second);
+    return !is_one_ready;
+  });
+  // If only blobs are left, the next call begins with another.
+  if (!is_one_ready) in_blobs.resize(in_blobs.size() > 1 ? 1 : 0);
+  for (const std::uint64_t number : in_blobs) move_to_end_of_mailbox(step, owner, number);
+}
+
 }  // namespace
 
 struct RecordLetters::Draft {
@@ -134,10 +164,21 @@ void RecordLetters::on(RecordCall call, const roles::Collect& collect) {
     if (!one.stored.value) blobs.push_back(one.stored.blob);
   }
   const std::uint64_t end = step.get(roles::mail_accounts, call.caller).value().next;
-  auto give = [this, call, end, page = std::move(found)](const LongValueReader::Values& values) mutable {
+  const auto give_others = [this, call, first = found.front().number] {
+    roles::WriteSet reordered = context_.step();
+    postpone_unreadable_mail(reordered, call.caller, first);
+    if (reordered.writes().empty()) return context_.refuse(call, Reject::hospital_busy);
+    std::vector<roles::NumberedMail> others = mailbox(reordered).collect(call.caller, first, most_mail);
+    roles::MailList ready{{}, false};
+    add_envelopes(ready, others, {});
+    context_.write(reordered, [this, call, list = std::move(ready)] {
+      list.envelopes.items.empty() ? context_.refuse(call, Reject::hospital_busy) : context_.answer(call, list);
+    });
+  };
+  auto give = [this, call, end, give_others, page = std::move(found)](const LongValueReader::Values& values) mutable {
     roles::MailList list;
     const std::uint64_t last = add_envelopes(list, page, values);
-    if (last == 0) return context_.refuse(call, Reject::hospital_busy);
+    if (last == 0) return give_others();
     // An empty list would hide the mail behind lost messages.
     if (list.envelopes.items.empty()) return on(call, roles::Collect{last});
     list.is_all = last + 1 == end;

@@ -56,13 +56,21 @@ std::shared_ptr<KeptSlot> RecordSlots::remember(const Identity& patient, const B
 
 void RecordSlots::on(const RecordCall& call, roles::KeepSlot keep) {
   if (call.caller.role != Role::patient || keep.card.patient.identity != call.caller) return context_.refuse(call, Reject::caller_other);
-  if (context_.step().get(roles::matching_slots, {call.caller, keep.hash})) {
+  const auto stored = context_.step().get(roles::matching_slots, {call.caller, keep.hash});
+  if (stored && stored->value) {
     keep.slot.reset();
-  } else if (!keep.slot || roles::hash_of_slot(*keep.slot) != keep.hash) {
+  } else if (keep.slot ? roles::hash_of_slot(*keep.slot) != keep.hash : !stored) {
     return context_.refuse(call, keep.slot ? Reject::keyslot_other : Reject::keyslot_unknown);
   }
   const auto verify = [this, card = keep.card] { return roles::verify(context_.ppub(), card); };
-  take(call, std::make_shared<Arrival>(Arrival{call.caller, std::move(keep.card), std::move(keep.slot), verify}));
+  const auto arrival = std::make_shared<Arrival>(Arrival{call.caller, std::move(keep.card), std::move(keep.slot), verify});
+  if (!stored || stored->value || arrival->slot) return take(call, arrival);
+  const auto confirm = [this, call, arrival](const LongValueReader::Values& values) {
+    // This refusal makes the wallet send the slot.
+    if (values.empty() || !values.front()) return context_.refuse(call, Reject::keyslot_unknown);
+    take(call, arrival);
+  };
+  context_.long_values().read({{stored->blob}, confirm, patience_to_give});
 }
 
 void RecordSlots::on(const RecordCall& call, const roles::SetChoices& set) {
@@ -137,12 +145,16 @@ void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
     roles::take_choices(step, arrival.patient, *arrival.choices, context_.now());
     step.put(roles::med_accounts, arrival.patient, arrival.account);
   }
-  if (arrival.slot) {
+  const std::pair row{arrival.patient, arrival.slot ? roles::hash_of_slot(*arrival.slot) : Bytes32{}};
+  if (arrival.slot && arrival.card && step.get(roles::matching_slots, row)) {
+    // A repair must not displace a newer slot that waits for MED.
+    roles::put_long(step, roles::matching_slots, row, *arrival.slot);
+  } else if (arrival.slot) {
     const auto kept =
         roles::keep_slot(step, arrival.patient, arrival.account, *arrival.slot, context_.chains().keyslots_of(arrival.account),
                          arrival.card ? roles::SlotSource::patient : roles::SlotSource::doctor);
     if (!kept) return context_.refuse(call, kept.error());
-    if (!arrival.card) remember(arrival.patient, roles::hash_of_slot(*arrival.slot), *arrival.slot);
+    if (!arrival.card) remember(arrival.patient, row.second, *arrival.slot);
   }
   context_.write(step, [this, call] {
     context_.answer(call, roles::Done{});
