@@ -81,11 +81,11 @@ struct IndexRoom {
   std::size_t operations = 0;
   bool is_extended = false;
 };
-// Asks MED whether a call may have several operations only if several are due.
+// Asks MED whether a call may have several operations only if several are due, or if the index needs the higher limit.
 Result<IndexRoom> room_for(Wallet& wallet, std::size_t due) {
   constexpr std::size_t most_full_calls = 4;
   const std::size_t calls = calls_at_once - std::min(calls_at_once, pat::calls_to_submit(wallet.step()).size());
-  if (due < 2 || calls == 0) return IndexRoom{calls, false};
+  if (due == 0 || calls == 0 || (due == 1 && pat::room_in_index(wallet.step(), false) > 0)) return IndexRoom{calls, false};
   TRY(const auto since, wallet.med().state(med::StateKey::extended()));
   return IndexRoom{since ? std::min(calls, most_full_calls) * med::IndexLimits::operations : calls, since.has_value()};
 }
@@ -181,7 +181,7 @@ Result<void> write_entries(Wallet& wallet, std::uint64_t next) {
   std::vector<pat::HeldRecord> written = pat::records_to_write_anew(step);
   TRY(const IndexRoom room, room_for(wallet, missing.size() + written.size()));
   if (room.operations == 0 || !pat::has_room_for_entries(step)) return add_calls(wallet, next, {});
-  missing.resize(std::min(missing.size(), room.operations));
+  missing.resize(std::min({missing.size(), room.operations, pat::room_in_index(step, room.is_extended)}));
   const std::set<Identity> older = older_hospitals(wallet, missing, written);
   written = pat::records_to_write_anew(step, older);
   written.resize(std::min(written.size(), room.operations - missing.size()));

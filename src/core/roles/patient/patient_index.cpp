@@ -16,7 +16,9 @@ namespace {
 // Limits the calls that wait, because they share a recovery backup with the wallet's tables.
 constexpr std::size_t most_waiting_bytes = 64U << 10U;
 // Leaves room in the index for the hospitals' own entries.
-constexpr std::size_t most_record_entries = med::IndexLimits::extended_entries - 256;
+constexpr std::size_t most_record_entries(bool is_extended) {
+  return (is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries) - 256;
+}
 
 struct CallMaker {
   WriteSet& step;
@@ -227,14 +229,18 @@ std::optional<Vault> vault_of(const WriteSet& step) { return step.get(vaults, on
 std::vector<HeldRecord> records_to_index(const WriteSet& step) {
   const std::set<TransactionHash> replaced = replaced_records(step);
   std::vector<HeldRecord> all = records_of(step);
-  const bool may_be_full = all.size() > most_record_entries;
+  const bool may_be_full = all.size() > most_record_entries(true);
   std::erase_if(all, [&](const HeldRecord& record) {
     const bool is_final = record.on_med && record.on_med->is_final;
     return !is_final || replaced.contains(record.htxm()) || step.get(indexed_records, record.htxm());
   });
-  // MED refuses a call that exceeds the limit, and then every later one, too: even one that deletes.
-  if (may_be_full) all.resize(std::min(all.size(), most_record_entries - std::min(most_record_entries, all_indexed(step).size())));
+  if (may_be_full) all.resize(std::min(all.size(), room_in_index(step, true)));
   return all;
+}
+
+std::size_t room_in_index(const WriteSet& step, bool is_extended) {
+  const std::size_t most = most_record_entries(is_extended);
+  return most - std::min(most, all_indexed(step).size());
 }
 
 std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older) {
@@ -347,6 +353,8 @@ std::vector<EntryId> entries_to_delete(const WriteSet& step, bool is_extended) {
   std::vector<EntryId> all = all_old_entries(step);
   const auto vault = vault_of(step);
   if (vault && vault->call) return all;
+  // A new keyslot is due once the old entries are gone. It must not wait for records that find no room.
+  if (!is_extended && room_in_index(step, false) == 0) return all;
   const std::size_t both = all.size() + records_of(step).size() + visited(step).size();
   const std::size_t too_many =
       both - std::min<std::size_t>(both, is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries);

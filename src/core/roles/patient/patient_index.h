@@ -110,8 +110,10 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 [[nodiscard]] std::optional<Vault> vault_of(const WriteSet& step);
 
 // Lists the records that are to get an entry. A final block of MED has them, since what no doctor signed is never there; they were not erased, and
-// no later record corrects or withdraws them, and the patient has not excluded them. The list ends where the index is full.
+// no later record corrects or withdraws them, and the patient has not excluded them. The list ends where an extended index is full.
 [[nodiscard]] std::vector<HeldRecord> records_to_index(const WriteSet& step);
+// Counts the records that the index can still take. MED refuses a call beyond that, and then every later one: even one that deletes.
+[[nodiscard]] std::size_t room_in_index(const WriteSet& step, bool is_extended);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
 // writer's keywords came later. Records of `older` hospitals, which know no other tokens, keep them.
 [[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step, const std::set<Identity>& older = {});

@@ -409,6 +409,16 @@ TEST_F(IndexTest, a_holder_that_has_gone_is_replaced_and_the_keyslot_is_due_agai
   EXPECT_FALSE(vault_of(view())->is_held);
 }
 
+TEST_F(IndexTest, an_index_is_full_sooner_until_it_is_extended) {
+  const std::size_t room = room_in_index(view(), false);
+  ASSERT_LT(room, med::IndexLimits::entries);
+  change([&](WriteSet& one) {
+    for (std::uint32_t n = 0; n < room; ++n) one.put(indexed_records, world.rng.bytes<32>(), IndexedRecord{n, 0, true, {}});
+  });
+  EXPECT_EQ(room_in_index(view(), false), 0U);
+  EXPECT_EQ(room_in_index(view(), true), med::IndexLimits::extended_entries - med::IndexLimits::entries);
+}
+
 TEST_F(IndexTest, an_extended_index_gets_several_entries_in_a_call_and_a_lost_call_makes_all_due_again) {
   account.is_extended = true;
   visit();
