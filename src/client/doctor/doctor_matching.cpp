@@ -51,8 +51,9 @@ class Matching {
   Matching(DoctorSession& session, HospitalWatch& watch, const KnownVault& vault)
       : session_(session), watch_(watch), vault_(vault), custody_(vault.custody.value()), talks_(session, watch) {}
 
-  // Returns whether the slot is of version 3 or 4.
-  Result<bool> fetch() {
+  // Returns whether the slot is of version 3 or 4. If the scan fits an older slot, a keeper that stays busy does not bar that way.
+  Result<bool> fetch(bool fits_older_slot = false) {
+    constexpr int most_retries = 3;
     // A keeper that waits for its shares is no holder, and gives the slot all the same.
     std::vector<Identity> places = order();
     for (const Identity& keeper : keepers()) {
@@ -63,7 +64,14 @@ class Matching {
       if (ask_for_slot(rest.first(at_once))) return true;
       rest = rest.subspan(at_once);
     }
-    if (lacking_ > 0) return false;
+    // A keeper remembers a slot that its blob store gave too late.
+    for (int retry = 0; retry < most_retries && !busy_.empty(); ++retry) {
+      const std::vector<Identity> again = std::exchange(busy_, {});
+      std::erase_if(unhelpful_, [&](const HolderTrouble& one) { return std::ranges::count(again, one.holder) > 0; });
+      std::this_thread::sleep_for(std::chrono::seconds(retry));
+      if (ask_for_slot(again)) return true;
+    }
+    if (lacking_ > 0 && (busy_.empty() || fits_older_slot)) return false;
     return session_.fail(Phrase::slot_not_had, {in_words(unhelpful_)});
   }
 
@@ -118,7 +126,9 @@ class Matching {
   void take_slot(const Identity& holder, const HolderTalks::Heard& answer) {
     if (!answer) return unhelpful_.push_back({holder, HolderTrouble::Kind::silent});
     if (const auto* const refusal = std::get_if<Refusal>(&*answer)) {
-      if (refusal->reason.value == name(Reject::keyslot_unknown) && std::ranges::count(keepers(), holder) > 0) ++lacking_;
+      const bool is_keeper = std::ranges::count(keepers(), holder) > 0;
+      if (is_keeper && refusal->reason.value == name(Reject::keyslot_unknown)) ++lacking_;
+      if (is_keeper && refusal->reason.value == name(Reject::hospital_busy)) busy_.push_back(holder);
       return unhelpful_.push_back({holder, HolderTrouble::Kind::refused, *refusal});
     }
     const auto* const given = std::get_if<roles::HolderAnswer>(&*answer);
@@ -196,6 +206,7 @@ class Matching {
   VaultOpening::CommittedGuess guess_;
   Height committed_;  // of the request, once it is
   std::vector<HolderTrouble> unhelpful_;  // did not give the slot
+  std::vector<Identity> busy_;            // keepers that may have it, and could not read it in time
   std::size_t lacking_ = 0;               // keepers that have no such slot of version 3
 };
 
@@ -293,7 +304,7 @@ Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, cons
   };
   if (!vault.custody) return is_older();
   Matching matching(session, wanted.watch, vault);
-  TRY(const bool is_matching, matching.fetch());
+  TRY(const bool is_matching, matching.fetch(is_older().has_value()));
   if (!is_matching) return is_older();
   TRY(OpenedVault opened, matching.open(wanted, report));
   report.took = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began);

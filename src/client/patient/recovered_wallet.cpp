@@ -53,7 +53,13 @@ class Search {
 
   void ask(const std::string& address) {
     who_.tell(say(who_.language, Phrase::recovery_asks, {address}));
-    const auto answer = ask_about_backup(address, Anybody{}, {}, roles::AskBackup{keys_.locator()});
+    auto answer = ask_about_backup(address, Anybody{}, {}, roles::AskBackup{keys_.locator()});
+    if (const auto* const refusal = answer ? std::get_if<Refusal>(&*answer) : nullptr) {
+      silent_.push_back(in_words(who_.language, Failure("{0} refused: {1}", {address, Failure::of(*refusal)})));
+      // A hospital that cannot read its copy still names the others when asked for a backup that nobody has.
+      answer = ask_about_backup(address, Anybody{}, {}, roles::AskBackup{Bytes32{}});
+      if (!answer || std::holds_alternative<Refusal>(*answer)) return;
+    }
     const auto* const said = answer ? std::get_if<roles::FoundBackup>(&*answer) : nullptr;
     if (said == nullptr)
       return silent_.push_back(answer ? say(who_.language, Phrase::recovery_odd_answer, {address})

@@ -90,6 +90,14 @@ std::optional<SealedBackup> newer_at(Wallet& wallet, const Identity& hospital, c
   return is_newer ? std::move(found->backup) : std::nullopt;
 }
 
+// A hospital that refuses may have a backup that it cannot read at present.
+bool may_have_backup(Wallet& wallet, const Identity& hospital, const BackupKeys& keys) {
+  const auto answer = ask(wallet, hospital, roles::AskBackup{keys.locator()});
+  if (!answer) return false;
+  const auto* const found = std::get_if<roles::FoundBackup>(&*answer);
+  return found == nullptr || (found->backup && open_backup(keys, *found->backup));
+}
+
 Result<roles::WriteSet> tables_in(const Wallet& wallet, const BackupKeys& keys, const SecretBytes& content) {
   static const roles::MemoryTables empty;
   roles::WriteSet step(empty);
@@ -223,8 +231,14 @@ Result<void> replace_code(Wallet& wallet, std::vector<std::string>& troubles) {
   // Another copy of the wallet may have left one where this one never did.
   for (const Identity& one : wallet.chains().hospitals()) {
     const bool is_known = std::ranges::count(recovery->left.items, one, &pat::LeftBackup::hospital) > 0;
-    if (!is_known && !newer_at(wallet, one, keys, 0)) continue;
+    if (!is_known && !may_have_backup(wallet, one, keys)) continue;
     const auto left = leave_at(wallet, one, *empty);
+    // A hospital that refuses everything, and is not known to have a backup, must not keep the code valid at the others.
+    if (!is_known && (!left || *left) && !newer_at(wallet, one, keys, 0)) {
+      troubles.push_back(
+          wallet.say(Failure("your old recovery code may still work at {0}: {1}", {short_name(one), why_not(wallet, one, left)})));
+      continue;
+    }
     if (!left || *left) return wallet.fail(Phrase::recovery_code_stays, {why_not(wallet, one, left)});
     if (!wallet.hospitals().has_protocol_3(one).value_or(true)) continue;
     // The code opens nothing there any more, so a failure of this is no reason to keep it.
