@@ -73,7 +73,7 @@ Result<bool> for_each_listed(const fs::path& backup, const BlobList& list, const
 }
 
 BlobBackup::BlobBackup(fs::path hospital, fs::path backup, const BackupManifest& before, bool is_full)
-    : hospital_(std::move(hospital)), backup_(std::move(backup)), before_(before), list_(before.blobs) {
+    : hospital_(std::move(hospital)), backup_(std::move(backup)), before_(before), list_(before.blobs), is_full_(is_full) {
   std::error_code error;
   const bool is_cut = fs::file_size(backup_ / list_.name(), error) < list_.bytes || error;
   if (is_full || is_cut || !fs::exists(backup_ / "blobs", error)) list_.position = {};
@@ -121,6 +121,10 @@ Result<void> BlobBackup::rebuild(const store::Store& checkpoint, Time now) {
   const auto keep = [&](const store::BlobId& id, const Bytes32& sum) -> Result<void> {
     const auto at = static_cast<std::size_t>(std::ranges::lower_bound(wanted, id) - wanted.begin());
     if (at == wanted.size() || wanted[at] != id || is_there[at] || !fs::exists(backup_ / blob_path(id), ignored)) return {};
+    if (is_full_) {
+      const auto content = read_content(backup_ / blob_path(id));
+      if (!content || content->sha256 != sum) return {};
+    }
     is_there[at] = true;
     add(id, sum);
     return {};

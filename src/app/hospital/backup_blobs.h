@@ -21,7 +21,7 @@ using VisitListed = std::function<Result<void>(const store::BlobId& id, const By
 // Brings a backup's blobs up to date. The backup stays valid under its old manifest until clean_up().
 class BlobBackup {
  public:
-  // With `is_full` it looks at every blob, and not only at those that changed. REQUIRES: `before` outlives it.
+  // With `is_full` it verifies every blob of the backup, and replaces damaged ones. REQUIRES: `before` outlives it.
   BlobBackup(std::filesystem::path hospital, std::filesystem::path backup, const BackupManifest& before, bool is_full);
 
   // Copies what a checkpoint of the records' store needs. Returns false if a blob went meanwhile: then it is to be called
@@ -48,6 +48,7 @@ class BlobBackup {
   BlobList list_;
   std::ofstream file_;
   std::set<store::BlobId> removed_;
+  bool is_full_;
   bool is_rebuilt_ = false;
   std::uint64_t new_blobs_ = 0, copied_ = 0;
 };

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "host/records/record_store.h"
+#include "host/store/large_file.h"
 #include "host/store/memory_store.h"
 #include "test/bytes_moved.h"
 #include "test/temporary_folder.h"
@@ -140,6 +141,15 @@ TEST_F(backup_blobs, a_full_backup_replaces_missing_files_and_a_damaged_list) {
   std::fstream(out.path() / manifest.blobs.name()) << "0000";
   EXPECT_EQ(back_up(true), 2U);
   expect_mirror();
+}
+
+TEST_F(backup_blobs, a_full_backup_replaces_a_file_whose_content_has_changed) {
+  const std::string path = blob_path(put());
+  back_up();
+  std::fstream(out.path() / path) << "0000";
+  EXPECT_EQ(back_up(true), 1U);
+  EXPECT_EQ(read_content(out.path() / path).value(), read_content(hospital.path() / path).value());
+  EXPECT_EQ(back_up(true), 0U);
 }
 
 TEST_F(backup_blobs, those_of_an_earlier_release_are_not_copied_again) {

@@ -36,7 +36,7 @@ struct BackupOptions : MemberOptions {
   void declare(const Command& command) {
     MemberOptions::declare(command, "The hospital's data directory; its node must be running");
     command.add_option("--out", out, "The backup directory; an existing backup is updated incrementally").required();
-    command.add_flag("--full", is_full, "Check and copy the whole database again, and copy every file that the backup lacks");
+    command.add_flag("--full", is_full, "Check and copy the whole database again, and replace missing or damaged files");
   }
 };
 
@@ -135,7 +135,7 @@ class Backup {
 
  private:
   static constexpr int most_attempts = 5;
-  static constexpr std::uint64_t full_every = 30ULL * 86'400'000;  // ms; a backup's own disk decays, too
+  static constexpr std::uint64_t full_every = 7ULL * 86'400'000;  // ms; a backup's own disk decays, too
   static constexpr std::string_view cleaning_file = "cleaning";    // is there until erased blobs are deleted
 
   // Whether no body went meanwhile whose key is in it.
