@@ -84,8 +84,9 @@ void ShareKeeper::start() {
 
 void ShareKeeper::look() {
   context_.after(shares_look_every, [this] { look(); });
-  // Each word of another member is news, and would have this hospital make its pending word again.
-  if (is_tending_ || (is_speaking_ && context_.now() < next_word_)) return;
+  // A pending word is seldom made again. Every member would verify each copy, which slows an overloaded network further.
+  const std::uint64_t longer = std::max(word_patience, rules_->custody.phase / 5) - word_patience;
+  if (is_tending_ || (is_speaking_ && context_.now() < next_word_ + longer)) return;
   Bytes now = news();
   if (now.empty() || (now == tended_ && (next_word_ == Time() || context_.now() < next_word_))) return;
   tended_ = std::move(now);

@@ -216,6 +216,9 @@ void SupService::verify() {
     batch.push_back(std::move(waiting_.front().transaction));
     askers.push_back(waiting_.front().asker);
     waiting_.pop_front();
+    // A slow word ends the batch, so that a proposal never waits for the worker behind all members' deals.
+    const auto* const word = std::get_if<CustodyTransaction>(&batch.back());
+    if (word != nullptr && !sup::is_quick_to_judge(word->terms)) break;
   }
   is_verifying_ = true;
   workers_.run([this, batch = std::move(batch), askers = std::move(askers)](std::size_t thread) mutable -> WorkerPool::Then {
