@@ -10,7 +10,6 @@
 #include <rocksdb/snapshot.h>
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/checkpoint.h>
-#include <rocksdb/utilities/table_properties_collectors.h>
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
@@ -78,8 +77,6 @@ rocksdb::ColumnFamilyOptions column_options() {
   options.write_buffer_size = 4 * mebibyte;
   // Hashes, signatures and ciphertexts cannot be compressed.
   options.compression = rocksdb::kNoCompression;
-  // Every look at a queue steps over its erased rows, until a compaction drops them.
-  options.table_properties_collector_factories.push_back(rocksdb::NewCompactOnDeletionCollectorFactory(1024, 1000));
   return options;
 }
 
