@@ -21,5 +21,6 @@ caduceus_check(lab.refuses_what_it_does_not_know SLICE benchmarks COMMAND ${lab}
 caduceus_check(lab.bench_prints_json_lines SLICE benchmarks COMMAND ${lab} ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.cmake)
 caduceus_check(lab.bench_share SLICE benchmarks ALONE COMMAND ${lab} ${CMAKE_CURRENT_SOURCE_DIR}/bench_share_test.cmake)
 caduceus_check(lab.bench_feed SLICE benchmarks ALONE COMMAND caduceus-lab bench feed --few-patients 1 --patients 10 --copies 2 --rounds 2)
+caduceus_check(lab.bench_region SLICE benchmarks ALONE COMMAND caduceus-lab bench region --records 1000 --patients 100 --emergencies 10 --rounds 1)
 caduceus_check(lab.bench_selfish SLICE benchmarks COMMAND caduceus-lab bench selfish --quick --blocks 4000 --trial 1000 --json)
 set_tests_properties(lab.bench_selfish PROPERTIES PASS_REGULAR_EXPRESSION "\"rules\":\"fresh k=0\",\"sblocks_an_mblock\":30,\"means\":\"lying leader\"")

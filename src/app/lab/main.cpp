@@ -16,6 +16,7 @@
 #include "bench/feed/feed.h"
 #include "bench/fingerprints.h"
 #include "bench/measure.h"
+#include "bench/region/region.h"
 #include "bench/selfish/selfish.h"
 #include "bench/share/share.h"
 #include "bench/sup/sup.h"
@@ -107,6 +108,25 @@ void add_bench_feed(CLI::App& parent) {
   add("--rounds", options->rounds, "of ten requests to each hospital");
   feed.add_flag("--json")->description("one JSON object a line, which is the only form");
   feed.callback([options] { run_feed(*options, std::cout); });
+}
+
+void add_bench_region(CLI::App& parent, int& status) {
+  CLI::App& region = *parent.add_subcommand("region", "what one person's work costs in a large network, and in a tenth of it");
+  region.footer("docs/measurements.md says what each row means. Example: caduceus-lab bench region --json");
+  const auto options = std::make_shared<bench::RegionOptions>();
+  const auto add = [&](const std::string& name, std::size_t& value, const CLI::Range& range, const std::string& about) {
+    region.add_option(name, value, about)->type_name("N")->check(range)->capture_default_str();
+  };
+  const CLI::Range sizes(10, 4'000'000);
+  add("--records", options->records, sizes, "of the large network");
+  add("--patients", options->patients, sizes, "of the large network");
+  add("--emergencies", options->emergencies, sizes, "of the large network");
+  add("--rounds", options->rounds, CLI::Range(1, 9), "how often each command is timed");
+  region.add_option("--keep", options->keep, "a folder in which the networks stay afterwards")->type_name("PATH");
+  region.add_flag("--json")->description("one JSON object a line, which is the only form");
+  region.callback([options, &status] {
+    if (const auto done = run_region(*options, std::cout); !done) status = complain(done.error().message, 1);
+  });
 }
 
 void add_bench_biometrics(CLI::App& parent) {
@@ -203,6 +223,7 @@ int run_lab(int argc, char** argv) {
   add_bench_suites(benchmarks, status);
   add_bench_store(benchmarks, status);
   add_bench_feed(benchmarks);
+  add_bench_region(benchmarks, status);
   add_bench_biometrics(benchmarks);
   add_bench_fingerprints(benchmarks, status);
   add_bench_sup(benchmarks, status);

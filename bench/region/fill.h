@@ -1,0 +1,29 @@
+// Writes a region's history into the stores of stopped hospitals. docs/measurements.md lists what is left out. Rows are
+// collected in memory and written in the order of their keys, which spares RocksDB most merging. A failure ends the process.
+#pragma once
+
+#include <filesystem>
+#include <span>
+
+#include "bench/region/history.h"
+
+namespace caduceus::bench {
+
+constexpr std::size_t fill_batch_bytes = 64U << 20U;  // as large as the tables that RocksDB's merges make
+
+// Counts live keys and values.
+struct ChainBytes {
+  std::uint64_t med = 0, sup = 0, pruned_med = 0, pruned_sup = 0;
+  std::uint64_t slots = 0;  // the part of pruned_med that expires after a week
+
+  static auto fields(auto& self, auto visit) { return visit(self.med, self.sup, self.pruned_med, self.pruned_sup, self.slots); }
+};
+
+// Gives both chains, unpruned, to all hospitals. REQUIRES: the folders are in the order of genesis, and no node has run yet.
+[[nodiscard]] ChainBytes fill_chains(const RegionHistory& history, std::span<const std::filesystem::path> hospitals,
+                                     const SecretBytes& passphrase);
+
+// REQUIRES: a real patient of this hospital has a keyslot, and a doctor has fetched a record. Their rows are the models.
+void fill_records(const RegionHistory& history, const std::filesystem::path& hospital, const SecretBytes& passphrase);
+
+}  // namespace caduceus::bench
