@@ -75,6 +75,8 @@ rocksdb::ColumnFamilyOptions column_options() {
   rocksdb::ColumnFamilyOptions options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.write_buffer_size = 4 * mebibyte;
+  // Every fourth flush rewrites level 1, which the next backup then copies. RocksDB's default is 256 MiB.
+  options.max_bytes_for_level_base = 4 * options.write_buffer_size;
   // Hashes, signatures and ciphertexts cannot be compressed.
   options.compression = rocksdb::kNoCompression;
   return options;
