@@ -11,7 +11,7 @@
 namespace caduceus::bench {
 namespace {
 
-constexpr std::chrono::minutes region_patience{30};
+constexpr std::chrono::hours region_patience{2};  // the first backup copies a file for each record
 
 std::string as_member(const std::string& member, const std::string& words) {
   return words + " --dir " + member + " --passphrase-file passphrase";
