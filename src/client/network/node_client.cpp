@@ -279,6 +279,7 @@ tl::unexpected<Failure> RecordsClient::unexpected(const Identity& hospital, cons
 template Result<std::variant<roles::Accesses, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
 template Result<std::variant<roles::Done, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
 template Result<std::variant<roles::HandedPart, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
+template Result<std::variant<roles::MailList, Refusal>> RecordsClient::try_ask(const Identity&, roles::RecordRequest);
 template Result<roles::Accesses> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Backing> RecordsClient::ask(const Identity&, roles::RecordRequest);
 template Result<roles::Checkpoint> RecordsClient::ask(const Identity&, roles::RecordRequest);
