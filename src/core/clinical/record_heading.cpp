@@ -31,6 +31,11 @@ std::string stored_title(const Source& source, std::span<const Entry> entries) {
   return is_made_up && !entries.empty() ? std::string() : without_tag(title);
 }
 
+// A document lists a whole history, and does not say which of its entries it is about.
+bool is_titled_document(const std::string& title, std::span<const Entry> entries) {
+  return !title.empty() && std::ranges::any_of(entries, [](const Entry& one) { return one.type == "Composition" && !one.parts.empty(); });
+}
+
 }  // namespace
 
 RecordHeading record_heading(const Formatter& format, const Source& source, std::span<const Entry> entries) {
@@ -54,10 +59,8 @@ RecordHeading record_heading(const Formatter& format, const Source& source, std:
     }
   }
   if (topics.size() > most_topics) topics.back() = "…";
-  // A document lists a whole history, and does not say which of its entries it is about.
-  const auto is_document = [](const Entry& one) { return one.type == "Composition" && !one.parts.empty(); };
-  is_telling = is_telling || (!stored.empty() && std::ranges::any_of(entries, is_document));
-  if (is_telling || topics.empty()) return {first_of({stored, source.title}), format.clauses(topics)};
+  if (is_telling || topics.empty() || is_titled_document(stored, entries))
+    return {first_of({stored, source.title}), format.clauses(topics)};
   return {format.labelled(stored, topics.front()), format.clauses({topics.begin() + 1, topics.end()})};
 }
 

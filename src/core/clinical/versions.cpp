@@ -398,7 +398,9 @@ class Versions {
     for (std::size_t i = 0; i < newest.size() && !orders.empty(); ++i) {
       const std::string key = order_key(i);
       auto order = orders.upper_bound(key);
-      if (order != orders.begin() && key.starts_with((--order)->first)) all.emplace_back(order->second, i);
+      if (order == orders.begin()) continue;
+      --order;
+      if (key.starts_with(order->first)) all.emplace_back(order->second, i);
     }
     return all;
   }

@@ -66,7 +66,7 @@ bool are_name_variants(NameScript script, NameWords fewer, NameWords more) {
   if (a.size() == b.size() && (a + a).find(b) != std::u32string::npos) return true;
   if (is_slip_of(fewer.front(), more.front()) && !is_slip_of(fewer.back(), more.back())) return true;
   for (const std::u32string& word : fewer) {
-    const auto found = std::ranges::find_if(more, [&](const std::u32string& one) { return is_slip_of(word, one); });
+    const auto found = std::ranges::find_if(more, [&](const std::u32string& other) { return is_slip_of(word, other); });
     if (found == more.end()) return false;
     more.erase(found);
   }
