@@ -63,7 +63,7 @@ class PastRecords {
     for (std::size_t n = 0; n < history_.size.patients; ++n) {
       const Identity patient = history_.patient(n);
       for (const roles::TableId table : {roles::visits.id, roles::slot_cards.id})
-        step_.put_bytes(table, encode(patient), step_.get_bytes(table, encode(fetch.patient)).value());
+        step_.put_bytes(table, encode(patient), step_.get_bytes(table, encode(fetch.patient)));
       step_.put(roles::med_accounts, patient, history_.account(n));
       step_.put(roles::matching_slots, {patient, rng_.bytes<32>()}, {std::nullopt, {}, {rng_.bytes<32>(), rng_.bytes<32>(), 197'303}});
       roles::set_registered_name(step_, patient, RegionHistory::name(n));

@@ -13,7 +13,9 @@ Identity RegionHistory::account(std::size_t n) const {
 }
 
 Identity RegionHistory::doctor(std::size_t n) const {
-  return {Role::doctor, {"dr-past-" + std::to_string(100'000 + (n % size.doctors()))}, 1};
+  const std::size_t doctors = size.doctors();
+  CHECK(doctors > 0);
+  return {Role::doctor, {"dr-past-" + std::to_string(100'000 + (n % doctors))}, 1};
 }
 
 roles::PatientName RegionHistory::name(std::size_t patient) {
