@@ -84,7 +84,7 @@ Result<std::string> checked_setting(const OptionDescription& option, const std::
   if (takes_one_of<std::string, std::filesystem::path>(option) || takes_list(option)) return std::string(value);
   std::uint64_t number = 0;
   const char* const end = value.data() + value.size();
-  const auto [stopped, error] = std::from_chars(value.data(), end, number);
+  const auto [stopped, error] = std::from_chars(value.data(), value.data() + value.size(), number);
   if (stopped != end || error != std::errc()) return failure("{0} must be a whole number, in digits only", {name});
   if (option.range && (number < option.range->first || number > option.range->second)) {
     return failure("{0} must be from {1} to {2}", {name, std::to_string(option.range->first), std::to_string(option.range->second)});

@@ -11,11 +11,11 @@ namespace {
 template <class K, class V>
 using PassTable = roles::Table<K, std::pair<std::uint64_t, V>>;
 
-constexpr roles::Table<Byte, AuditProgress> audit_progress{1};
-constexpr roles::Table<std::uint64_t, Bytes32> audited_hashes{2};
-constexpr PassTable<Identity, roles::LogHead> audited_heads{3};
-constexpr PassTable<Bytes32, std::uint64_t> audited_requests{4};
-constexpr PassTable<Bytes32, std::uint32_t> audited_uses{5};
+constexpr roles::Table<Byte, AuditProgress> audit_progress{218};
+constexpr roles::Table<std::uint64_t, Bytes32> audited_hashes{219};
+constexpr PassTable<Identity, roles::LogHead> audited_heads{220};
+constexpr PassTable<Bytes32, std::uint64_t> audited_requests{221};
+constexpr PassTable<Bytes32, std::uint32_t> audited_uses{222};
 
 class ChainAudit {
  public:
@@ -50,13 +50,13 @@ class ChainAudit {
     return failure(say(language_, Phrase::entry_was_changed, {std::to_string(number)}));
   }
 
-  Result<void> save(roles::WriteSet step) const {
+  [[nodiscard]] Result<void> save(roles::WriteSet step) const {
     step.put(audit_progress, Byte{0}, progress_);
     return log_.save(step);
   }
 
   // Returns how many entries were compared: at least one.
-  Result<std::uint64_t> compare(std::uint64_t after, std::uint64_t most) const {
+  [[nodiscard]] Result<std::uint64_t> compare(std::uint64_t after, std::uint64_t most) const {
     TRY(const auto hashes, log_.hashes(after));
     if (hashes.empty()) return changed(after + 1);
     const roles::WriteSet step(kept_);
