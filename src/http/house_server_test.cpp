@@ -149,8 +149,9 @@ TEST_F(HouseServerTest, signs_each_person_in_to_his_own_pages) {
   hears.read_to("\n\n");
   EXPECT_EQ(post(lee, "write", {{"text", "of Lee's patient"}}).status, 200);
   EXPECT_EQ(post(ann, "write", {{"text", "of Ann's"}}).status, 200);
+  std::string heard = hears.read_to("event: news");
   ann.ask("POST", "/api/v1/house/sign-out");
-  const std::string heard = hears.read_to("the end");  // which comes with that of her session
+  heard += hears.read_to("the end");  // which comes with that of her session
   EXPECT_NE(heard.find("event: news"), std::string::npos);
   EXPECT_EQ(heard.find("event: news"), heard.rfind("event: news")) << heard;
   EXPECT_EQ(diaries_["ann"].notes, std::vector<std::string>{"of Ann's"});
