@@ -73,6 +73,13 @@ class Proposer {
     for (const std::size_t i : entries) all_[index].topics |= bit_of(topic_of(at(i)));
   }
 
+  // A correction of an HL7 v2 result has the revision after the old value.
+  [[nodiscard]] const Entry& last_version(std::size_t entry, const std::vector<std::size_t>& of_record) const {
+    if (at(entry).kind != Kind::result || chart_.fates[entry] != Fate::superseded) return at(entry);
+    const auto is_version = [&](std::size_t i) { return chart_.newest[i] == chart_.newest[entry]; };
+    return at(*std::find_if(of_record.rbegin(), of_record.rend(), is_version));
+  }
+
   // Names every diagnosis and medicine, since the patient may not want to share one, and the first few of the rest.
   [[nodiscard]] std::string contents_of(const std::vector<std::size_t>& entries) const {
     constexpr std::size_t few = 3;
@@ -84,7 +91,8 @@ class Proposer {
       for (const std::size_t i : entries) {
         if (topic_of(at(i)) != topic || !seen.insert(at(i).name).second || (!is_lasting(at(i)) && names.size() >= few)) continue;
         const std::string name = without_tag(at(i).name);
-        names.push_back(at(i).labels.empty() ? name : name + " (" + format.list(at(i).labels) + ")");
+        const Texts& labels = last_version(i, entries).labels;
+        names.push_back(labels.empty() ? name : name + " (" + format.list(labels) + ")");
       }
       if (seen.size() > names.size())
         names.push_back(format.say("and "_t) + std::to_string(seen.size() - names.size()) + format.say(" more"_t));
