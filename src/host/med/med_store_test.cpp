@@ -508,7 +508,7 @@ TEST_F(med_pruning, a_pruned_body_cannot_leave_out_a_bundle) {
 
 // The load is a region's: 70 records a block, in 30 bundles, each record under a signature and in a call of its own; 35
 // records a patient. The store checks no signatures, so there are none.
-TEST_F(med_pruning, an_indexed_record_takes_at_most_900_bytes) {
+TEST_F(med_pruning, keeps_at_most_900_bytes_a_record_apart_from_signature_slots) {
   constexpr std::size_t blocks = 35, each = 70;
   med::State state;
   for (std::size_t height = 1; height <= blocks; ++height) {
