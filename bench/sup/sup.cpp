@@ -150,12 +150,7 @@ double disk_sync_ms(const std::filesystem::path& folder) {
   return each.quantile(0.5);
 }
 
-void measure_real(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
-  const TemporaryFolder folder;
-  Cluster cluster(consortium, real_ones(folder));
-  cluster.start_all();
-  RealClient client(consortium, cluster);
-  client.wait_until_all_are_connected();
+void measure_real(const SupBenchOptions& options, const TemporaryFolder& folder, Cluster& cluster, RealClient& client, std::ostream& out) {
   constexpr std::size_t requests = 200;
   const Meter meter(cluster);
   Latencies alone = client.one_by_one(requests);
@@ -187,12 +182,8 @@ void measure_real(const SupBenchOptions& options, Consortium& consortium, std::o
 }
 
 // Measures the CPU time of all hospitals for an empty block, and for a request that comes alone.
-void measure_votes(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
-  const TemporaryFolder folder;
-  Cluster cluster(consortium, real_ones(folder));
-  cluster.start_all();
-  RealClient client(consortium, cluster);
-  client.wait_until_all_are_connected();
+void measure_votes(const SupBenchOptions& options, const Consortium& consortium, const Cluster& cluster, RealClient& client,
+                   std::ostream& out) {
   client.one_by_one(consortium.world.doctors());  // fills the caches of identities
   const auto height = [&] { return client.newest(0).block.height.value(); };
   const auto wait_for_blocks = [&](std::uint64_t blocks) {
@@ -216,6 +207,19 @@ void measure_votes(const SupBenchOptions& options, Consortium& consortium, std::
   print(figures, options.json, out);
 }
 
+void measure_with_client(const SupBenchOptions& options, Consortium& consortium, std::ostream& out) {
+  const TemporaryFolder folder;
+  Cluster cluster(consortium, real_ones(folder));
+  cluster.start_all();
+  RealClient client(consortium, cluster);
+  client.wait_until_all_are_connected();
+  if (options.mode == "votes") {
+    measure_votes(options, consortium, cluster, client, out);
+  } else {
+    measure_real(options, folder, cluster, client, out);
+  }
+}
+
 }  // namespace
 
 Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
@@ -229,12 +233,10 @@ Result<void> run_sup_bench(const SupBenchOptions& options, std::ostream& out) {
   if (options.mode == "door") return measure_door(options, consortium, out);
   if (options.mode == "order") {
     measure_order(options, consortium, out);
-  } else if (options.mode == "votes") {
-    measure_votes(options, consortium, out);
   } else if (options.mode == "abuse") {
     measure_abuse(options, consortium, out);
   } else {
-    measure_real(options, consortium, out);
+    measure_with_client(options, consortium, out);
   }
   return {};
 }
