@@ -108,7 +108,7 @@ Checked<std::shared_ptr<const SupState>> execute(const SupTerms& terms, const Su
 }
 
 Checked<StateRef> SupLedger::execute(const StateRef& parent, const BlockPlace& place, ByteView body) {
-  return sup::execute(terms_, as_sup(parent), place, body);
+  return sup::execute(terms_, as_sup(archive_.trimmed(parent, place.height)), place, body);
 }
 
 Bytes SupLedger::assemble(const StateRef& parent, const BlockPlace& place) {

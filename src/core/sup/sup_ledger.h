@@ -20,6 +20,8 @@ class StateArchive {
   [[nodiscard]] virtual std::shared_ptr<const SupState> load(const SupHeader& committed) = 0;
   // Returns a place for a state that comes in parts, or null if it is to stay in memory.
   [[nodiscard]] virtual std::shared_ptr<StateStaging> stage() { return nullptr; }
+  // Returns the state on which to execute a block of this height: its parent's, or an equal one that has less in memory.
+  [[nodiscard]] virtual StateRef trimmed(const StateRef& parent, Height /*height*/) { return parent; }
 };
 
 // How many transactions a leader puts into a block, so that a hospital that has seen none of them verifies them in a

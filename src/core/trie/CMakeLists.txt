@@ -1,6 +1,6 @@
 caduceus_library(trie
-  HEADERS merkle_tree.h patricia_trie.h rlp.h trie_node.h trie_proof.h trie_update.h trie_walk.h
-  SOURCES merkle_tree.cpp patricia_trie.cpp rlp.cpp trie_node.cpp trie_proof.cpp trie_update.cpp trie_walk.cpp
+  HEADERS merkle_tree.h patricia_trie.h rlp.h trie_node.h trie_proof.h trie_rebase.h trie_update.h trie_walk.h
+  SOURCES merkle_tree.cpp patricia_trie.cpp rlp.cpp trie_node.cpp trie_proof.cpp trie_rebase.cpp trie_update.cpp trie_walk.cpp
   USES crypto)
 
 caduceus_test(trie

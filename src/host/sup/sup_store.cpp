@@ -1,5 +1,6 @@
 #include "host/sup/sup_store.h"
 
+#include "core/trie/trie_rebase.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -51,15 +52,15 @@ struct SupStore::Nodes final : sup::StateStaging {
   bool is_on_disk = false;
 };
 
-SupStore::SupStore(store::Store& store, std::uint64_t kept) : store_(store), kept_(kept) {}
+SupStore::SupStore(store::Store& store, std::uint64_t kept, std::size_t trim_bytes) : store_(store), kept_(kept), trim_bytes_(trim_bytes) {}
 
 Result<Generation> SupStore::generation_in(const store::Store& store) {
   TRY(const auto generation, find<Generation>(store, generation_key));
   return generation.value_or(0);
 }
 
-Result<std::unique_ptr<SupStore>> SupStore::open(store::Store& store, const NetworkId& net, std::uint64_t kept) {
-  std::unique_ptr<SupStore> opened(new SupStore(store, kept));
+Result<std::unique_ptr<SupStore>> SupStore::open(store::Store& store, const NetworkId& net, std::uint64_t kept, std::size_t trim_bytes) {
+  std::unique_ptr<SupStore> opened(new SupStore(store, kept, trim_bytes));
   TRY(const Generation generation, generation_in(store));
   opened->nodes_ = std::make_shared<Nodes>(store, generation);
   TRY_VOID(opened->read(net));
@@ -173,7 +174,24 @@ void SupStore::prune() {
   batch_.put(meta, as_bytes(first_key), encode(first_));
 }
 
-void SupStore::written(Height committed) { unwritten_.erase(unwritten_.begin(), unwritten_.upper_bound(committed)); }
+void SupStore::written(Height committed) {
+  unwritten_.erase(unwritten_.begin(), unwritten_.upper_bound(committed));
+  written_ = committed;
+  if (trim_ && trim_->height <= committed) trim_.reset();
+}
+
+sup::StateRef SupStore::trimmed(const sup::StateRef& parent, Height height) {
+  if (!trim_ && untrimmed_ >= trim_bytes_) {
+    const auto base = std::ranges::find(versions_, written_, [](const Version& one) { return one.header.height; });
+    if (base == versions_.end()) return parent;
+    trim_ = Trim{height, base->state};
+    untrimmed_ = 0;
+  }
+  if (!trim_ || trim_->height != height) return parent;
+  const sup::SupState& whole = sup::as_sup(parent);
+  return std::make_shared<const sup::SupState>(whole.roots, rebased(whole.state(), trim_->base->state(), nodes_->state),
+                                               rebased(whole.revocations(), trim_->base->revocations(), nodes_->revocations));
+}
 
 std::optional<SupBlock> SupStore::at(Height height) const {
   if (!newest_ || height < first_ || height > newest_->block.height) return std::nullopt;
@@ -203,6 +221,7 @@ bool SupStore::adopt_staged(const std::shared_ptr<const sup::SupState>& state) {
   const auto staged = std::ranges::find_if(
       others_, [&](const auto& one) { return !one.second->readers.empty() && one.second->readers.front().lock() == state; });
   if (staged == others_.end()) return false;
+  trim_.reset();
   for (const Version& version : std::exchange(versions_, {})) {
     batch_.erase(meta, key_of_version(version.header.height));
     nodes_->readers.emplace_back(version.state);
@@ -237,8 +256,10 @@ void SupStore::keep(const SupHeader& committed, const std::shared_ptr<const sup:
     states.push_back(versions_.back().state->state());
     revocations.push_back(versions_.back().state->revocations());
   }
+  const std::size_t before = batch_.bytes().size();
   nodes_->state.put(batch_, state->state(), states);
   nodes_->revocations.put(batch_, state->revocations(), revocations);
+  untrimmed_ += batch_.bytes().size() - before;
   batch_.put(meta, key_of_version(committed.height), encode(committed));
   versions_.push_back({committed, state});
 }

@@ -26,6 +26,8 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   static constexpr std::size_t most_versions = 16;  // states that are kept; one that is still read stays longer
   // States that are dropped in one batch, beside as many as came. A batch must not take long.
   static constexpr std::size_t most_dropped = 4;
+  // States leave memory whenever this many bytes of trie nodes have been written.
+  static constexpr std::size_t default_trim_bytes = 16U << 20U;
   // BlockName is a key of the column `blocks`. Blocks of one height lie beside each other, and one height after the
   // other.
   struct BlockName {
@@ -38,7 +40,8 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   // Opens an existing store of this network, or creates one. Keeps at least the newest `kept` committed blocks.
   // REQUIRES: the store outlives this object. Failure: the store is another network's, or has something that is no
   // record of ours.
-  [[nodiscard]] static Result<std::unique_ptr<SupStore>> open(store::Store& store, const NetworkId& net, std::uint64_t kept);
+  [[nodiscard]] static Result<std::unique_ptr<SupStore>> open(store::Store& store, const NetworkId& net, std::uint64_t kept,
+                                                              std::size_t trim_bytes = default_trim_bytes);
 
   // Makes the first batch of a new store, for a replica that was restored and has to wait.
   [[nodiscard]] static store::Batch restored(const NetworkId& net, const sup::Abstention& abstention);
@@ -65,6 +68,7 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   [[nodiscard]] std::shared_ptr<const sup::SupState> load(const SupHeader& committed) override;
   // The staging writes to the store at once. Its nodes count only once keep() is given its state.
   [[nodiscard]] std::shared_ptr<sup::StateStaging> stage() override;
+  [[nodiscard]] sup::StateRef trimmed(const sup::StateRef& parent, Height height) override;
 
  private:
   struct Nodes;
@@ -72,8 +76,14 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
     SupHeader header;  // the state is that after this block
     std::shared_ptr<const sup::SupState> state;
   };
+  // The blocks of one height are executed on the stored nodes of `base`. Holding it keeps those nodes in the store until
+  // one of the blocks is written, even if a state in between lacks some.
+  struct Trim {
+    Height height;
+    std::shared_ptr<const sup::SupState> base;
+  };
 
-  SupStore(store::Store& store, std::uint64_t kept);
+  SupStore(store::Store& store, std::uint64_t kept, std::size_t trim_bytes);
   [[nodiscard]] Result<void> read(const NetworkId& net);
   void commit(const SupBlock& block);
   void begin_above(const SupHeader& joined);
@@ -87,6 +97,11 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
   std::shared_ptr<Nodes> nodes_;  // of `versions_`
   std::map<Generation, std::shared_ptr<Nodes>> others_;  // staged ones, and replaced ones that are still read
   Generation last_staged_ = 0;
+
+  std::size_t trim_bytes_;
+  std::size_t untrimmed_ = 0;  // bytes of nodes since the last trim
+  std::optional<Trim> trim_;
+  Height written_;
 
   std::optional<sup::SafetyState> safety_;  // as found on disk
   std::optional<sup::Abstention> abstention_;  // as found on disk

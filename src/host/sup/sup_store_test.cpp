@@ -3,16 +3,49 @@
 
 #include <gtest/gtest.h>
 
+#include "core/chain/committee.h"
 #include "host/runtime/system.h"
 #include "host/store/memory_store.h"
 
 namespace caduceus {
 namespace {
 
+class ReadCountingDisk final : public store::Store {
+ public:
+  [[nodiscard]] Result<std::optional<Bytes>> get(store::Column column, ByteView key) const override {
+    ++reads_;
+    return memory_.get(column, key);
+  }
+  [[nodiscard]] Result<void> for_each_from(store::Column column, ByteView first, const store::Visit& visit) const override {
+    return memory_.for_each_from(column, first, visit);
+  }
+  [[nodiscard]] Result<void> for_each_back_from(store::Column column, std::optional<ByteView> last,
+                                                const store::Visit& visit) const override {
+    return memory_.for_each_back_from(column, last, visit);
+  }
+  [[nodiscard]] Result<std::unique_ptr<const Store>> snapshot() const override { return memory_.snapshot(); }
+
+  // Counts the nodes of a trie that a walk does not read from this disk.
+  [[nodiscard]] std::size_t nodes_in_memory(const PatriciaTrie& trie) const {
+    std::size_t nodes = 0;
+    reads_ = 0;
+    for_each_node_only_in(trie, {}, [&](const TrieNodeKey&, ByteView) { ++nodes; });
+    return nodes - reads_;
+  }
+
+ private:
+  [[nodiscard]] Result<void> write_batch(const store::Batch& batch) override { return memory_.write(batch); }
+  [[nodiscard]] Result<void> copy_to(const std::filesystem::path& /*folder*/) override { return failure("no files"); }
+  [[nodiscard]] Result<void> rewrite_without(store::Column /*column*/, ByteView /*key*/) override { return {}; }
+
+  store::MemoryStore memory_{SupStore::columns.size()};
+  mutable std::size_t reads_ = 0;
+};
+
 class sup_store : public testing::Test {
  protected:
-  void open(std::uint64_t kept = ~std::uint64_t{0}) {
-    auto opened = SupStore::open(disk, net, kept);
+  void open(std::uint64_t kept = ~std::uint64_t{0}, std::size_t trim_bytes = SupStore::default_trim_bytes) {
+    auto opened = SupStore::open(disk, net, kept, trim_bytes);
     ASSERT_TRUE(opened) << opened.error().message;
     store = *std::move(opened);
   }
@@ -47,6 +80,14 @@ class sup_store : public testing::Test {
     roots.state = trie.root();
     state = std::make_shared<const sup::SupState>(roots, trie, state->revocations());
   }
+  [[nodiscard]] static std::shared_ptr<const sup::SupState> changed(const sup::StateRef& parent, const TrieChange& entry) {
+    const PatriciaTrie trie = sup::as_sup(parent).state().updated({&entry, 1});
+    const PatriciaTrie list = sup::as_sup(parent).revocations().updated({&entry, 1});
+    SupRoots roots = parent->roots;
+    roots.state = trie.root();
+    roots.revocations = list.root();
+    return std::make_shared<const sup::SupState>(roots, trie, list);
+  }
   [[nodiscard]] std::size_t entries(unsigned column, ByteView from = {}) const {
     std::size_t count = 0;
     EXPECT_TRUE(disk.for_each_from(store::Column(column), from, [&](ByteView, ByteView) { return ++count > 0; }));
@@ -56,7 +97,7 @@ class sup_store : public testing::Test {
 
   static constexpr NetworkId net{7};
   std::shared_ptr<const sup::SupState> state = sup::SupState::genesis({1});
-  store::MemoryStore disk{SupStore::columns.size()};
+  ReadCountingDisk disk;
   std::unique_ptr<SupStore> store;
 };
 
@@ -155,6 +196,60 @@ TEST_F(sup_store, drops_a_few_states_at_a_time) {
   }
   EXPECT_TRUE(check_trie(disk, SupStore::Columns::state, state->roots.state));
   EXPECT_LT(entries(2), 120);
+}
+
+// Each empty block adds an entry. Execution is three blocks ahead of the commit, so that no parent is ever on disk.
+TEST_F(sup_store, a_ledger_holds_no_more_in_memory_after_ten_times_the_blocks) {
+  open(10, 50'000);
+  const BlsCommittee committee{std::vector<G2>{G2::generator()}};
+  const sup::Rules rules;
+  sup::SupLedger ledger{{net, committee, rules, {1}, {}}, *store};
+  std::deque<sup::StateRef> ahead{ledger.genesis()};
+  std::uint64_t height = 0;
+  const auto most_in_memory_until = [&](std::uint64_t end) {
+    std::size_t most = 0;
+    while (height < end) {
+      ++height;
+      ahead.push_back(ledger.execute(ahead.back(), {{}, Height(height), Time(height)}, {}).value());
+      if (height <= 3) continue;
+      ahead.pop_front();
+      state = std::static_pointer_cast<const sup::SupState>(ahead.front());
+      commit(height - 3);
+      if (height + 100 > end) most = std::max(most, disk.nodes_in_memory(state->state()));
+    }
+    return most;
+  };
+  const std::size_t small = most_in_memory_until(150);
+  EXPECT_LE(most_in_memory_until(1500), small);
+  EXPECT_GT(entries(2), 10 * small);
+}
+
+// Few keys and values, so that nodes go and come back. Short ones lie inside their parents.
+TEST_F(sup_store, trimmed_states_stay_readable_however_far_the_commit_is_behind) {
+  open(10, 1);
+  std::deque ahead{state};
+  auto untrimmed = state;
+  std::uint64_t committed = 0;
+  std::size_t trims = 0;
+  for (std::uint64_t height = 1; height <= 2000; ++height) {
+    const Bytes32 random = sha256(encode(height));
+    const Bytes key(1U + random[0] % 3U, static_cast<Byte>(random[1] & 0x11U));
+    const Bytes value(std::array<std::size_t, 3>{0, 1, 40}.at(random[2] % 3U), 7);
+    const sup::StateRef parent = store->trimmed(ahead.back(), Height(height));
+    if (parent != ahead.back()) ++trims;
+    ahead.push_back(changed(parent, {key, value}));
+    untrimmed = changed(untrimmed, {key, value});
+    ASSERT_EQ(ahead.back()->roots, untrimmed->roots);
+    while (ahead.size() > 1 + height / 40) {
+      ahead.pop_front();
+      state = ahead.front();
+      commit(++committed);
+    }
+    for (const auto& one : ahead) ASSERT_EQ(one->state().get(key), one->revocations().get(key));
+  }
+  EXPECT_GT(trims, 100);
+  EXPECT_LE(versions(), SupStore::most_versions + 1);
+  EXPECT_TRUE(check_trie(disk, SupStore::Columns::revocations, state->roots.revocations));
 }
 
 TEST_F(sup_store, begins_above_a_state_that_came_whole) {
