@@ -64,7 +64,7 @@ async function step(name, work) {
 async function allHoldShares(round) {
   const held = async () => {
     const shares = await net.of('h2', 'hospital', 'shares');
-    return shares.current && shares.holders.length === count && shares;
+    return shares.current && shares.round >= round && shares.holders.length === count && shares;
   };
   const shares = await until('all hospitals hold shares', held, patience);
   assert.equal(shares.round, round, 'no round has failed');

@@ -222,9 +222,11 @@ class Dealing {
 
   // Returns the sharing that the standing deals make, or nothing if they make none.
   [[nodiscard]] std::optional<Custody> sharing() const {
-    Bytes32 inputs = threshold::digest("sharing", round_.standing);
-    for (const std::uint16_t from : round_.standing.items)
-      inputs = hash({as_bytes("sharing"), inputs, state_.get(StateKey::deals(from)).value()});
+    // The order of the deals does not matter, and after a timeout the next leader proposes them in another.
+    auto dealers = round_.standing;
+    std::ranges::sort(dealers.items);
+    Bytes32 inputs = threshold::digest("sharing", dealers);
+    for (const std::uint16_t from : dealers.items) inputs = hash({as_bytes("sharing"), inputs, state_.get(StateKey::deals(from)).value()});
     return once(inputs, [&]() -> std::optional<Custody> {
       Custody made{round_.number, round_.epoch, {}, {}, {}};
       for (const RoundRecipient& one : round_.recipients.items) made.holders.items.push_back(one.hospital);

@@ -30,7 +30,7 @@ class DealingCache {
   }
 
  private:
-  static constexpr std::size_t generation = 256;  // a phase makes about five entries for each member
+  static constexpr std::size_t generation = 512;  // a round, which may be fetched whole, makes twelve entries for each member
 
   std::map<Bytes32, Entry> newer_, older_;
 };

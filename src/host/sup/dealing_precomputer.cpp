@@ -2,6 +2,7 @@
 
 #include "core/sup/custody.h"
 #include "core/sup/dealing_cache.h"
+#include "core/sup/fetched_dealing.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -41,6 +42,10 @@ std::shared_ptr<const sup::SupState> DealingPrecomputer::state() const {
 void DealingPrecomputer::precompute(std::span<const SupTransaction> transactions) const {
   const auto held = state();
   sup::precompute_dealing(held->state(), rules_, transactions, wall_clock());
+}
+
+void DealingPrecomputer::precompute(const sup::FetchResponse& response) const {
+  sup::precompute_fetched_dealing(*state(), rules_, response);
 }
 
 }  // namespace caduceus

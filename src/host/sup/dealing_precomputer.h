@@ -4,6 +4,7 @@
 
 #include <mutex>
 
+#include "core/sup/message.h"
 #include "core/sup/seating.h"
 #include "core/sup/state.h"
 
@@ -19,6 +20,7 @@ class DealingPrecomputer {
   void follow(std::shared_ptr<const sup::SupState> committed);
   // REQUIRES: follow() was called, and the signatures were verified.
   void precompute(std::span<const SupTransaction> transactions) const;
+  void precompute(const sup::FetchResponse& response) const;
 
  private:
   [[nodiscard]] std::shared_ptr<const sup::SupState> state() const;

@@ -181,6 +181,7 @@ SupNode::Verified SupNode::verify(const Sitting& sitting, std::size_t thread, su
   if (sender >= sitting.seat.committee->size() && !verified) return {};
   // An answer to what this node asked for in its last epoch may have blocks above the last one of that.
   if (!verified && verified.error() == Reject::epoch_ended) return {shown, {}};
+  if (const auto* fetched = verified ? std::get_if<sup::FetchResponse>(&verified->value()) : nullptr) sitting.on_fetched(*fetched);
   return {{}, std::move(verified)};
 }
 

@@ -88,6 +88,8 @@ struct NodeParts {
   // Returns a thread's check of bodies for an epoch. Both arguments outlive the check.
   std::function<sup::BodyCheck(std::size_t thread, const Roster&, const sup::Rules&)> body_check;
   std::filesystem::path store_folder;  // for files that an operator's commands share with the node; may be empty
+  // Is given verified blocks on a thread of the pool, before the loop executes them.
+  std::function<void(const sup::FetchResponse&)> on_fetched = [](const sup::FetchResponse& /*response*/) {};
 };
 
 class SupNode final : public TransportEvents {
@@ -149,6 +151,7 @@ class SupNode final : public TransportEvents {
     CommitteeChain committees;
     OwnSeat seat;
     sup::Rules rules;
+    std::function<void(const sup::FetchResponse&)> on_fetched;
     std::deque<sup::Verifier> verifiers;  // one for each thread
     Ballot votes, orders;
   };

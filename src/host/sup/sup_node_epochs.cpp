@@ -25,6 +25,7 @@ SupNode::Sitting::Sitting(const NodeParts& parts, CommitteeChain all)
     : committees(std::move(all)),
       seat(parts.take_seat(committees.newest())),
       rules(parts.genesis.rules(committees.newest())),
+      on_fetched(parts.on_fetched),
       votes{sup::UnverifiedVotes(*seat.committee), {}},
       orders{sup::UnverifiedVotes(*seat.committee), {}} {
   if (!seat.key) seat.key = std::make_shared<NoKey>();

@@ -76,8 +76,9 @@ SupServer::SupServer(boost::asio::io_context& loop, const sup::Genesis& genesis,
   const auto check = [this](std::size_t thread, const Roster& roster, const sup::Rules& rules) {
     return service_->body_check(thread, roster, rules);
   };
+  const auto precompute = [this](const sup::FetchResponse& response) { dealing_.precompute(response); };
   node_ = std::make_unique<SupNode>(NodeParts{loop, genesis_, member_.committees, member_.peers, seat, member_.keep, store, *store_,
-                                              ledger_, *pool_, options.threads, check, member_.store_folder},
+                                              ledger_, *pool_, options.threads, check, member_.store_folder, precompute},
                                     *service_);
   service_->serve(*node_);
 }
