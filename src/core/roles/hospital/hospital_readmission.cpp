@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_deliveries.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_endings.h"
@@ -17,6 +18,28 @@
 namespace caduceus::roles {
 namespace {
 
+// Lists every order under the new name and the old one. An earlier release's orders are added with the next order.
+constexpr Table<std::pair<Identity, Identity>, Byte> readmissions_by_patient{243};
+
+std::vector<std::pair<Identity, Identity>> unindexed_readmissions(const WriteSet& step) {
+  std::vector<std::pair<Identity, Identity>> keys;
+  if (step.has_under(readmissions_by_patient, {})) return keys;
+  step.for_each_under(readmissions, {}, [&](const Identity& before, const Readmission& order) {
+    keys.emplace_back(order.patient, before);
+    return true;
+  });
+  return keys;
+}
+
+// Patients' names are random, so the orders behind one are a random sample.
+void forget_expired_readmissions(WriteSet& step, const Identity& first, Time now) {
+  constexpr std::size_t sample = 16;
+  ConsoleCursor next;
+  for (const auto& [before, order] : read_page(step, readmissions, {}, {encode(first)}, next, sample)) {
+    if (order.until <= now) erase_readmission(step, before);
+  }
+}
+
 bool is_notice(const HeldRecord& record) { return record.terms.doctor == desk(); }
 
 // The order by which a patient who keeps her name may visit anew.
@@ -28,11 +51,17 @@ std::optional<Readmission> order_for(const WriteSet& step, const Identity& patie
 
 // Whom else the patient was before, by the orders in force.
 std::vector<Identity> others_before(const WriteSet& step, const Identity& patient, Time now) {
-  std::vector<Identity> found;
-  step.for_each_under(readmissions, {}, [&](const Identity& before, const Readmission& order) {
-    if (order.patient == patient && before != patient && order.until > now) found.push_back(before);
+  auto keys = unindexed_readmissions(step);
+  step.for_each_under(readmissions_by_patient, encode(patient), [&](const auto& key, Byte /*unused*/) {
+    keys.push_back(key);
     return true;
   });
+  std::vector<Identity> found;
+  for (const auto& [successor, before] : keys) {
+    if (successor != patient || before == patient) continue;
+    const auto order = step.get(readmissions, before);
+    if (order && order->patient == patient && order->until > now) found.push_back(before);
+  }
   return found;
 }
 
@@ -128,6 +157,20 @@ void redirect_notices(WriteSet& step, std::span<const Identity> before, const Id
 
 }  // namespace
 
+void put_readmission(WriteSet& step, const Identity& before, const Readmission& order) {
+  erase_readmission(step, before);
+  for (const auto& key : unindexed_readmissions(step)) step.put(readmissions_by_patient, key, Byte{0});
+  step.put(readmissions, before, order);
+  step.put(readmissions_by_patient, {order.patient, before}, Byte{0});
+}
+
+void erase_readmission(WriteSet& step, const Identity& before) {
+  const auto order = step.get(readmissions, before);
+  if (!order) return;
+  step.erase(readmissions, before);
+  step.erase(readmissions_by_patient, {order->patient, before});
+}
+
 Identity desk() { return {Role::doctor, {"desk"}, 1}; }
 
 Checked<void> check_readmission(const WriteSet& step, const Readmit& order) {
@@ -172,13 +215,8 @@ std::string readmission_notice(const Identity& hospital, const Readmit& order) {
 }
 
 void order_readmission(WriteSet& step, const Identity& hospital, const Readmit& order, const UploadedRecord& notice, Time now) {
-  std::vector<Identity> over;
-  step.for_each_under(readmissions, {}, [&](const Identity& before, const Readmission& one) {
-    if (one.until <= now) over.push_back(before);
-    return true;
-  });
-  for (const Identity& before : over) step.erase(readmissions, before);
-  step.put(readmissions, order.before, Readmission{order.patient, order.reason, now + readmission_life, {}});
+  forget_expired_readmissions(step, order.before, now);
+  put_readmission(step, order.before, Readmission{order.patient, order.reason, now + readmission_life, {}});
 
   const auto visit = active_visit_of(step, order.before);
   CHECK(visit.has_value());
@@ -230,7 +268,7 @@ Checked<Reply> take_meeting(WriteSet& step, const Meet& meet, std::optional<Resp
   auto order = order_for(step, patient);
   if (!order || (!fresh && !order->visit)) return reject(Reject::agreement_pinned);
   order->visit = Visit{meet.card, fresh ? *std::move(fresh) : std::move(order->visit->agreement)};
-  step.put(readmissions, patient, *order);
+  put_readmission(step, patient, *order);
   return order->visit->agreement.reply();
 }
 
@@ -277,7 +315,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     end_notifications(step, patient);
     queue_ending(step, AgreementReplaced{patient, agreement_hash(visit_of(step, patient).value())});
     step.erase(ended_agreements, patient);
-    step.erase(readmissions, patient);
+    erase_readmission(step, patient);
     step.erase(replaced_patients, patient);
   }
   const std::vector<Identity> before = others_before(step, patient, now);
@@ -288,7 +326,7 @@ Checked<void> keep_visit(WriteSet& step, Visit visit, std::span<const Transactio
     if (step.get(replaced_patients, one) != patient) queue_ending(step, NameReplaced{one, patient});
     for (const Exclusion& exclusion : exclusions_of(step, one)) static_cast<void>(set_exclusion(step, patient, exclusion));
     pass_entry_on(step, one, patient, step.get(readmissions, one).value().reason.value != own_order, now);
-    step.erase(readmissions, one);
+    erase_readmission(step, one);
     set_successor(step, one, patient);
     step.erase(wanted_records, patient);
   }
@@ -318,7 +356,7 @@ void end_agreement(WriteSet& step, const Identity& patient) {
   end_grants(step, patient);
   end_notifications(step, patient);
   step.put(ended_agreements, patient, Byte{1});
-  step.erase(readmissions, patient);
+  erase_readmission(step, patient);
 }
 
 void replace_name(WriteSet& step, const Identity& before, const Identity& successor, Time now) {
@@ -330,7 +368,7 @@ void replace_name(WriteSet& step, const Identity& before, const Identity& succes
   if (active_visit_of(step, before)) owners.push_back(before);
   for (const Identity& one : owners) {
     end_agreement(step, one);
-    if (one != successor) step.put(readmissions, one, Readmission{successor, {std::string(own_order)}, never, {}});
+    if (one != successor) put_readmission(step, one, Readmission{successor, {std::string(own_order)}, never, {}});
   }
   set_successor(step, before, successor);
   if (!owners.empty()) bring_waiting_records(step, successor, now);

@@ -28,6 +28,9 @@ struct Readmission {
 };
 // Table 37: by who she was.
 inline constexpr Table<Identity, Readmission> readmissions{37};
+// Only these two change that table, since they keep its index.
+void put_readmission(WriteSet& step, const Identity& before, const Readmission& order);
+void erase_readmission(WriteSet& step, const Identity& before);
 // Table 96 has the patients whose records went to another name, with that name. No record is written for them any more:
 // whoever has their keys would read it.
 inline constexpr Table<Identity, Identity> replaced_patients{96};

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/hospital_patients.h"
 #include "core/roles/hospital/hospital_records.h"
 #include "core/roles/hospital/hospital_sharing.h"
+#include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -304,6 +305,30 @@ TEST_F(inheritance, is_handed_on_with_all_other_records_but_the_erased_and_the_d
   }
   std::ranges::sort(wanted);
   EXPECT_EQ(given, wanted);
+}
+
+TEST_F(readmission, reads_no_more_rows_among_ten_times_the_orders_and_keeps_those_of_an_earlier_release) {
+  deliver(3, 0);
+  Visit next = must(active_visit_of(read(), self));
+  const Identity successor{Role::patient, {"n3w"}, 1};
+  next.card.patient.identity = successor;
+  step([&](WriteSet& writes) { writes.put(readmissions, self, {successor, {"not indexed"}, now + 1, {}}); });
+  EXPECT_EQ(records_to_move(read(), next, now).size(), 3U);
+  const auto reads_with = [&](int orders) {
+    for (int i = 0; i < orders; ++i) {
+      const Identity other{Role::patient, {self.name.value + std::to_string(i)}, 1};
+      step([&](WriteSet& writes) { put_readmission(writes, other, {other, {"expired"}, now, {}}); });
+    }
+    const CountingTables counter(tables);
+    WriteSet counted(counter);
+    EXPECT_EQ(records_to_move(counted, next, now).size(), 3U);
+    order_readmission(counted, hospital.signing.identity, order(self, self), {rng.bytes<32>(), rng.bytes<32>(), 300}, now);
+    EXPECT_TRUE(records_to_move(counted, next, now).empty()) << "the new order replaces the old one";
+    EXPECT_FALSE(counted.get(readmissions, {Role::patient, {self.name.value + "0"}, 1}));
+    return counter.reads();
+  };
+  const std::size_t small = reads_with(30);
+  EXPECT_EQ(reads_with(300), small);
 }
 
 }  // namespace

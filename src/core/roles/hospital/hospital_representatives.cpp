@@ -41,7 +41,7 @@ void end_representation(WriteSet& step, const Identity& hospital, const Identity
   step.put(representations, patient, Representation{hospital, decided, held.holders, decided, false});
   // The former representative may be holding back a code, or a re-admission that the front desk has ordered.
   cancel_desk_code(step, patient);
-  if (const auto order = step.get(readmissions, patient); order && order->reason.value != own_order) step.erase(readmissions, patient);
+  if (const auto order = step.get(readmissions, patient); order && order->reason.value != own_order) erase_readmission(step, patient);
 }
 
 Checked<Representation> set_representative(WriteSet& step, const Identity& hospital, const SetRepresentative& order, Time now) {
