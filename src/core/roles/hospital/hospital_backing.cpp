@@ -1,6 +1,8 @@
 
 #include "core/roles/hospital/hospital_backing.h"
 
+#include <set>
+
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/hospital_notifications.h"
 #include "core/roles/hospital/hospital_patients.h"
@@ -8,6 +10,24 @@
 
 namespace caduceus::roles {
 namespace {
+
+// Is encoded as a HeldDispute, whose curve points are slow to decode.
+struct SkimmedDispute {
+  TransactionHash dispute{};
+  Identity patient, reply_to;
+  ByteArray<2 * G1::encoded_size> points{};
+  Identity relay;
+  Text<1, 4096> words;
+  TransactionHash htxu{};
+  std::optional<Text<1, 4096>> answer;
+  bool is_answered = false;
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.dispute, self.patient, self.reply_to, self.points, self.relay, self.words, self.htxu, self.answer, self.is_answered);
+  }
+};
+constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{held_disputes.id};
+constexpr Table<TransactionHash, Byte> unanswered_disputes{245};  // lacks those that an earlier release took
 
 DoctorBackings backings_of(const WriteSet& step, const Identity& doctor) {
   return step.get(doctor_backings, doctor).value_or(DoctorBackings{});
@@ -75,6 +95,7 @@ Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const Dispu
   if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
   if (held) return {};
   step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
+  step.put(unanswered_disputes, said.dispute, Byte{0});
   return {};
 }
 
@@ -101,16 +122,26 @@ void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
   CHECK(held && held->answer);
   if (held->is_answered) return;
   held->is_answered = true;
+  step.erase(unanswered_disputes, dispute);
   step.put(held_disputes, dispute, *held);
   announce(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}}, NotificationKind::answer);
 }
 
 std::vector<OpenDispute> disputes_of(const WriteSet& step) {
+  constexpr std::size_t most = 1024;  // of a DisputeList; answered ones get the room that is left
+  std::set<TransactionHash> listed;
+  const auto add = [&](const TransactionHash& dispute, const auto& /*row*/) {
+    if (listed.size() < most) listed.insert(dispute);
+    return listed.size() < most;
+  };
+  step.for_each_under(unanswered_disputes, {}, add);
+  step.for_each_under(skimmed_disputes, {}, add);
   std::vector<OpenDispute> all;
-  step.for_each_under(held_disputes, {}, [&](const TransactionHash& dispute, HeldDispute held) {
-    all.push_back({dispute, held.htxu, std::move(held.said.words), held.is_answered});
-    return all.size() < 1024;
-  });
+  all.reserve(listed.size());
+  for (const TransactionHash& dispute : listed) {
+    SkimmedDispute held = step.get(skimmed_disputes, dispute).value();
+    all.push_back({dispute, held.htxu, std::move(held.words), held.is_answered});
+  }
   return all;
 }
 
@@ -118,7 +149,7 @@ DisputeList disputes_in_context(const WriteSet& step, const EmergencyLookup& eme
   DisputeList list{{disputes_of(step)}, {}};
   auto& contexts = list.contexts.value.emplace().items;
   for (const OpenDispute& one : list.disputes.items) {
-    const auto held = step.get(held_disputes, one.dispute);
+    const auto held = step.get(skimmed_disputes, one.dispute);
     const auto emergency = emergency_of(one.htxu);
     CHECK(held.has_value());
     if (!emergency) {  // A restored node has the words already, and SUP's blocks not yet.
@@ -126,7 +157,7 @@ DisputeList disputes_in_context(const WriteSet& step, const EmergencyLookup& eme
       return list;
     }
     DisputeList::Context context{
-        held->said.patient, emergency->terms.doctor, emergency->terms.ts3, emergency->terms.kind == EmergencyKind::open, {}};
+        held->patient, emergency->terms.doctor, emergency->terms.ts3, emergency->terms.kind == EmergencyKind::open, {}};
     if (auto records = step.get(disputed_records, one.dispute)) {
       const std::size_t size = encode(*records).size();
       if (size <= most) {

@@ -109,6 +109,20 @@ TEST_F(dispute_context, says_who_when_and_what) {
   EXPECT_TRUE(list(10).contexts.value->items.at(0).records.items.empty());
 }
 
+TEST_F(dispute_context, answered_disputes_never_crowd_out_an_open_one) {
+  HeldDispute old = read().get(held_disputes, id).value();
+  old.answer = Text<1, 4096>{"unconscious"};
+  old.is_answered = true;
+  step([&](WriteSet& writes) {
+    for (int i = 0; i < 1100; ++i) writes.put(held_disputes, {0, static_cast<Byte>(i / 256), static_cast<Byte>(i)}, old);
+  });
+  const auto found = disputes_of(read());
+  ASSERT_EQ(found.size(), 1024U);
+  EXPECT_TRUE(found.front().is_answered);
+  EXPECT_EQ(found.back().dispute, id);
+  EXPECT_EQ(found.back().words.value, "not I");
+}
+
 TEST_F(dispute_context, waits_for_sup) {
   const DisputeList found = list();
   EXPECT_EQ(found.disputes.items.size(), 1U);
