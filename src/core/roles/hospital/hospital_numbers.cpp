@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/console_page.h"
 #include "core/roles/hospital/hospital_desk_codes.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/name_variants.h"
@@ -11,6 +12,7 @@ namespace caduceus::roles {
 namespace {
 
 constexpr Table<RefusedMerge::Id, RefusedMerge> refused_merges{123};
+constexpr Table<Byte, ConsoleCursor> next_swept_merge{244};
 constexpr std::size_t holders_forgotten_at_once = 1000;
 
 // The table is asked first, since decoding a visit takes as long as a pairing.
@@ -60,21 +62,23 @@ HeldNumbers with_merged_numbers(HeldNumbers held, const MedicalRecordNumbers& su
   return held;
 }
 
-// Also forgets their refused merges, unless these concern somebody who still has a number.
-void forget_number_holders(WriteSet& step, const std::vector<Identity>& holders) {
-  if (holders.empty()) return;
-  for (const Identity& one : holders) store_numbers(step, one, {});
-  std::vector<RefusedMerge> merges;
-  step.for_each_under(refused_merges, {}, [&](const RefusedMerge::Id& /*id*/, RefusedMerge merge) {
-    merges.push_back(std::move(merge));
-    return true;
-  });
+// Looks at the next few refused merges, round and round, and forgets those that concern nobody who still has a number.
+void sweep_refused_merges(WriteSet& step) {
+  constexpr std::size_t at_once = 64;
+  const ConsoleCursor first = step.get(next_swept_merge, Byte{0}).value_or(ConsoleCursor{});
+  ConsoleCursor next;
   const NumberTable table(step);
-  for (const RefusedMerge& merge : merges) {
+  for (const auto& [id, merge] : read_page(step, refused_merges, {}, first, next, at_once)) {
     const auto has_numbers = [&](const Identity& one) { return !table.held_by(present_name(step, one)).all().items.empty(); };
     if (std::ranges::none_of(merge.patients.items, has_numbers) && table.holders_of({{merge.surviving, merge.prior}}).empty())
-      step.erase(refused_merges, merge.id);
+      step.erase(refused_merges, id);
   }
+  if (next.value != first.value) step.put(next_swept_merge, Byte{0}, next);
+}
+
+void forget_number_holders(WriteSet& step, const std::vector<Identity>& holders) {
+  for (const Identity& one : holders) store_numbers(step, one, {});
+  sweep_refused_merges(step);
 }
 
 class NumberService {
@@ -182,7 +186,7 @@ class NumberService {
     std::vector<Identity> holders = table_.joined_after(0, holders_forgotten_at_once);
     if (holders.empty()) holders = table_.expired_at(Time(UINT64_MAX), holders_forgotten_at_once);
     forget_number_holders(step_, holders);
-    return holders.empty();
+    return holders.empty() && !step_.has_under(refused_merges, {});
   }
 
  private:
@@ -290,7 +294,8 @@ NumberChange bind_number(WriteSet& step, const Identity& patient, const MedicalR
 
 Bytes answer_numbers(WriteSet& step, const NumberQuestion& question, Time now, Rng& rng) {
   prepare_number_table(step, rng);
-  forget_expired_numbers(step, now);
+  // Every message of a feed asks for matches, and these ignore reserved numbers.
+  if (!std::holds_alternative<MatchPeople>(question) && !NumberTable(step).expired_at(now, 1).empty()) forget_expired_numbers(step, now);
   NumberService service(step, now);
   return std::visit([&](const auto& one) { return encode(service.on(one)); }, question);
 }

@@ -274,5 +274,24 @@ TEST_F(RecordNumbersTest, WorkDoesNotGrowWithTheNumberOfMembers) {
   EXPECT_EQ(reads_with(5000), few);
 }
 
+TEST_F(RecordNumbersTest, ForgettingReadsNoMoreAmongTenTimesTheRefusedMergesAndReachesAll) {
+  const auto reads_with = [&](int merges) {
+    const auto before = rows();
+    invite(toms_name, "T");
+    for (int i = 0; i < merges; ++i)
+      EXPECT_EQ(merge(numbered("T"), numbered(std::to_string(i), "1900-01-01")), NumberVerdict::other_birth_date);
+    MemoryTables stored;
+    stored.apply(view);
+    const CountingTables counter(stored);
+    WriteSet counted(counter);
+    forget_expired_numbers(counted, now + code_life);
+    for (int left = merges; left > 0; left -= 64) forget_expired_numbers(view, now + code_life);
+    EXPECT_EQ(rows(), before);
+    return counter.reads();
+  };
+  const std::size_t small = reads_with(70);
+  EXPECT_LE(reads_with(700), small * 3 / 2);
+}
+
 }  // namespace
 }  // namespace caduceus::roles

@@ -15,7 +15,9 @@ bool is_valid_service_note(const WriteSet& step, const BatchParties& parties, co
 
 std::optional<Identity> find_service_signer(const WriteSet& step, RecordOrigin origin) {
   std::optional<Identity> found;
-  step.for_each_under(service_keys, {}, [&](const Identity& signer, const AggregateKey& /*key*/) {
+  // Every write of a feed comes here, so the keys' curve points are not decoded.
+  step.for_each_bytes(service_keys.id, {}, {}, [&](ByteView name, ByteView /*key*/) {
+    const auto signer = decode<Identity>(name).value();
     if (origin_of(signer) == origin) found = signer;
     return !found;
   });
@@ -24,7 +26,7 @@ std::optional<Identity> find_service_signer(const WriteSet& step, RecordOrigin o
 
 Checked<std::vector<TransactionHash>> take_service_records(WriteSet& step, const BatchParties& parties, const InitialFactors& agreed,
                                                            std::span<const IncomingRecord> records) {
-  CHECK(step.has_under(service_keys, encode(parties.signer)));
+  CHECK(step.get_bytes(service_keys.id, encode(parties.signer)).has_value());
   if (step.get(replaced_patients, parties.patient)) return reject(Reject::visit_unknown);
   if (records.empty() || records.size() > most_records_in_batch) return reject(Reject::delivery_records);
   RecordGroup group{parties.signer, {}, {}};
