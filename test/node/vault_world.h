@@ -25,16 +25,25 @@ struct SharedChains final : ChainAccess {
   Time now{1'800'000'000'000};
   std::vector<Bytes32> named;  // her slots on MED
   Identity account;            // hers
+  Fate fate = Fate::absent;  // of every record
+  mutable std::size_t fates_asked = 0;
+  std::size_t published = 0;
 
   [[nodiscard]] const sup::SupState& sup() const override { return *state; }
   [[nodiscard]] Heights heights() const override { return {height, now, {}, {}, {}}; }
   void submit(SupTransaction /*transaction*/, std::function<void(const sup::Reply&)> /*then*/) override { CHECK(false); }
   void speak(Bytes /*word*/, std::function<void(const sup::Reply&)> /*then*/) override { CHECK(false); }
   [[nodiscard]] Identity account_of(const NetworkId& /*net*/, const Identity& /*patient*/) const override { return account; }
-  [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem /*item*/) override { return reject(Reject::hospital_busy); }
-  [[nodiscard]] Fate fate_of(const TransactionHash& /*htxm*/) const override { return Fate::absent; }
+  [[nodiscard]] Checked<med::ItemId> publish(med::SignedItem /*item*/) override {
+    ++published;
+    return reject(Reject::pool_known);
+  }
+  [[nodiscard]] Fate fate_of(const TransactionHash& /*htxm*/) const override {
+    ++fates_asked;
+    return fate;
+  }
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& /*account*/) const override { return named; }
-  [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return false; }
+  [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return fate == Fate::final; }
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity&, std::uint8_t, Epoch) const override { return std::nullopt; }
 };
 
