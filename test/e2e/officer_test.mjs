@@ -150,6 +150,15 @@ async function reviewing() {
   await mei.page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true));
   await mei.follow("This month's emergencies");
   await mei.sees('2 emergencies');
+  for (const [list, rows] of [
+    ['log', 'entries'],
+    ['emergencies', 'emergencies'],
+  ]) {
+    const newest = (...more) => net.of('h1', 'hospital', list, '--newest', ...more);
+    const first = await newest('1', '--quick');
+    const second = await newest('1', '--cursor', first.next);
+    assert.deepEqual([...first[rows], ...second[rows]], (await newest('2'))[rows]);
+  }
   assert.equal(await rowsOf(mei, 'By doctor').count(), 2);
   assert.equal(await mei.page.evaluate(() => globalThis.clicks), 1);
 

@@ -954,6 +954,10 @@ export type HospitalInputs = {
     "after"?: number;
     /** Show at most this many, newest first */
     "newest"?: number;
+    /** Continue the same search where it stopped */
+    "cursor"?: string;
+    /** Stop after a few thousand rows were searched, and print a cursor */
+    "quick"?: boolean;
     /** List the records that were sent to their own patients instead */
     "to-patients"?: boolean;
     /** The first day, in local time: 2026-12-01; or milliseconds since 1970 */
@@ -983,6 +987,12 @@ export type HospitalInputs = {
     "patient"?: string;
     /** Only those that are unreviewed or need investigation */
     "open"?: boolean;
+    /** Show at most this many, newest first */
+    "newest"?: number;
+    /** Continue the same search where it stopped */
+    "cursor"?: string;
+    /** Stop after a few thousand rows were searched, and print a cursor */
+    "quick"?: boolean;
   };
   /** Mark an emergency access as justified or as needing investigation */
   "review": {
@@ -1342,6 +1352,7 @@ export type AnsweredErrorReport = {
 export type AuditLog = {
   entries: AuditLogRow[];
   csv?: string;
+  next?: string;
 };
 
 export type AuditLogRow = {
@@ -1992,6 +2003,7 @@ export type HospitalDisputes = {
 export type HospitalEmergencies = {
   emergencies: HospitalEmergencyRow[];
   by_doctor: EmergenciesOfDoctor[];
+  next?: string;
 };
 
 export type HospitalEmergencyRow = {

@@ -4,6 +4,7 @@
 
 #include "client/hospital/audit_lists.h"
 #include "client/hospital/console_client.h"
+#include "client/hospital/paged_search.h"
 #include "client/hospital/record_search.h"
 #include "core/base/shown_text.h"
 
@@ -13,10 +14,12 @@ namespace {
 struct EmergenciesInput {
   AuditFilterInput filter;
   bool only_open = false;
+  PagingInput paging;
 
   void declare(const Command& command) {
     filter.declare(command);
     command.add_flag("--open", only_open, "Only those that are unreviewed or need investigation");
+    paging.declare(command, command.add_option("--newest", paging.most, "Show at most this many, newest first").positive());
   }
 };
 
@@ -71,7 +74,8 @@ struct EmergenciesOfDoctor {
 struct HospitalEmergencies {
   std::vector<HospitalEmergencyRow> emergencies;  // the newest first
   std::vector<EmergenciesOfDoctor> by_doctor;  // who has the most first
-  CADUCEUS_KEYS(HospitalEmergencies, emergencies, by_doctor);
+  Omittable<std::string> next;
+  CADUCEUS_KEYS(HospitalEmergencies, emergencies, by_doctor, next);
 };
 struct KeptReview {
   std::string reviewer;
@@ -116,22 +120,23 @@ std::vector<std::string> emergency_line(const Desk& desk, const roles::Emergency
 
 Result<Reported<HospitalEmergencies>> show_emergencies(Desk& desk, const EmergenciesInput& input) {
   TRY(const roles::AuditFilter filter, input.filter.read(desk));
-  TRY(const auto episodes, ConsoleClient(desk).list(roles::ListEmergencies{filter, input.only_open}));
+  TRY(const auto page, search_in_node(desk, roles::ListEmergencies{filter, input.only_open}, input.paging));
   Reported<HospitalEmergencies> report;
   std::vector<std::vector<std::string>> lines;
   std::map<Identity, EmergenciesOfDoctor> counts;
-  for (const roles::EmergencyEpisode& episode : episodes) {
+  for (const roles::EmergencyEpisode& episode : page.rows.items) {
     lines.push_back(emergency_line(desk, episode, report.output.emergencies.emplace_back(emergency_row(desk, episode))));
     EmergenciesOfDoctor& count = counts[{Role::doctor, episode.doctor.name, 1}];
     ++count.emergencies;
     if (episode.state() != roles::ReviewState::justified) ++count.open;
   }
-  report.say_in_columns(lines).say(lines.empty() ? desk.say(Phrase::review_none) : "");
+  report.say_in_columns(lines).say(lines.empty() && page.next.value.empty() ? desk.say(Phrase::review_none) : "");
   for (const auto& [doctor, count] : counts) {
     report.output.by_doctor.push_back({to_string(doctor), count.emergencies, count.open});
     report.say(desk.display_name(doctor), count.emergencies);
   }
   std::ranges::stable_sort(report.output.by_doctor, std::greater(), &EmergenciesOfDoctor::emergencies);
+  add_cursor(desk, page.next, report);
   return report;
 }
 

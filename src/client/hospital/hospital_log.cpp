@@ -5,6 +5,7 @@
 #include "client/hospital/audit_progress.h"
 #include "client/hospital/console_client.h"
 #include "client/hospital/csv.h"
+#include "client/hospital/paged_search.h"
 #include "client/hospital/record_search.h"
 #include "client/scan/lock_words.h"
 #include "core/base/shown_text.h"
@@ -17,14 +18,14 @@ using roles::AuditKind;
 
 struct LogInput {
   std::uint64_t after = 0;
-  std::optional<std::uint64_t> newest;
+  PagingInput paging;
   bool to_patients = false, is_csv = false;
   AuditFilterInput filter;
   std::string kind;
 
   void declare(const Command& command) {
     command.add_option("--after", after, "Only entries after this number");
-    command.add_option("--newest", newest, "Show at most this many, newest first").positive();
+    paging.declare(command, command.add_option("--newest", paging.most, "Show at most this many, newest first").positive());
     const Option sent = command.add_flag("--to-patients", to_patients, "List the records that were sent to their own patients instead");
     filter.declare(command);
     command.add_option("--kind", kind, "Only this kind of access; emergency covers looked_up, opened and read")
@@ -48,7 +49,8 @@ struct AuditLogRow {
 struct AuditLog {
   std::vector<AuditLogRow> entries;
   Omittable<std::string> csv;  // in place of the entries
-  CADUCEUS_KEYS(AuditLog, entries, csv);
+  Omittable<std::string> next{};
+  CADUCEUS_KEYS(AuditLog, entries, csv, next);
 };
 struct LoggedDoctors {
   std::vector<std::string> doctors;
@@ -56,15 +58,15 @@ struct LoggedDoctors {
 };
 
 // Reads the hash chain itself, as nodes of every release allow. That gives neither titles nor reasons.
-Result<std::vector<AuditEntry>> entries_of_chain(Desk& desk, const LogInput& input) {
+Result<roles::ConsolePage<AuditEntry>> entries_of_chain(Desk& desk, const LogInput& input) {
   TRY(const auto logged, input.to_patients ? whole_log(desk, input.after, roles::LogChain::to_patients) : whole_log(desk, input.after));
   if (input.to_patients && input.after == 0) TRY_VOID(check_chains(logged, desk.language()));
-  std::vector<AuditEntry> entries;
-  std::ranges::transform(logged, std::back_inserter(entries), roles::audit_entry);
-  return entries;
+  roles::ConsolePage<AuditEntry> all;
+  std::ranges::transform(logged, std::back_inserter(all.rows.items), roles::audit_entry);
+  return all;
 }
 
-Result<std::vector<AuditEntry>> entries_of_index(Desk& desk, const LogInput& input) {
+Result<roles::ConsolePage<AuditEntry>> entries_of_index(Desk& desk, const LogInput& input) {
   roles::SearchLog search;
   TRY(search.filter, input.filter.read(desk));
   if (input.to_patients || input.kind == "sent_to_patient") search.chain = roles::LogChain::to_patients;
@@ -72,11 +74,12 @@ Result<std::vector<AuditEntry>> entries_of_index(Desk& desk, const LogInput& inp
     const auto kind = static_cast<AuditKind>(i);
     if (input.kind == AuditKindName(kind).text() || (input.kind == "emergency" && is_emergency(kind))) search.kinds.items.push_back(kind);
   }
-  search.most = input.newest.value_or(search.most);
-  TRY(auto entries, ConsoleClient(desk).list(search, search.most));
-  std::erase_if(entries, [&](const AuditEntry& one) { return one.number <= input.after; });
-  std::ranges::sort(entries, {}, &AuditEntry::number);
-  return entries;
+  PagingInput paging = input.paging;
+  if (input.is_csv) paging.is_quick = false;  // a spreadsheet could not tell that the search stopped early
+  TRY(auto page, search_in_node(desk, search, paging));
+  std::erase_if(page.rows.items, [&](const AuditEntry& one) { return one.number <= input.after; });
+  std::ranges::sort(page.rows.items, {}, &AuditEntry::number);
+  return page;
 }
 
 std::string logged_sentence(const Desk& desk, const AuditEntry& entry, const std::string& after_erased) {
@@ -174,11 +177,14 @@ Result<Reported<AuditLog>> export_log(Desk& desk, const std::vector<AuditEntry>&
 
 Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
   TRY(const bool has_index, desk.records().has_protocol_3(desk.self()));
-  const bool needs_index = !input.filter.is_empty() || !input.kind.empty() || input.is_csv;
+  const bool needs_index = !input.filter.is_empty() || !input.kind.empty() || input.is_csv || !input.paging.cursor.empty();
   const bool uses_index = needs_index || (has_index && input.after == 0 && !input.to_patients);
-  TRY(auto entries, uses_index ? entries_of_index(desk, input) : entries_of_chain(desk, input));
-  if (input.newest) std::ranges::reverse(entries);
-  if (input.newest && entries.size() > *input.newest) entries.resize(*input.newest);
+  TRY(auto page, uses_index ? entries_of_index(desk, input) : entries_of_chain(desk, input));
+  std::vector<AuditEntry>& entries = page.rows.items;
+  if (const auto most = input.paging.most) {
+    std::ranges::reverse(entries);
+    if (entries.size() > *most) entries.resize(*most);
+  }
   if (input.is_csv) return export_log(desk, entries);
   Reported<AuditLog> report;
   std::vector<std::vector<std::string>> lines;
@@ -189,7 +195,8 @@ Result<Reported<AuditLog>> show_log(Desk& desk, const LogInput& input) {
         {std::to_string(entry.number), to_text(entry.time), logged_sentence(desk, entry, " " + desk.say(Phrase::audit_erased))});
   }
   report.say_in_columns(lines);
-  if (lines.empty()) report.say(desk.say(needs_index ? Phrase::audit_no_match : Phrase::desk_no_log));
+  if (lines.empty() && page.next.value.empty()) report.say(desk.say(needs_index ? Phrase::audit_no_match : Phrase::desk_no_log));
+  add_cursor(desk, page.next, report);
   return report;
 }
 

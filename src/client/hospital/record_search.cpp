@@ -10,6 +10,7 @@
 #include "client/hospital/console_client.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/paged_search.h"
 #include "client/operation/operation.h"
 #include "client/operation/origin_output.h"
 #include "core/base/shown_text.h"
@@ -26,40 +27,6 @@ std::optional<Number> number_in(std::string_view text) {
   const auto [read, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error != std::errc{} || read != text.data() + text.size()) return std::nullopt;
   return number;
-}
-
-struct PagingInput {
-  std::optional<std::uint64_t> most;
-  std::string cursor;
-  bool is_quick = false;
-
-  void declare(const Command& command, const Option& limit) {
-    command.add_option("--cursor", cursor, "Continue the same search where it stopped").needs(limit);
-    command.add_flag("--quick", is_quick, "Stop after a few thousand rows were searched, and print a cursor").needs(limit);
-  }
-};
-
-template <class Search, class Page = roles::ConsolePage<typename Search::Row>>
-Result<Page> search_in_node(Desk& desk, Search search, const PagingInput& paging) {
-  constexpr std::size_t quick_pages = 32;
-  const auto cursor = from_hex(paging.cursor);
-  if (!cursor || !decode<roles::ConsoleCursor>(encode(roles::ConsoleCursor{*cursor}))) return desk.fail(Phrase::desk_bad_cursor);
-  search.cursor.value = *cursor;
-  search.most = paging.most.value_or(UINT64_MAX);
-  Page all;
-  if (!decode<Search>(encode(search))) return all;  // no name or title is that long
-  for (std::size_t pages = 0; search.most > 0 && (!paging.is_quick || pages < quick_pages); ++pages) {
-    TRY(Page page, ConsoleClient(desk).ask<Page>(search));
-    search.most -= std::min<std::uint64_t>(search.most, page.rows.items.size());
-    std::ranges::move(page.rows.items, std::back_inserter(all.rows.items));
-    search.cursor = all.next = page.next;
-    if (page.next.value.empty()) break;
-  }
-  return all;
-}
-
-void add_cursor(const Desk& desk, const roles::ConsoleCursor& next, auto& report) {
-  if (!next.value.empty()) report.say(desk.say(Phrase::desk_more, {report.output.next.emplace(to_hex(next.value))}));
 }
 
 // A text of spaces names nobody.

@@ -3,21 +3,28 @@ import { useState } from "preact/hooks";
 import type { HospitalEmergencyRow } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
 import { loggedName } from "../names.ts";
-import { Loading, Page, Select, Troubles } from "../parts/index.ts";
+import { Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
 import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { DoctorCell, TimeCell } from "./cells.tsx";
 import { type Filter, Filters, inputOf, noFilter } from "./filters.tsx";
 import { useReport } from "./operations.ts";
+import { PageButtons, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
 import { PatientsOf, Review } from "./review.tsx";
 import { Badge, Table } from "./table.tsx";
 
+const newest = 500; // of a page: enough for a month, so that its counts by doctor are whole
+
+export const useOpenEmergencies = () => useReport("emergencies", { open: true, newest });
+
 export function Emergencies() {
   const [filter, setFilter] = useKept<Filter>("filter", { ...noFilter, period: "this_month" });
   const [shown, setShown] = useKept<"all" | "open">("shown", "all");
-  const { report, ...rest } = useReport("emergencies", { ...inputOf(filter), open: shown === "open" });
+  const paging = usePaging([filter, shown]);
+  const cursor = paging.cursors.at(-1);
+  const { report, ...rest } = useReport("emergencies", { ...inputOf(filter), open: shown === "open", newest, quick: true, cursor });
   const people = usePeople();
   const states = (["all", "open"] as const).map((one) => ({ value: one, label: say(one) }));
   return (
@@ -27,6 +34,7 @@ export function Emergencies() {
       </Filters>
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
+      {report && (report.next || cursor) && <Notice tone="warning">{say("counts_of_page")}</Notice>}
       {!!report?.by_doctor.length && (
         <section>
           <h2>{say("by_doctor")}</h2>
@@ -47,7 +55,8 @@ export function Emergencies() {
       {report && (
         <section>
           <h2>{say("emergency_count", { n: report.emergencies.length })}</h2>
-          <EmergencyTable of={report.emergencies} people={people} empty={say("no_match")} />
+          <EmergencyTable of={report.emergencies} people={people} empty={say(report.next ? "older_unsearched" : "no_match")} />
+          <PageButtons {...paging} next={report.next} rows={report.emergencies.length} />
         </section>
       )}
     </Page>

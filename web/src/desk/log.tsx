@@ -10,19 +10,19 @@ import { say as sayDesk } from "../words/desk.ts";
 import { DoctorCell, PatientCell, RecordsCell, TimeCell } from "./cells.tsx";
 import { Filters, inputOf, noFilter } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
+import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
 
-const step = 100;
 const kinds = ["by_others", "consented", "emergency", "looked_up", "opened", "read", "handed_over", "sent_to_patient"] as const;
 
 export function Log({ patient = "" }: { patient?: string }) {
-  const [most, setMost] = useKept("entries", step);
   const [filter, setFilter] = useKept("filter", { ...noFilter, patient });
   const [kind, setKind] = useKept<(typeof kinds)[number]>("kind", "by_others");
   const [checked, setChecked] = useState<LogCheck>();
   const input = { ...inputOf(filter), kind: kind === "by_others" ? undefined : kind };
-  const { report, ...rest } = useReport("log", { ...input, newest: most });
+  const paging = usePaging([filter, kind]);
+  const { report, ...rest } = useReport("log", { ...input, newest: pageRows, quick: true, cursor: paging.cursors.at(-1) });
   const people = usePeople();
   const exportAll = async () => {
     const { csv = "" } = (await call("log", { ...input, csv: true })).report;
@@ -46,8 +46,9 @@ export function Log({ patient = "" }: { patient?: string }) {
       </Filters>
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
-      {report && <Entries of={report.entries} people={people} />}
-      {report?.entries.length === most && <Button onPress={() => setMost(most + step * 5)}>{sayDesk("older_entries")}</Button>}
+      {report && (report.entries.length > 0 || !report.next) && <Entries of={report.entries} people={people} />}
+      {report?.next && report.entries.length < pageRows && <Notice tone="warning">{say("older_unsearched")}</Notice>}
+      {report && <PageButtons {...paging} next={report.next} rows={report.entries.length} />}
     </Page>
   );
 }

@@ -8,7 +8,7 @@ import { say } from "../words/desk.ts";
 import { useAccount } from "./account.ts";
 import { InviteDoctor, InvitePatient, InviteRegistered } from "./admission.tsx";
 import { Doctors } from "./doctors.tsx";
-import { Emergencies } from "./emergencies.tsx";
+import { Emergencies, useOpenEmergencies } from "./emergencies.tsx";
 import { TakeFinger } from "./finger.tsx";
 import { Log } from "./log.tsx";
 import { Members } from "./members.tsx";
@@ -36,7 +36,7 @@ function ofPatients([what, patient]: readonly string[]) {
 
 function Desk() {
   const account = useAccount();
-  const toReview = useReport("emergencies", { open: true }).report?.emergencies.length ?? 0;
+  const toReview = useOpenEmergencies().report?.emergencies.length ?? 0;
   const { report } = useReport("disputes", {});
   const open = report?.disputes.filter((one) => !one.answered).length ?? 0;
   const errors = useReport("error-reports", {}).report?.reports.length ?? 0;

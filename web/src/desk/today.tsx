@@ -12,7 +12,7 @@ import { say as sayNumbers } from "../words/record_numbers.ts";
 import { useMayChange } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
 import { Disputes } from "./disputes.tsx";
-import { EmergencyTable } from "./emergencies.tsx";
+import { EmergencyTable, useOpenEmergencies } from "./emergencies.tsx";
 import { ErrorReports } from "./error_reports.tsx";
 import { Feeds } from "./feeds.tsx";
 import { Health, Warnings } from "./health.tsx";
@@ -23,7 +23,7 @@ import { Badge, Table } from "./table.tsx";
 
 export function Today() {
   const { report, ...rest } = useReport("status", {});
-  const emergencies = useReport("emergencies", { open: true });
+  const emergencies = useOpenEmergencies();
   const disputes = useReport("disputes", {});
   const errors = useReport("error-reports", {});
   const merges = useReport("refused-merges", {});
@@ -49,6 +49,7 @@ export function Today() {
       {report && <Warnings of={report} />}
       <Work title={say("to_review")} count={toReview.length} from={emergencies}>
         <EmergencyTable of={toReview} people={people} step={8} empty={say("none_to_review")} />
+        {emergencies.report?.next && <p>{say("more_to_review")}</p>}
       </Work>
       <Work title={say("disputes")} count={disputed.filter((one) => !one.answered).length} from={disputes}>
         <Disputes of={disputed} people={people} />

@@ -19,6 +19,7 @@ export const { say, tell, table } = wordsOf({
   // The first screen.
   months_emergencies: ["This month's emergencies", "本月急救访问"],
   to_review: ["Emergencies to review", "待处理的急救访问"],
+  more_to_review: ["Older emergencies also await review. Find them under Emergencies.", "还有更早的急救访问待处理，请在“急救访问”中查看。"],
   none_to_review: ["No emergency is waiting for review.", "没有待处理的急救访问。"],
   ending_licences: ["Licences that end soon", "即将到期的工作证"],
   no_ending_licences: ["No licence ends in the next 30 days.", "30 天内没有工作证到期。"],
@@ -236,7 +237,6 @@ export const { say, tell, table } = wordsOf({
 
   // The log.
   log_why: ["Who accessed this hospital's records, when and why.", "谁在何时、因何访问了本院的病历。"],
-  older_entries: ["Older ones", "更早的记录"],
   audit: ["Check the log", "核查日志"],
   log_checked_earlier: [
     "Earlier checks verified {verified_earlier} of the entries. {compared} of those were compared now and are unchanged; the rest follow in later checks.",

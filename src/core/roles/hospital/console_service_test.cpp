@@ -188,6 +188,17 @@ std::vector<std::size_t> console_work(std::size_t others) {
   measure(ListAuditedDoctors(), 2);
   measure(ListInvitations(), 1);
   measure(ListNamesakes{{{"LEE, ann"}, {"1950-03-02"}}}, 1);
+  const auto measure_pages = [&]<class Question>(Question question) {
+    EXPECT_EQ(world.list(question).size(), others + 1);
+    for (int i = 0; i < 2; ++i) {
+      const auto page = world.ask<ConsolePage<typename Question::Row>>(question);
+      EXPECT_EQ(page.rows.items.size(), question.most);
+      question.cursor = page.next;
+      work.push_back(world.rows_read);
+    }
+  };
+  measure_pages(SearchLog{.most = 20});
+  measure_pages(ListEmergencies{.most = 20});
   EXPECT_LE(world.longest_request, 3 * console_page_rows);
   return work;
 }

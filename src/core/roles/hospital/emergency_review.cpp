@@ -37,14 +37,15 @@ EmergencyEpisode episode_at(const WriteSet& step, const EpisodeKey& key) {
   return *std::move(episode);
 }
 
-// Returns at most one key more than a page has.
-std::vector<EpisodeKey> keys_in_period(const WriteSet& step, const EpisodeList& list, Time from, Time to, const ConsoleCursor& cursor) {
+// Returns at most one key more than `most`.
+std::vector<EpisodeKey> keys_in_period(const WriteSet& step, const EpisodeList& list, Time from, Time to, const ConsoleCursor& cursor,
+                                       std::size_t most = console_page_rows) {
   std::vector<EpisodeKey> keys;
   const Bytes first = resume_at(encode(list), encode(std::pair(list, ~to.value())), cursor);
   step.for_each_from(episode_lists, encode(list), first, [&](const EpisodeKey& key, Byte /*nothing*/) {
     if (Time(~key.second.first) < from) return false;
     keys.push_back(key);
-    return keys.size() <= console_page_rows;
+    return keys.size() <= most;
   });
   return keys;
 }
@@ -167,8 +168,10 @@ ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListE
   };
   ConsolePage<EmergencyEpisode> page;
   std::size_t rows = 0;
-  for (const EpisodeKey& key : keys_in_period(step, {std::nullopt, list.only_open}, filter.from, filter.to, list.cursor)) {
-    if (rows++ >= console_page_rows) {
+  const bool are_all_wanted = filter.doctor.value.empty() && filter.patient.value.empty();
+  const std::size_t most_keys = std::min<std::uint64_t>(are_all_wanted ? list.most : UINT64_MAX, console_page_rows);
+  for (const EpisodeKey& key : keys_in_period(step, {std::nullopt, list.only_open}, filter.from, filter.to, list.cursor, most_keys)) {
+    if (rows++ >= console_page_rows || page.rows.items.size() >= list.most) {
       page.next.value = encode(key);
       break;
     }

@@ -66,9 +66,10 @@ struct ListEmergencies {
 
   AuditFilter filter{};  // an emergency is in the period in which it began
   bool only_open = false;  // leaves out the justified ones
+  std::uint64_t most = UINT64_MAX;  // emergencies of a page
   ConsoleCursor cursor{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.filter, self.only_open, self.cursor); }
+  static auto fields(auto& self, auto visit) { return visit(self.filter, self.only_open, self.most, self.cursor); }
 };
 // Returns the newest first. Reads only the period, and with only_open no justified emergency.
 [[nodiscard]] ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListEmergencies& list);
