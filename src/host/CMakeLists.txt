@@ -121,7 +121,8 @@ caduceus_library(med_node
           med/med_pruning.h med/med_state_stream.h med/med_upkeep.h
   SOURCES med/light_node.cpp med/light_store.cpp med/med_check.cpp med/med_node.cpp med/med_server.cpp med/med_service.cpp med/med_store.cpp
           med/med_pruning.cpp med/med_state_stream.cpp med/med_upkeep.cpp
-  USES runtime Boost::headers)
+  USES runtime Boost::headers
+  PRIVATE_USES ZLIB::ZLIB)
 
 caduceus_test(med_node
   SOURCES med/light_node_test.cpp med/light_store_test.cpp med/med_abuse_test.cpp med/med_answers_test.cpp med/med_server_test.cpp

@@ -272,7 +272,7 @@ class PrunedCheck {
     }
     if (const auto good = verify(header.transactions, *rest); !good) return wrong(header, good.error());
     store::Batch entries;
-    put_pruned(entries, header.height, *rest);
+    put_pruned_records(entries, header.height, *rest);
     TRY_VOID(expect(entries));
     return true;
   }

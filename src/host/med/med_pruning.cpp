@@ -1,5 +1,7 @@
 #include "host/med/med_pruning.h"
 
+#include <zlib.h>
+
 #include <algorithm>
 
 namespace caduceus {
@@ -17,6 +19,34 @@ struct PrunedRecordKey {
   std::uint32_t number = 0;  // counts the block's records
   static auto fields(auto& self, auto visit) { return visit(self.start, self.height, self.number); }
 };
+
+// DeflatedBody is a PrunedBody on disk. More than half of its encoding is names, times and counts, which repeat.
+struct DeflatedBody {
+  static constexpr std::size_t most_bytes = 2 * MedBody::most_bytes;
+
+  std::uint32_t size = 0;  // of the encoding
+  Blob<1, most_bytes> stream;
+  static auto fields(auto& self, auto visit) { return visit(self.size, self.stream); }
+};
+
+DeflatedBody deflate_body(const PrunedBody& body) {
+  const Bytes plain = encode(body);
+  uLongf size = compressBound(plain.size());
+  Bytes stream(size);
+  // Each look-up of a record inflates its block. A long one comes from an import, and is mostly hashes.
+  const int level = plain.size() <= (64U << 10U) ? Z_DEFAULT_COMPRESSION : Z_NO_COMPRESSION;
+  CHECK(compress2(stream.data(), &size, plain.data(), plain.size(), level) == Z_OK);
+  stream.resize(size);
+  return {static_cast<std::uint32_t>(plain.size()), {std::move(stream)}};
+}
+
+Result<PrunedBody> inflate_body(const DeflatedBody& stored) {
+  Bytes plain(std::min<std::size_t>(stored.size, DeflatedBody::most_bytes));
+  uLongf size = plain.size();
+  if (uncompress(plain.data(), &size, stored.stream.value.data(), stored.stream.value.size()) != Z_OK || size != stored.size)
+    return failure("bodies: a pruned body is damaged");
+  return record<PrunedBody>(plain, "bodies: pruned body");
+}
 
 // Returns the place of the record with this number, if it is htxM.
 std::optional<med::Archive::RecordPlace> place_by_number(const PrunedBody& body, std::size_t number, const TransactionHash& htxm) {
@@ -89,7 +119,11 @@ Result<store::Batch> prune_med(const store::Store& store, Height last) {
 }
 
 void put_pruned(store::Batch& batch, Height height, const PrunedBody& body) {
-  batch.put(Columns::bodies, encode(height), encode(body));
+  batch.put(Columns::bodies, encode(height), encode(deflate_body(body)));
+  put_pruned_records(batch, height, body);
+}
+
+void put_pruned_records(store::Batch& batch, Height height, const PrunedBody& body) {
   PrunedRecordKey key{{}, height, 0};
   for (const Bundle& bundle : body.bundles.items) {
     for (const TransactionHash& htxm : record_hashes(bundle)) {
@@ -101,7 +135,10 @@ void put_pruned(store::Batch& batch, Height height, const PrunedBody& body) {
 }
 
 Result<std::optional<PrunedBody>> pruned_body(const store::Store& store, Height height) {
-  return find_record<PrunedBody>(store, Columns::bodies, encode(height), "bodies: pruned body");
+  TRY(const auto stored, find_record<DeflatedBody>(store, Columns::bodies, encode(height), "bodies: pruned body"));
+  if (!stored) return std::nullopt;
+  TRY(PrunedBody body, inflate_body(*stored));
+  return body;
 }
 
 Result<MblockHeader> final_header(const store::Store& store, Height height) {

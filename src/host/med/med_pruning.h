@@ -32,6 +32,8 @@ struct MedPruning {
 
 // Adds the entries of a pruned body and its records.
 void put_pruned(store::Batch& batch, Height height, const PrunedBody& body);
+// Adds only those of the records.
+void put_pruned_records(store::Batch& batch, Height height, const PrunedBody& body);
 // Returns nothing if the final block of this height is not pruned.
 [[nodiscard]] Result<std::optional<PrunedBody>> pruned_body(const store::Store& store, Height height);
 // Failure: the store has no final block of this height, or a wrong header for it.

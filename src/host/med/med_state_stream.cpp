@@ -151,7 +151,8 @@ Checked<void> MedStateReader::take_block(ByteView item, store::Batch& batch) {
   if (mblock_hash(block.header) != next_block_ || height <= *pruning_.joining) return reject(Reject::mblock_parent);
   TRY_VOID(verify(block.header.transactions, block.body));
   if (block.certificate) {
-    if (block.certificate->block.roots.anchor != next_block_) return reject(Reject::snapshot_roots);
+    const SupRoots& roots = block.certificate->block.roots;
+    if (roots.anchor != next_block_ || roots.anchor_height != height) return reject(Reject::snapshot_roots);
     TRY_VOID(committees_.verify(*block.certificate));
     batch.put(Columns::anchors, MedStore::anchor_key(height), encode(*block.certificate));
   }

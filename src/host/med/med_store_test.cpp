@@ -482,6 +482,19 @@ TEST_F(med_pruning, a_pruned_store_proves_every_record_and_no_change_of_it_goes_
   EXPECT_EQ(fault_of(host), "");
 }
 
+TEST(packed_node_keys, tell_all_places_apart_and_go_with_their_generation) {
+  store::MemoryStore disk(1);
+  const store::Column column{0};
+  store::Batch batch;
+  for (std::size_t depth = 0; depth <= NibbleRow::most; ++depth) {
+    for (const Generation generation : Bytes{0, 1, 2, 255}) batch.put(column, node_key(generation, {{Bytes(depth, 15)}, {}}), Bytes{1});
+  }
+  ASSERT_TRUE(disk.write(batch));
+  ASSERT_TRUE(erase_other_generations(disk, column, 2));
+  for (const Generation gone : Bytes{0, 1, 255}) EXPECT_EQ(count_nodes(disk, column, gone).value(), 0U);
+  EXPECT_EQ(count_nodes(disk, column, 2).value(), NibbleRow::most + 1);
+}
+
 TEST_F(med_pruning, a_start_reads_eleven_headers_and_no_body_or_state) {
   fill(1, 1);
   for (int i = 0; i < 30; ++i) host.mine();
@@ -507,8 +520,9 @@ TEST_F(med_pruning, a_pruned_body_cannot_leave_out_a_bundle) {
 }
 
 // The load is a region's: 70 records a block, in 30 bundles, each record under a signature and in a call of its own; 35
-// records a patient. The store checks no signatures, so there are none.
-TEST_F(med_pruning, keeps_at_most_900_bytes_a_record_apart_from_signature_slots) {
+// records a patient. The store checks no signatures, so there are none. Of a record's 900 bytes, 100 are left for
+// SUP and for the signature slots of the last week.
+TEST_F(med_pruning, keeps_at_most_800_bytes_a_record_apart_from_signature_slots) {
   constexpr std::size_t blocks = 35, each = 70;
   med::State state;
   for (std::size_t height = 1; height <= blocks; ++height) {
@@ -539,7 +553,7 @@ TEST_F(med_pruning, keeps_at_most_900_bytes_a_record_apart_from_signature_slots)
     for (const Bytes& key : host.keys(column)) bytes += key.size() + (*host.disk.get(store::Column(column), key))->size();
   }
   RecordProperty("bytes_per_record", static_cast<int>(bytes / (blocks * each)));
-  EXPECT_LE(bytes / (blocks * each), 900);
+  EXPECT_LE(bytes / (blocks * each), 800);
 }
 
 TEST_F(med_pruning, a_store_that_is_behind_takes_a_certified_state_even_after_an_interruption) {

@@ -1,28 +1,41 @@
 #include "host/runtime/stored_value.h"
 
+#include "core/crypto/hash.h"
 #include "core/trie/trie_walk.h"
 
 namespace caduceus {
+namespace {
+
+// A packed key has the generation, a cluster and a digest. The cluster is the beginning of the place, folded: it keeps a
+// subtree together on disk. Members choose parts of nodes, so the digest must resist a search for collisions.
+constexpr std::size_t cluster_bytes = 3, cluster_nibbles = 24, node_digest_bytes = 20;
+constexpr std::size_t packed_key_bytes = 1 + cluster_bytes + node_digest_bytes;
+
+}  // namespace
 
 Bytes node_key(Generation generation, const TrieNodeKey& key) {
   if (generation == 0) return encode(key);
   const Bytes& place = key.place.value;
-  Bytes packed(2 + (place.size() + 1) / 2 + key.hash.size());
+  Bytes packed(packed_key_bytes);
   packed.at(0) = generation;
-  packed.at(1) = static_cast<Byte>(place.size());
-  for (std::size_t i = 0; i < place.size(); ++i) packed[2 + i / 2] |= static_cast<Byte>(i % 2 == 0 ? place[i] << 4U : place[i]);
-  std::ranges::copy_backward(key.hash, packed.end());
+  for (std::size_t i = 0; i < std::min(place.size(), cluster_nibbles); ++i) {
+    packed.at(1 + (i / 2 % cluster_bytes)) ^= static_cast<Byte>(i % 2 == 0 ? place[i] << 4U : place[i]);
+  }
+  const Bytes32 digest = sha256(encode(key));
+  std::copy_n(digest.begin(), node_digest_bytes, packed.begin() + 1 + cluster_bytes);
   return packed;
 }
 
 std::optional<Generation> generation_of(ByteView key) {
   if (key.size() < 2) return std::nullopt;
-  const bool is_key = key[0] == 0 ? decode<TrieNodeKey>(key).has_value() : key.size() == 2 + (key[1] + 1U) / 2 + sizeof(Bytes32);
+  const bool is_key = key[0] == 0 ? decode<TrieNodeKey>(key).has_value() : key.size() == packed_key_bytes;
   return is_key ? std::optional(key[0]) : std::nullopt;
 }
 
 void erase_generation(store::Batch& batch, store::Column column, Generation generation) {
-  batch.erase_range(column, ByteArray<1>{generation}, ByteArray<2>{generation, 0xff});
+  Bytes end(packed_key_bytes + 1, 0xff);
+  end.at(0) = generation;
+  batch.erase_range(column, ByteArray<1>{generation}, end);
 }
 
 Result<void> erase_other_generations(store::Store& store, store::Column column, Generation kept) {
