@@ -19,6 +19,11 @@ Result<std::optional<T>> reply_to(const AnchoredClient::Ask& ask, const Question
   return lied(Reject::reply_kind);
 }
 
+// An ended committee's keys may have been stolen, so its certificate moves neither the anchor nor the time.
+bool is_of_ended_committee(const CommitteeChain& committees, const CommitProof& proof) {
+  return epoch_of(proof.block.view) < committees.epoch();
+}
+
 }  // namespace
 
 AnchoredClient::AnchoredClient(const LightClient::Trust& trust, const MblockHeader& known)
@@ -44,13 +49,20 @@ Result<void> AnchoredClient::check_certificate(const Ask& ask, const CommitProof
 }
 
 Result<std::optional<CommitProof>> AnchoredClient::certificate_above(const Ask& ask, Height height) {
-  return certificate(ask, Height((height.value() / stretch + 2) * stretch - 1));
+  // A node has no certificates of the stretches that it caught up on, or that the source of its state left out.
+  for (std::uint64_t reach = 2;; reach *= 2) {
+    TRY(auto proof, certificate(ask, Height((height.value() / stretch + reach) * stretch - 1)));
+    if (!proof || Block::anchored_by(*proof).height >= height || reach * stretch > HeaderTree::most_headers) return proof;
+  }
 }
 
 Result<void> AnchoredClient::advance(const Ask& ask) {
   TRY(const auto proof, certificate(ask, Height(UINT64_MAX)));
-  if (proof) as_of_ = std::max(as_of_, proof->block.time);
-  if (proof && Block::anchored_by(*proof).height > anchor_.height) anchor_ = Block::anchored_by(*proof);
+  if (!proof) return {};
+  const bool is_higher = Block::anchored_by(*proof).height > anchor_.height;
+  if (is_of_ended_committee(committees(), *proof)) return is_higher ? lacks() : Result<void>();  // an honest node may lag
+  as_of_ = std::max(as_of_, proof->block.time);
+  if (is_higher) anchor_ = Block::anchored_by(*proof);
   return {};
 }
 
@@ -82,7 +94,8 @@ Result<void> AnchoredClient::prove_final(const Ask& ask, const Block& block) {
   Block above = anchor_;
   if (block.height + 2 * stretch < above.height) {
     TRY(const auto proof, certificate_above(ask, block.height));
-    if (proof && Block::anchored_by(*proof).height >= block.height) above = Block::anchored_by(*proof);
+    const Block nearer = proof ? Block::anchored_by(*proof) : above;
+    if (nearer.height >= block.height && nearer.height < above.height) above = nearer;
   }
   TRY(const auto between, headers(ask, block, above));
   if (final_.size() > 10 * stretch) final_.clear();
@@ -139,7 +152,7 @@ Result<std::vector<std::optional<Bytes>>> AnchoredClient::states(const Ask& ask,
   const Block anchor = Block::anchored_by(shown->certificate);
   if (mblock_hash(shown->anchor) != anchor.hash) return lied(Reject::mblock_below_root);
   if (shown->proofs.items.size() != asked.keys.items.size()) return lied(Reject::reply_kind);
-  if (anchor.height < anchor_.height) return values;
+  if (anchor.height < anchor_.height || is_of_ended_committee(committees(), shown->certificate)) return values;
   for (std::size_t i = 0; i < asked.keys.items.size(); ++i) {
     auto value = verify(shown->anchor.state, asked.keys.items[i].value, shown->proofs.items[i]);
     if (!value) return lied(value.error());

@@ -58,6 +58,14 @@ TEST_F(anchored_client, an_old_record_and_the_newest_state_take_one_list_of_head
   EXPECT_EQ(loaded, HeaderList::most + 1003);
 }
 
+TEST_F(anchored_client, a_gap_in_a_nodes_certificates_costs_only_the_headers_across_it) {
+  node.anchors[0] = hospitals.anchor(net, node.chain[2], Height(2));
+  node.anchors.erase(node.anchors.begin() + 1);
+  EXPECT_EQ(found(), "final");
+  EXPECT_EQ(loaded, 2 * HeaderList::most);
+  EXPECT_EQ(client.certificate_above(ask, Height(5)).value(), node.anchors[1]);
+}
+
 TEST_F(anchored_client, a_nodes_word_makes_nothing_final) {
   place.header = with_record(6001);
   EXPECT_EQ(found(), "in a block");

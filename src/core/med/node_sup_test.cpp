@@ -282,6 +282,22 @@ TEST_F(med_epochs, an_anchored_client_catches_up_and_names_false_ends) {
   EXPECT_EQ(client.known(), node.chain[3]);
 }
 
+TEST_F(med_epochs, an_ended_committee_does_not_move_an_anchored_client) {
+  AnchoredClient client(trust, miner.genesis);
+  const AnchoredClient::Ask ask = [&](const Request& request) -> Result<Response> { return node.reply(std::get<Question>(request)); };
+  ASSERT_TRUE(client.advance(ask));
+  node.anchors = {anchor(0, ends[0].closing.height.value(), node.chain[4])};
+  ASSERT_THAT(epochs.chain.verify(node.anchors[0]), accepted());
+  const auto advanced = client.advance(ask);
+  ASSERT_FALSE(advanced);
+  EXPECT_EQ(advanced.error().reason, "") << "a node that lags is no liar";
+  const AskAnchoredStates asked{{{Blob<1, most_trie_key>{{1}}}}};
+  const AnchoredStates shown{node.anchors[0], node.chain[4], {{node.state.prove(Bytes{1})}}};
+  EXPECT_TRUE(client.states(ask, asked, shown).value().empty());
+  EXPECT_TRUE(client.state(ask, {1}));
+  EXPECT_EQ(client.known(), node.chain[3]);
+}
+
 TEST_F(med_epochs, a_node_asks_for_the_ends_below_a_certificate_and_tells_them_on) {
   DrivenNode driven(world, miner);
   // The node was made with another genesis committee, so it is given the first epoch as its hospital would give it.
