@@ -39,11 +39,18 @@ json count_kinds(const SupBody& body) {
   return all;
 }
 
-// Returns the lowest Sblock that is kept and not before this time, by steps that double from the newest one down.
+// Returns a height that divides the emergency requests before this time from the others, by steps that double from the
+// newest Sblock down. Where blocks are pruned, the state still has the times of their requests.
 Result<Height> first_since(const ChainView& view, Time since) {
   const auto is_before = [&](Height height) -> Result<bool> {
     TRY(const auto header, view.sblock_header(height));
-    return !header || header->time < since;
+    if (header) return header->time < since;
+    bool is_earlier = false;
+    view.state()->for_each_emergency(height, [&](const TransactionHash& /*htxu*/, const sup::EmergencyRecord& next) {
+      is_earlier = next.committed.time < since;
+      return false;
+    });
+    return is_earlier;
   };
   Height from = view.newest()->block.height + 1, below(0);  // what is sought lies above `below`, and not above `from`
   for (std::uint64_t step = 1; from.value() > step; step *= 2) {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "explorer/explorer.h"
+#include "host/med/med_pruning.h"
 #include "host/store/memory_store.h"
 #include "host/store/rocks_store.h"
 #include "test/long_chains.h"
@@ -106,6 +107,29 @@ TEST_F(chain_pages, whatever_one_has_is_found) {
   EXPECT_EQ((*record_page(view(), record_hashes(some)[0])->content)["blocks"][0]["height"], 4);
 }
 
+TEST_F(chain_pages, pruned_stores_still_show_blocks_records_and_the_parts_of_a_receipt) {
+  const Bundle some = bundle("h1", 2);
+  chains_.grow_with_rival({some});
+  chains_.grow(9);
+  const Bytes certificate = encode(*view().newest());
+  chains_.grow(5);
+  store::Batch old_med = prune_med(med_, Height(12)).value(), old_sup;
+  old_med.put(MedStore::Columns::anchors, MedStore::anchor_key(Height(9)), certificate);
+  old_sup.erase_range(SupStore::Columns::blocks, {}, encode(Height(14)));
+  ASSERT_TRUE(med_.write(old_med) && sup_.write(old_sup));
+
+  EXPECT_EQ(mblock(1)["state"], "final");
+  EXPECT_TRUE(mblock(1)["contents"].is_null() && mblock(1)["confirmed_by"].is_null());
+  EXPECT_EQ(found("1"), json::parse(R"([{"chain": "med", "height": 1}])"));
+  EXPECT_EQ((*record_page(view(), record_hashes(some)[1])->content)["blocks"][0]["height"], 1);
+  EXPECT_FALSE(sblock_page(view(), Height(13))->content);
+  EXPECT_TRUE(sblock_page(view(), Height(14))->content);
+  const json parts = *receipt_parts(view(), Height(1))->content;
+  EXPECT_EQ(parts["anchor"], to_hex(certificate));
+  EXPECT_EQ(parts["above"].size(), 8U);
+  EXPECT_TRUE(Overview(four_hospitals(), "h1").draw(view(), chains_.newest().time));
+}
+
 TEST_F(chain_pages, a_new_network_has_a_first_page) {
   Overview overview(four_hospitals(), "h1");
   const auto page = overview.draw(view(), Time(1'600'000'000'000));
@@ -156,6 +180,14 @@ TEST_F(chain_pages, emergencies_are_counted_by_day_and_hospital) {
   EXPECT_EQ(*emergencies_on(*seen, day + 1), json::array({counts(world.doctor(0), 1, 1), counts(world.doctor(1), 1, 0)}));
   EXPECT_TRUE(emergencies_on(*seen, day + 2)->empty());
   EXPECT_TRUE(emergencies_on(*seen, day - 1)->empty());
+
+  for (Height first(2); first <= newest.height; ++first) {
+    store::Batch batch;
+    batch.erase_range(SupStore::Columns::blocks, {}, encode(first));
+    ASSERT_TRUE(disk.write(batch));
+    const ChainView rest = ChainView::take(disk, med_, four_hospitals().committees()).value();
+    for (std::uint64_t one = day - 1; one <= day + 2; ++one) EXPECT_EQ(*emergencies_on(rest, one), *emergencies_on(*seen, one));
+  }
 }
 
 // Counts what is read of a store, whatever snapshot of it is read.

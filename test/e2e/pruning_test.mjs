@@ -1,22 +1,20 @@
 // All nodes of a running network begin to prune. A restored hospital and a new miner start from a certified state, and
-// old records are still proven: in a receipt, in an emergency, and by an imported snapshot.
+// old records are still proven: in a receipt, in an emergency, at the gateway, at a successor, and by an imported snapshot.
 //   node pruning_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
-import { Devnet, forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { DevnetWithNewcomers, until } from './newcomers.mjs';
 
-const net = new Devnet(forTest('pruning'));
+const net = new DevnetWithNewcomers(forTest('pruning'));
+const gateway = `127.0.0.1:${net.port + 48}`;
 const card = net.path('pat-a', 'card'),
   scan = net.path('scan');
 const count = 40,
   pruning = ['--keep-med-blocks', '3'];
 
-async function until(what, ask) {
-  for (const end = Date.now() + 180_000; Date.now() < end; await sleep(1000)) if (await ask()) return;
-  throw new Error(`timed out: ${what}`);
-}
 const status = (name) => net.of(name, 'hospital', 'status');
 const hasJoined = (name) => readFileSync(`${net.daemon(name).path}.err`, 'utf8').includes('starts from the certified state');
 const ask = (name, ...args) => net.attemptOf('h3', 'med', ...args, '--node', `${name}=${net.network.hospitals[name].med}`);
@@ -51,6 +49,7 @@ async function restoreAmongPruningPeers() {
   await net.down();
   for (const name of ['h1', 'h3', 'h4']) {
     net.serveOptions[name] = [...pruning, '--keep-blocks', '10'];
+    if (name === 'h1') net.serveOptions.h1.push('--door', gateway, '--door-url', `http://${gateway}`);
     await net.start(name);
   }
   rmSync(net.path('m2', 'med'), { recursive: true });
@@ -65,6 +64,30 @@ async function restoreAmongPruningPeers() {
   await until('h2 and m2 start from a state', () => hasJoined('h2') && hasJoined('m2'));
   const { med_final } = await status('h1');
   await until('h2 follows the chain', async () => (await status('h2')).med_final > med_final);
+}
+
+async function closeHospital() {
+  await net.join('h5', ['h1', 'h3', 'h4']);
+  await net.of('h1', 'hospital', 'take-over', '--hospital', 'h2');
+  const closed = await until('h2 closes', () => net.of('h2', 'hospital', 'close', '--successor', 'h1', '--for-good'));
+  assert.equal(closed.records, count);
+  await net.retire('h2');
+  return until('the records are proven at h1', async () => {
+    await net.of('pat-a', 'patient', 'sync');
+    const { records } = await net.of('pat-a', 'patient', 'records', '--verify');
+    const moved = records.filter((one) => one.hospital === 'h1' && one.state === 'anchored' && !one.title.includes('has closed'));
+    return moved.length === count && moved[0];
+  });
+}
+
+// SUP is pruned 256 blocks at a time.
+async function proveWithoutSupBlocks(record, { height }) {
+  const page = async (path) => (await fetch(`http://${gateway}/chain/${path}.json`)).json();
+  await until('h1 has pruned SUP', async () => (await page(`med/${height}`)).confirmed_by === null, 300_000);
+  const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', `h1:${record.place}`, '--out', net.path('late receipt'));
+  assert.equal(receipt.standing, 'confirmed');
+  assert.equal((await page(`record/${receipt.record}`)).blocks[0].height, receipt.height);
+  assert.equal((await page(`med/${receipt.height}/receipt`)).epochs.length, 2);
 }
 
 await runAndReset(net, async () => {
@@ -102,6 +125,7 @@ await runAndReset(net, async () => {
   );
   assert.equal(read.records.length, count);
   await net.of('h2', 'hospital', 'audit');
+  await proveWithoutSupBlocks(await closeHospital(), receipt);
   for (const name of miners) await net.daemon(name).stop();
   await sleep(3000);
   await net.down();
@@ -111,7 +135,7 @@ await runAndReset(net, async () => {
   await net.call('chain', 'import', '--from', net.path('chains'), '--dir', net.path('h4'));
   for (const name of ['h1', 'h2', 'h4', 'm2']) {
     const checked = await net.call('chain', 'verify', '--dir', net.path(name));
-    assert.equal(checked.records, count, name);
+    assert.ok([count, count + 1].includes(checked.records), name); // the notice of the closing may be there
     assert.deepEqual(await net.call('chain', 'verify', '--dir', net.path(name)), checked);
   }
 });

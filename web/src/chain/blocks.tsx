@@ -43,7 +43,7 @@ function Neighbours({ chain, height }: { chain: "med" | "sup"; height: number })
 // One block of the public chain.
 export function MblockPage({ height, hash }: { height: string; hash?: string }) {
   const path = hash ? ["med", height, hash] : ["med", height];
-  const live = useLive<Mblock>(path, (block) => block.confirmed_by !== null);
+  const live = useLive<Mblock>(path, (block) => block.state === "final" || block.confirmed_by !== null);
   return (
     <Loaded of={live} title={say("mblock", { height })}>
       {(block) => (
@@ -71,7 +71,7 @@ function Standing({ of: block }: { of: Mblock }) {
   if (block.state === "open") return <Notice tone="warning">{say("open_banner")}</Notice>;
   const minutes = Math.max(1, Math.ceil((2 * (data?.interval ?? 60_000)) / 60_000));
   if (block.state === "best") return <Notice>{say("best_banner", { n: minutes })}</Notice>;
-  if (!block.confirmed_by) return null;
+  if (!block.confirmed_by) return block.height > 0 ? <Notice tone="good">{say("pruned_banner")}</Notice> : null;
   return <Notice tone="good">{say("final_banner", { signers: formatList(block.confirmed_by.signers) })}</Notice>;
 }
 

@@ -81,6 +81,7 @@ export const { say, tell, table } = wordsOf({
   see_winner: ["See the confirmed one", "查看已确认的区块"],
   best_banner: ["The hospitals have not confirmed this block yet. It usually takes {n} {n|minute|minutes} at most.", "医院尚未确认此区块，通常最多需要 {n} 分钟。"],
   open_banner: ["Another block of this height leads. One of the two will lose its place.", "同一高度的另一区块暂时领先，两者之一将被取代。"],
+  pruned_banner: ["The hospitals confirmed this block. Nobody can take it back.", "医院已确认此区块，任何人都无法撤回。"],
   final_banner: ["{signers} confirmed this block. Nobody can take it back.", "{signers} 已确认此区块，任何人都无法撤回。"],
   mined: ["Made", "生成时间"],
   miner: ["Made by", "生成者"],
