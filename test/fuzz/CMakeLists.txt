@@ -55,7 +55,7 @@ caduceus_fuzz_targets(2200
   index_operation index_record licence mblock_header med_question med_reply med_request med_response merkle_proof pruned_body
   patient_account policy record_head record_proof revocation_entry rlp safety_state scalar sealed sealed_entry
   signer_set slot slot_ledger slot_mark snapshot_part stream_edits sup_block sup_question trie_edits trie_node
-  trie_proof used_slots clock_jump resumption cda dicom
+  trie_proof used_slots clock_jump resumption cda dicom emergency_range
   address backup_manifest certificate certificate_name chart fhir_bundle frame kept_record network_file receipt s3_answer
   hl7v2 mllp picture s3_headers start_invitation sup_client_answer sup_client_request wallet_entry)
 # These multiply points, pair, seal 64 KiB, or verify blocks.
@@ -68,4 +68,4 @@ caduceus_fuzz_targets(300
   record_response registration_request reply responder scan sealed_to sealing_key sealing_public_key signature
   signed_bundle signed_licence stream sup_body sup_message sup_reply sup_transaction system_parameters
   timeout_certificate vault_request scan_code verification_key wallet_letter threshold_message epoch_ends custody_word issuing_message
-  authority_answer authority_request chain_snapshot door_frame enrolment_token member relay)
+  authority_answer authority_request chain_snapshot door_frame enrolment_token med_state_stream med_upkeep_message member relay)

@@ -11,6 +11,7 @@
 #include "client/patient/wallet_backup.h"
 #include "core/base/check.h"
 #include "host/med/med_store.h"
+#include "host/med/med_upkeep.h"
 #include "host/net/address.h"
 #include "host/store/memory_store.h"
 #include "test/fuzz/chains.h"
@@ -21,6 +22,29 @@
 
 namespace caduceus::fuzz {
 namespace {
+
+// Returns true if a new store takes the stream. It must then have the true chain, its whole state, and its records.
+bool starts_from_stream(ByteView stream) {
+  const MedChain& chain = med_chain();
+  const NetworkId& net = chain.people.keys().net;
+  MedStateReader reader(med::DrivenNode::hospitals().chain(net), chain.miner.genesis, {}, {});
+  const auto batch = reader.take(stream);
+  if (!batch || !reader.is_complete()) return false;
+  store::MemoryStore disk(MedStore::columns.size());
+  const auto joined = MedStore::open(disk, net, chain.miner.genesis).value();
+  CHECK(disk.write(*batch) && disk.write(reader.finish(disk).value()) && joined->reload(net, chain.miner.genesis));
+  CHECK(joined->root() == chain.headers.back());
+  CHECK(check_trie(disk, MedStore::Columns::state, joined->root().state, pruning_of(disk).value().generation));
+  const RecordProof proof = joined->prover(mblock_hash(chain.full())).value().prove(0, 0);
+  CHECK(verify(chain.full().transactions, record_hashes(chain.bundle.bundle).front(), proof));
+  return true;
+}
+
+FUZZ_TARGET(med_state_stream) { accepted = starts_from_stream(input); }
+
+FUZZ_DECODER(med_upkeep_message, MedUpkeepMessage) {
+  if (const auto* chunk = std::get_if<MedChunk>(&value)) starts_from_stream(chunk->bytes.value);
+}
 
 FUZZ_DECODER(enrolment_token, EnrolmentToken) { CHECK(value.identity.check() && value.hospital.check() && !value.address.value.empty()); }
 

@@ -112,6 +112,17 @@ SupChain::SupChain() : committee(voter_keys()), verifier(net, committee, rules, 
   accounts.erase(accounts.begin() + 5);
   CHECK(steps.block(accounts).has_value());
 
+  for (Height height(1); height <= Height(3); ++height) {
+    sup::EmergencyPage page;
+    for (Byte i = 0; i < 2; ++i) {
+      const EmergencyTerms terms{EmergencyKind::open, people.doctor(0).identity(), people.hospital(0).identity(), {i}, {}, 1,
+                                 Time(height.value())};
+      page.items.push_back(hash_of(terms));
+      requests = requests.put(sup::StateKey::emergency(hash_of(terms)), encode(sup::EmergencyRecord{{height, terms.ts3}, terms}));
+    }
+    requests = requests.put(sup::StateKey::emergency_page(height, 0), encode(page));
+  }
+
   const auto request = people.emergency(people.doctor(0), steps.time, EmergencyKind::read);
   const auto dispute = people.dispute(people.patient(0), hash_of(request.terms), steps.time);
   body.transactions.items = {request,

@@ -53,6 +53,7 @@ struct SupChain {
 
   SupWorld people{2023, 2, 2, 2};
   sup::Steps steps;  // all have accounts but the last doctor and the last patient
+  PatriciaTrie requests;  // another state, with emergency requests in three blocks
   SupBody body;      // valid in the next block, with something of each kind
 
   NetworkId net{people.keys().net};

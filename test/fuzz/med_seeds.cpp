@@ -1,5 +1,7 @@
 // The seeds of MED: docs/protocol.md §5, §9.
 #include "core/med/query.h"
+#include "host/med/med_upkeep.h"
+#include "host/store/memory_store.h"
 #include "test/fuzz/chains.h"
 #include "test/fuzz/corpus.h"
 
@@ -118,6 +120,30 @@ void add_chain(const Corpus& corpus, const MedChain& chain) {
   corpus.add_value("used_slots", med::UsedSlots{}, "none");
 }
 
+void add_state_sync(const Corpus& corpus, const MedChain& chain) {
+  const NetworkId& net = chain.people.keys().net;
+  med::Output output;
+  for (const MblockHeader& header : chain.headers) {
+    const MblockHash block = mblock_hash(header);
+    output.executed.push_back({{header, *chain.source.body(block)}, block, chain.source.node.chain().state(block)});
+  }
+  output.final = chain.headers;
+  output.anchor = med::DrivenNode::hospitals().anchor(net, chain.headers.back(), Height(5));
+  store::MemoryStore disk(MedStore::columns.size());
+  CHECK(disk.write(MedStore::open(disk, net, chain.miner.genesis).value()->batch_of(output)));
+  const Bytes stream = MedStateWriter::open(disk, Height(0)).value().next().value();
+  corpus.add("med_state_stream", "valid", stream);
+  corpus.add("med_state_stream", "without_first_block", MedStateWriter::open(disk, Height(1)).value().next().value());
+  corpus.add("med_state_stream", "item_too_long", Bytes(4, 0xff));
+
+  const AskMedChunk asked{7, 0, Height(0)};
+  corpus.add_value("med_upkeep_message", MedUpkeepMessage(MedPeerStatus{Height(2), true}), "valid_status");
+  corpus.add_value("med_upkeep_message", MedUpkeepMessage(asked), "valid_ask");
+  corpus.add_value("med_upkeep_message", MedUpkeepMessage(MedChunk{asked, {stream}}), "valid_chunk");
+  corpus.add_value("med_upkeep_message", MedUpkeepMessage(MedChunk{asked, {}}), "valid_refusal");
+  corpus.add("med_upkeep_message", "unknown_kind", Bytes{std::variant_size_v<MedUpkeepMessage>});
+}
+
 }  // namespace
 
 void add_med(const Corpus& corpus) {
@@ -126,6 +152,7 @@ void add_med(const Corpus& corpus) {
   add_requests(corpus, med_chain());
   add_receipts(corpus, med_chain());
   add_chain(corpus, med_chain());
+  add_state_sync(corpus, med_chain());
 }
 
 }  // namespace caduceus::fuzz

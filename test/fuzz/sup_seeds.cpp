@@ -2,6 +2,7 @@
 #include "core/chain/med_body.h"
 #include "core/med/message.h"
 #include "core/sup/clock_guard.h"
+#include "core/sup/emergency_range.h"
 #include "core/sup/genesis.h"
 #include "core/sup/query.h"
 #include "core/sup/resumption.h"
@@ -194,6 +195,12 @@ void add_sup(const Corpus& corpus) {
   }
   corpus.add_value("resumption", sup::Resumption{View(7), {{0, 3}}});
   corpus.add_value("resumption", sup::Resumption{View(7), {}}, "no_survivor");
+  for (const std::uint64_t height : {0U, 2U, 4U}) {
+    const sup::EmergencyCursor from{Height(height), 0, 1};
+    corpus.add_value("emergency_range", std::pair(from, sup::prove_emergencies(chain.requests, from)), "valid_" + std::to_string(height));
+  }
+  corpus.add_value("emergency_range", std::pair(sup::EmergencyCursor(), sup::prove_emergencies(chain.requests, {Height(2)})),
+                   "later_range");
   corpus.add_value("clock_jump", sup::ClockJump{Time(1'800'000'000'000), 86'400'000});
   corpus.add_value("safety_state", chain.safety);
   corpus.add_value("safety_state", sup::initial_safety(genesis_certificate(chain.net, 4)), "valid_initial");

@@ -7,6 +7,7 @@
 #include "core/chain/sup_block.h"
 #include "core/chain/sup_transaction.h"
 #include "core/sup/clock_guard.h"
+#include "core/sup/emergency_range.h"
 #include "core/sup/genesis.h"
 #include "core/sup/message.h"
 #include "core/sup/query.h"
@@ -186,6 +187,14 @@ FUZZ_DECODER(emergency_record, sup::EmergencyRecord) {
 
 // As a proof shows it to a patient, who then asks for each of these.
 FUZZ_DECODER(emergency_page, sup::EmergencyPage) { CHECK(!value.items.empty() && value.items.size() <= sup::most_in_page); }
+
+// From any cursor, only the honest proof verifies: no request can be left out, added or changed.
+using ShownRange = std::pair<sup::EmergencyCursor, sup::EmergencyProof>;
+FUZZ_DECODER(emergency_range, ShownRange) {
+  const PatriciaTrie& state = sup_chain().requests;
+  accepted = sup::verify_emergencies(state.root(), value.first, value.second).has_value();
+  CHECK(accepted == (encode(value.second) == encode(sup::prove_emergencies(state, value.first))));
+}
 
 // As a proof shows it.
 FUZZ_DECODER(dispute_record, sup::DisputeRecord) {}
