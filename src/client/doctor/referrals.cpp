@@ -31,14 +31,27 @@ Result<Checked<void>> check_and_take(DoctorSession& session, const roles::Letter
                               session.random());
 }
 
+// The doctor's hospital may lack the block with a new account. The patient's mailbox host has it.
+Result<std::optional<sup::PatientAccount>> account_on_card(DoctorSession& session, const roles::Card& card) {
+  SupReader& reader = session.chains().sup();
+  const Identity account = med_account(session.self().net, card.patient.identity);
+  TRY(const auto at_home, reader.patient_account(account));
+  if (at_home.value) return at_home.value;
+  reader.client().prefer(card.relay);
+  const auto at_host = reader.patient_account(account);
+  reader.client().prefer(session.self().hospital());
+  if (!at_host) return tl::unexpected(at_host.error());
+  return at_host->value;
+}
+
 }  // namespace
 
 Result<Checked<void>> check_patient_account(DoctorSession& session, const roles::Card& card) {
   const Identity& patient = card.patient.identity;
   const Checked<void> good = verify(session.self().ppub, card);
   if (!good || session.step().get(roles::doctor_agreements, patient)) return good;
-  TRY(const auto known, session.chains().sup().patient_account(med_account(session.self().net, patient)));
-  const bool is_registered = known.value && known.value->key_hash == patient_key_hash(patient, card.patient.public_point);
+  TRY(const auto known, account_on_card(session, card));
+  const bool is_registered = known && known->key_hash == patient_key_hash(patient, card.patient.public_point);
   return is_registered ? good : Checked<void>(reject(Reject::patient_unknown));
 }
 
