@@ -175,7 +175,7 @@ json Site::request(const Server& server, const std::string& path, long status, c
   curl_easy_reset(curl);  // keeps the connections
   curl_easy_setopt(curl, CURLOPT_URL, (server.base + path).c_str());
   curl_easy_setopt(curl, CURLOPT_NOPROXY, "127.0.0.1");
-  curl_easy_setopt(curl, CURLOPT_TIMEOUT, 900L);  // The first request waits for the agent's first round over all records.
+  curl_easy_setopt(curl, CURLOPT_TIMEOUT, 900L);  // The first request may wait for the agent's one pass over all copies.
   curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
   curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, append_response);
   curl_easy_setopt(curl, CURLOPT_WRITEDATA, &response);

@@ -132,7 +132,8 @@ std::vector<std::string> ask_for_news(DoctorSession& session, bool is_hospital_t
   } else {
     session.statuses_asked = now;
     const TokenTerms everybody;
-    troubles = refresh_statuses(session, readable_records(session.step(), ReaderTerms::of(session, everybody)), Time(now.value() - a_day));
+    troubles =
+        refresh_statuses(session, records_under_rights(session.step(), ReaderTerms::of(session, everybody)), Time(now.value() - a_day));
     check_all_copies(session, troubles);
   }
   if (const auto renewed = is_hospital_there ? take_renewals(session) : Result<void>(); !renewed)

@@ -2,6 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "client/doctor/ended_rights.h"
+#include "client/doctor/readable_records.h"
+#include "core/roles/doctor/doctor_deliveries.h"
+#include "test/counting_tables.h"
+
 namespace caduceus {
 namespace {
 
@@ -43,6 +48,27 @@ TEST(doctor_warnings, begin_with_what_would_stop_an_emergency) {
   EXPECT_NE(all[1].find("1"), std::string::npos) << all[1];
   EXPECT_NE(all[2].find("2"), std::string::npos) << all[2];
   EXPECT_EQ(warnings_of(Language::chinese, standing, today).size(), 3U);
+}
+
+TEST(DoctorsRound, ReadsTheSameAfterTenTimesTheRecords) {
+  const std::vector<Identity> patients{{Role::patient, {"aa"}, 1}, {Role::patient, {"ab"}, 1}};
+  SeededRng rng(1);
+  const auto reads = [&](std::size_t records) {
+    roles::MemoryTables tables;
+    roles::WriteSet step(tables);
+    for (const Identity& one : patients) {
+      step.put_bytes(roles::doctor_patients.id, encode(one), SecretBytes(as_bytes("a card")));
+      for (std::size_t i = 0; i < records; ++i) step.put(roles::written_records, {one, rng.bytes<32>()}, roles::WrittenRecord{});
+    }
+    tables.apply(step);
+    const roles::CountingTables counted(tables);
+    const roles::WriteSet view(counted);
+    const TokenTerms everybody;
+    EXPECT_EQ(authored_patients(view), patients);
+    EXPECT_TRUE(records_under_rights(view, {in_order().licence.hospital, {}, everybody, today}).empty());
+    return counted.reads();
+  };
+  EXPECT_EQ(reads(50), reads(500));
 }
 
 }  // namespace

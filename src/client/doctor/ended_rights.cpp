@@ -6,6 +6,7 @@
 #include "client/doctor/received_content.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_rights.h"
+#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -26,14 +27,15 @@ Result<void> ask_ended(DoctorSession& session, const Identity& hospital, const r
   return {};
 }
 
-// Returns the files of fetched records, "h1-2.3.json", and those in the folder of written ones.
-std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session) {
+// Returns the files of fetched records, "h1-2.3.json", and if wanted those in the folder of written ones.
+std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session, bool with_written) {
   std::vector<std::filesystem::path> all;
   std::error_code none;
   const std::filesystem::path received = std::filesystem::canonical(session.folder() / received_folder, none);
   for (const auto& folder : std::filesystem::directory_iterator(received, none)) {
     if (folder.is_symlink(none)) continue;
     const bool is_written = folder.path().filename() == written_folder(session).filename();
+    if (is_written && !with_written) continue;
     for (const auto& file : std::filesystem::directory_iterator(folder, none)) {
       const std::string stem = file.path().stem().string();
       if (is_written || parse_places(session, stem.substr(stem.rfind('-') + 1)).value_or(std::vector<RecordPlace>()).size() == 1)
@@ -43,27 +45,47 @@ std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session) 
   return all;
 }
 
+Result<void> remove_copy(const std::filesystem::path& file) {
+  std::error_code error;
+  std::filesystem::remove(file, error);
+  if (error) return failure("cannot write {0}: {1}", {file.string(), Failure(error.message())});
+  return {};
+}
+
+Result<void> remove_erased_written(const roles::WriteSet& view, const ReaderTerms& terms) {
+  Result<void> done;
+  view.for_each_under(roles::known_erasures, encode(terms.hospital), [&](const auto& key, Byte /*value*/) {
+    if (const std::filesystem::path file = written_copy(view, terms.written, key.second); !file.empty()) done = remove_copy(file);
+    return done.has_value();
+  });
+  return done;
+}
+
 Result<void> tidy_copies(const DoctorSession& session) {
   const TokenTerms everybody;
   ReaderTerms terms = ReaderTerms::of(session, everybody);
   terms.licensed_until = Time(UINT64_MAX);  // a licence that is renewed late loses nothing
   const roles::WriteSet view = session.step();
-  std::set<std::filesystem::path> covered = files_of(readable_records(view, terms));
-  // An author cannot fetch these again, so they stay for a reinstatement.
+  TRY_VOID(remove_erased_written(view, terms));
+  std::set<std::filesystem::path> covered = files_of(records_under_rights(view, terms));
+  // The doctor's own copies are gone through once, for the plain ones of earlier releases.
+  const std::filesystem::path marker = session.folder() / "copies-encrypted";
   std::error_code error;
-  for (const auto& [id, file] : written_copies(terms.written)) {
-    const auto htxm = decode<TransactionHash>(from_hex(id).value_or(Bytes()));
-    if (htxm && !view.get(roles::known_erasures, {terms.hospital, *htxm})) covered.insert(std::filesystem::canonical(file, error));
+  const bool is_first = !std::filesystem::exists(marker, error);
+  if (is_first) {
+    // An author cannot fetch these again, so they stay for a reinstatement.
+    for (const auto& [id, file] : written_copies(terms.written)) {
+      if (decode<TransactionHash>(from_hex(id).value_or(Bytes()))) covered.insert(std::filesystem::canonical(file, error));
+    }
   }
-  for (const std::filesystem::path& file : copies_on_disk(session)) {
+  for (const std::filesystem::path& file : copies_on_disk(session, is_first)) {
     if (!covered.contains(file)) {
-      std::filesystem::remove(file, error);
-      if (error) return failure("cannot write {0}: {1}", {file.string(), Failure(error.message())});
+      TRY_VOID(remove_copy(file));
     } else if (const CopyReader copy(file, &session.copies_key()); !copy.is_encrypted() && copy.size() <= longest_copy_shown) {
       TRY_VOID(encrypt_copy(file, file, session.copies_key()));
     }
   }
-  return {};
+  return is_first ? write_durably(marker, {}, IfExists::replace) : Result<void>();
 }
 
 void check_these(DoctorSession& session, const roles::HeldRights& rights, bool must_tidy, std::vector<std::string>& troubles) {
@@ -85,28 +107,34 @@ void check_these(DoctorSession& session, const roles::HeldRights& rights, bool m
   if (!done) troubles.push_back(session.say(done.error()));
 }
 
-// Adds the patients whose encoded names begin with `prefix`, if the doctor has written for them.
-void add_authored(const DoctorSession& session, ByteView prefix, roles::HeldRights& rights) {
-  session.step().for_each_under(roles::written_records, prefix, [&](const auto& key, const roles::WrittenRecord& /*record*/) {
-    rights[session.self().hospital()].emplace(key.first, Bytes32{});
-    return true;
-  });
-}
-
 }  // namespace
+
+std::vector<Identity> authored_patients(const roles::WriteSet& view) {
+  std::vector<Identity> all;
+  for (Bytes first;;) {
+    const std::size_t before = all.size();
+    view.for_each_from(roles::written_records, {}, first, [&](const auto& key, const roles::WrittenRecord& /*record*/) {
+      all.push_back(key.first);
+      return false;
+    });
+    if (all.size() == before) return all;
+    first = encode(all.back());
+    first.resize(first.size() + sizeof(TransactionHash) + 1, UINT8_MAX);  // after all keys of this patient
+  }
+}
 
 void check_rights(DoctorSession& session, const std::optional<Identity>& patient, std::vector<std::string>& troubles) {
   roles::HeldRights rights = roles::held_rights(session.step(), session.now());
   if (patient) {
     for (auto& [hospital, some] : rights) std::erase_if(some, [&](const auto& right) { return right.first != patient; });
-    add_authored(session, encode(*patient), rights);
+    if (session.step().has_under(roles::written_records, encode(*patient))) rights[session.self().hospital()].emplace(*patient, Bytes32{});
   }
   check_these(session, rights, false, troubles);
 }
 
 void check_all_copies(DoctorSession& session, std::vector<std::string>& troubles) {
   roles::HeldRights rights = roles::held_rights(session.step(), session.now());
-  add_authored(session, {}, rights);
+  for (const Identity& patient : authored_patients(session.step())) rights[session.self().hospital()].emplace(patient, Bytes32{});
   check_these(session, rights, true, troubles);
 }
 

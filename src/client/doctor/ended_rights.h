@@ -11,7 +11,10 @@ namespace caduceus {
 void check_rights(DoctorSession& session, const std::optional<Identity>& patient, std::vector<std::string>& troubles);
 
 // Does the same for everybody, and for all that the doctor wrote. It also deletes what has expired, and encrypts the plain
-// copies of earlier releases. The work grows with the doctor's history, so it is for now and then.
+// copies of earlier releases. The work grows with the doctor's patients and grants, so it is for now and then.
 void check_all_copies(DoctorSession& session, std::vector<std::string>& troubles);
+
+// Lists the patients for whom the doctor has written. It reads one record of each.
+[[nodiscard]] std::vector<Identity> authored_patients(const roles::WriteSet& view);
 
 }  // namespace caduceus

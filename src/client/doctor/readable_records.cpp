@@ -41,11 +41,10 @@ void index_copy(roles::WriteSet& step, const TransactionHash& htxm, const std::f
 
 class Shelf {
  public:
-  Shelf(const roles::WriteSet& view, const ReaderTerms& terms) : view_(view), terms_(terms) {
-    if (patients().empty() || !roles::has_patient_index(view)) copies_ = written_copies(terms.written);
-  }
+  Shelf(const roles::WriteSet& view, const ReaderTerms& terms) : view_(view), terms_(terms) {}
 
   void add_written() {
+    if (patients().empty() || !roles::has_patient_index(view_)) copies_ = written_copies(terms_.written);
     for (const Identity& patient : roles::met_among(view_, patients())) add_written(patient);
   }
 
@@ -223,6 +222,16 @@ class Shelf {
   std::map<Key, std::string> in_use_;  // the titles of the records that a used right covers
 };
 
+std::vector<ReadableRecord> shelved_records(const roles::WriteSet& view, const ReaderTerms& terms, bool with_written) {
+  if (!roles::check_may_read(view, terms.licensed_until, terms.now)) return {};
+  Shelf shelf(view, terms);
+  if (with_written) shelf.add_written();
+  shelf.add_granted();
+  shelf.add_emergencies();
+  shelf.add_copies_of_ended_grants();
+  return std::move(shelf).finish();
+}
+
 }  // namespace
 
 std::map<std::string, std::filesystem::path> written_copies(const std::filesystem::path& folder) {
@@ -265,13 +274,11 @@ std::string record_id(const std::vector<ReadableRecord>& readable, const Identit
 }
 
 std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms) {
-  if (!roles::check_may_read(view, terms.licensed_until, terms.now)) return {};
-  Shelf shelf(view, terms);
-  shelf.add_written();
-  shelf.add_granted();
-  shelf.add_emergencies();
-  shelf.add_copies_of_ended_grants();
-  return std::move(shelf).finish();
+  return shelved_records(view, terms, true);
+}
+
+std::vector<ReadableRecord> records_under_rights(const roles::WriteSet& view, const ReaderTerms& terms) {
+  return shelved_records(view, terms, false);
 }
 
 std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient) {

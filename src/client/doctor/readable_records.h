@@ -82,6 +82,9 @@ struct ReaderTerms {
 // Returns the records in the order in which they came. A record to which there are several rights is there once.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const roles::WriteSet& view, const ReaderTerms& terms);
 
+// Returns those that grants and emergencies give, without reading what the doctor wrote.
+[[nodiscard]] std::vector<ReadableRecord> records_under_rights(const roles::WriteSet& view, const ReaderTerms& terms);
+
 // Returns those of one patient.
 [[nodiscard]] std::vector<ReadableRecord> readable_records(const DoctorSession& session, const Identity& patient);
 // Returns all their files, by paths without links.
