@@ -26,6 +26,13 @@ struct Client::State {
   Bytes unsent;  // the next frame for post_each()
   Result<Bytes> received;  // the frame in answer
 
+  // Ahead is a connection whose handshake goes with the next ones, if there are any before it is needed.
+  struct Ahead {
+    ClientOptions options;
+    std::unique_ptr<State> state;
+  };
+  static inline std::weak_ptr<Ahead> ahead;
+
   ~State() {
     if (session) static_cast<void>(exchange(session->seal({}), Patience(1000)));  // frees the place at the server
   }
@@ -149,6 +156,11 @@ std::vector<Result<Client>> Client::connect_each(std::span<const ClientOptions> 
   std::vector<Result<Client>> clients;
   std::vector<State*> states(servers.size());
   for (std::size_t i = 0; i < servers.size(); ++i) states[i] = clients.emplace_back(Client(State::make(servers[i])))->state_.get();
+  const auto ahead = servers.empty() ? nullptr : std::exchange(State::ahead, {}).lock();
+  if (ahead) {
+    ahead->state = State::make(ahead->options);
+    states.push_back(ahead->state.get());
+  }
   State::shake_hands(states, timeout);
   for (std::size_t i = 0; i < servers.size(); ++i) {
     if (!states[i]->connected) clients[i] = failure("{0}: {1}", {servers[i].address, states[i]->connected.error()});
@@ -176,8 +188,16 @@ void Client::call_each(std::span<Call> calls, std::chrono::milliseconds timeout)
   }
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a computer's client keeps the options
-Client::Pending Client::connect_ahead(ClientOptions /*options*/, std::chrono::milliseconds /*timeout*/) { return {}; }
+Client::Pending Client::connect_ahead(ClientOptions options, std::chrono::milliseconds timeout) {
+  const auto ahead = std::make_shared<State::Ahead>();
+  ahead->options = std::move(options);
+  State::ahead = ahead;
+  return [ahead, timeout]() -> Result<Client> {
+    if (ahead->state && ahead->state->connected) return Client(std::move(ahead->state));
+    State::ahead.reset();
+    return connect(ahead->options, timeout);
+  };
+}
 
 Result<Bytes> Client::call(ByteView request, std::chrono::milliseconds timeout) {
   const auto answer = state_->ask(request, timeout);
