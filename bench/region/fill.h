@@ -26,4 +26,7 @@ struct ChainBytes {
 // REQUIRES: a real patient of this hospital has a keyslot, and a doctor has fetched a record. Their rows are the models.
 void fill_records(const RegionHistory& history, const std::filesystem::path& hospital, const SecretBytes& passphrase);
 
+// Divides the invented doctors among the hospitals' directories, and gives each hospital all of these.
+void fill_directories(const RegionHistory& history, std::span<const std::filesystem::path> hospitals, const SecretBytes& passphrase);
+
 }  // namespace caduceus::bench

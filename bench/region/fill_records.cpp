@@ -2,8 +2,10 @@
 #include "bench/measure.h"
 #include "bench/region/fill.h"
 #include "client/hospital/hospital_folder.h"
+#include "core/roles/hospital/hospital_directories.h"
 #include "core/roles/hospital/hospital_emergency.h"
 #include "core/roles/hospital/search_index.h"
+#include "host/runtime/system.h"
 #include "host/store/large_file.h"
 #include "host/store/rocks_store.h"
 
@@ -133,6 +135,16 @@ class PastRecords {
   roles::WriteSet step_{tables_};
 };
 
+roles::UpdateDirectory past_staff(const RegionHistory& history, std::size_t hospital, std::size_t hospitals) {
+  constexpr std::size_t most = roles::Directory::most_doctors - 1;  // beside a real one
+  roles::UpdateDirectory update;
+  for (std::size_t n = hospital; n < history.size.doctors() && update.doctors.items.size() < most; n += hospitals) {
+    const roles::DoctorProfile profile{{{"Dr " + RegionHistory::name(n).known_as.value}, {}}, {{"Family medicine"}, {}}};
+    update.doctors.items.push_back({history.doctor(n), wall_clock() + 86'400'000, profile});
+  }
+  return update;
+}
+
 }  // namespace
 
 void fill_records(const RegionHistory& history, const std::filesystem::path& hospital, const SecretBytes& passphrase) {
@@ -145,6 +157,32 @@ void fill_records(const RegionHistory& history, const std::filesystem::path& hos
   }
   records.finish();
   must(sync_file_system(hospital));
+}
+
+void fill_directories(const RegionHistory& history, std::span<const std::filesystem::path> hospitals, const SecretBytes& passphrase) {
+  const G1& ppub = history.genesis.authority.parameters.signing;
+  SeededRng rng(5);
+  const auto change = [&](const std::filesystem::path& hospital, const auto& work) {
+    MemberSecrets secrets = must(MemberFolder(hospital).open(passphrase));
+    HospitalKeys keys = hospital_keys(secrets);
+    const auto disk = must(store::open_rocks_store(HospitalFolder(hospital).records(), RecordContext::columns));
+    SealedTables tables(*disk, RecordContext::tables_column, std::move(keys.tables), rng);
+    roles::WriteSet step(tables);
+    work(step, keys.keys.signing);
+    must(disk->write(tables.commit(step)));
+  };
+  std::vector<std::pair<VerificationKey, roles::SignedDirectory>> all;
+  for (const std::filesystem::path& hospital : hospitals) {
+    change(hospital, [&](roles::WriteSet& step, const SigningKey& key) {
+      CHECK(roles::update_directory(step, ppub, key, past_staff(history, all.size(), hospitals.size()), wall_clock(), rng));
+      all.emplace_back(key.verification_key(), step.get(roles::directories, key.identity).value());
+    });
+  }
+  for (const std::filesystem::path& hospital : hospitals) {
+    change(hospital, [&](roles::WriteSet& step, const SigningKey& /*key*/) {
+      for (const auto& [signer, directory] : all) CHECK(roles::take_directory(step, ppub, signer, directory));
+    });
+  }
 }
 
 }  // namespace caduceus::bench

@@ -54,6 +54,7 @@ class Region {
     TRY_VOID(enrol_people());
     say("filling the hospital");
     for (const char* name : RegionNetwork::hospitals) net_.stop(name);
+    TRY_VOID(in_own_process([&] { fill_directories(history, folders, passphrase); }));
     TRY_VOID(in_own_process([&] { fill_records(history, folders.front(), passphrase); }));
     for (const char* name : RegionNetwork::hospitals) TRY_VOID(net_.start(name));
     say("taking the first backup");

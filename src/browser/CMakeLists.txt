@@ -61,7 +61,7 @@ wallet_unit(core chains
   core/med/ anchored_client emr_index receipt signing state
   core/sup/ anchoring emergency_range genesis query state_entries
   core/threshold/ issuing lock_slot matching_slot proof scan_kind shared_secret
-  core/roles/ access_log directory history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
+  core/roles/ access_log directory directory_excerpt history_request letter lookup mailbox newcomer record_request record_status scan_codes sealed_backup tables vault_request
     replica
     front_desk representation
     record_origin
@@ -90,7 +90,7 @@ wallet_unit(linked member
   client/network/ chain_reader joining network_file node_client receipt_file sup_client)
 wallet_unit(linked patient
   client/scan/ lock_words lookup_input
-  client/patient/ access_logs desk_code own_entry
+  client/patient/ access_logs desk_code own_entry wallet_names
   client/patient/ access_report emergency_choices emergency_index emergency_setup patient_marks own_records patient_dispute patient_exclusions patient_grants patient_receipt patient_requests
     devices
     error_reports own_documents

@@ -45,7 +45,7 @@ caduceus_library(patient_client
           patient/access_report.h patient/emergency_index.h patient/own_records.h patient/patient_grants.h patient/patient_operations.h
           patient/desk_code.h patient/own_entry.h
           patient/patient_proposal.h patient/notification_settings.h
-          patient/devices.h
+          patient/devices.h patient/wallet_names.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
           patient/emergency_choices.h patient/emergency_setup.h
@@ -57,7 +57,7 @@ caduceus_library(patient_client
           patient/patient_proposal.cpp patient/notification_settings.cpp
           patient/patient_receipt.cpp patient/patient_requests.cpp patient/patient_status.cpp patient/patient_summary.cpp
           patient/patient_summary_document.cpp patient/patient_sync.cpp patient/patient_visit.cpp patient/record_content.cpp
-          patient/devices.cpp
+          patient/devices.cpp patient/wallet_names.cpp
           patient/recovered_wallet.cpp patient/recovery.cpp patient/replaced_keys.cpp patient/wallet.cpp patient/wallet_backup.cpp
           patient/patient_exclusions.cpp patient/record_history.cpp patient/emergency_choices.cpp patient/emergency_setup.cpp
   USES operation scan_client directory_client patient_roles fhir nlohmann_json::nlohmann_json)
@@ -131,7 +131,7 @@ caduceus_test(client
           hospital/hospital_status_test.cpp hospital/kept_licences_test.cpp hospital/record_search_test.cpp network/receipt_file_test.cpp
           operation/report_test.cpp patient/access_report_test.cpp patient/own_records_test.cpp patient/patient_grants_test.cpp
           patient/patient_summary_test.cpp patient/wallet_backup_test.cpp patient/wallet_test.cpp words/columns_test.cpp
-          words/refusals_test.cpp doctor/record_copies_test.cpp
+          words/refusals_test.cpp doctor/record_copies_test.cpp patient/wallet_names_test.cpp
   USES patient_client doctor_client hospital_client nlohmann_json::nlohmann_json
   DEFINES CADUCEUS_SOURCES="${CMAKE_SOURCE_DIR}/src"
           CADUCEUS_PATIENTS="${CMAKE_SOURCE_DIR}/tools/node_modules/cql-exec-fhir/test/fixtures/r4"

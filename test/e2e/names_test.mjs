@@ -1,7 +1,7 @@
 // Hospitals publish names, by command and in the admin console; everybody learns and keeps them; and pages show them.
 //   node names_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fetch, share } from '../../tools/demo/consent.mjs';
 import { forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
@@ -113,11 +113,12 @@ async function whenOthersAreGone() {
   await net.daemon('h2').stop();
   const file = net.path('pat-b', 'directories');
   writeFileSync(file, readFileSync(file).subarray(0, 100));
-  assert.deepEqual(await listed('dr-chen.h2', '--offline'), []);
-  await net.of('pat-b', 'patient', 'sync');
+  assert.equal((await listed('dr-chen.h2'))[0].name.en, profiles['dr-chen']['full-name']);
   await net.down();
-  assert.equal((await listed('dr-chen.h2', '--offline'))[0].name.en, profiles['dr-chen']['full-name']);
-  const { hospitals } = await directory();
+  const { hospitals, doctors } = await net.of(patient, 'patient', 'directory', '--offline');
+  const names = doctors.map((one) => one.name.en);
+  assert.ok(names.includes(markup) && !names.includes('Dr Newer'), 'a wallet keeps only its own doctors');
+  assert.ok(!existsSync(net.path(patient, 'directories')), 'a sync fetches no whole directory');
   assert.equal(hospitals.find((one) => one.hospital === 'hospital:h2#1').telephone, profiles.h2.telephone);
 }
 

@@ -8,6 +8,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "client/patient/wallet_names.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_matching.h"
 #include "core/roles/patient/patient_news.h"
@@ -183,12 +184,17 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   return report;
 }
 
+Result<Reported<DirectoryOutput>> wallets_directory(Wallet& wallet, const DirectoryInput& input) {
+  if (!input.is_offline) return members_directory(wallet, input);
+  return list_directory(wallet, wallet.self().identity(), held_names(wallet.step()), wallet.chains().committees(), input);
+}
+
 }  // namespace
 
 void add_status(std::vector<Operation<Wallet>>& table) {
   table.push_back(operation(Effect::reads, "status", "Show the wallet's contents, pending work and the age of its backup",
                             "patient status --dir pat-a --json", status));
-  table.push_back(directory_operation("patient directory --dir pat-a", members_directory<Wallet>));
+  table.push_back(directory_operation("patient directory --dir pat-a", wallets_directory));
 }
 
 }  // namespace caduceus

@@ -15,6 +15,7 @@
 #include "client/patient/recovery.h"
 #include "client/patient/wallet.h"
 #include "client/patient/wallet_backup.h"
+#include "client/patient/wallet_names.h"
 #include "client/words/refusals.h"
 #include "core/chain/sup_transaction.h"
 #include "core/roles/patient/patient_devices.h"
@@ -100,7 +101,6 @@ Result<void> read_mail(Wallet& wallet, Synced& synced) {
     if (!mail.is_all) wallet.tell(wallet.say(Phrase::so_far_letters, {std::to_string(synced.letters)}));
     if (mail.is_all || mail.envelopes.items.empty()) {
       wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-      wallet.directory().keep_current(wallet.hospitals(), wallet.chains().sup(), card.relay);
       WriteSet read = wallet.step();
       read.put(pat::mail_read_at, Byte{0}, wall_clock());
       return wallet.commit(read);
@@ -200,13 +200,15 @@ Result<void> take_letter(Wallet& wallet, const Envelope& envelope, Synced& synce
 Result<Synced> sync(Wallet& wallet, bool asks_all) {
   Synced synced;
   TRY_VOID(note_device(wallet));
+  if (const auto& host = wallet.chains().home()) wallet.hospitals().connect_ahead(*host);
   TRY_VOID(follow_departures(wallet, synced.troubles));
   // Records come from the other hospitals even while the one that keeps the mail is down.
   const auto mail = read_mail(wallet, synced);
   compare_with_hospitals(wallet, asks_all, synced);
   refresh_own_entries(wallet, asks_all, mail);
+  if (mail && synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
+  refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   TRY_VOID(mail);
-  if (synced.accesses + synced.same_openings > 0) note(wallet, synced.troubles, verify_logged_requests(wallet));
   send_revocations(wallet, synced.troubles);
   look_after_disputes(wallet, asks_all, synced.troubles);
   send_letters(wallet, synced.troubles);
@@ -316,7 +318,7 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   add_standing(wallet.step(), report.output);
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.enrol_again = say_enrol_again(wallet, report);
-  report.output.directory = wallet.directory().names()->version();
+  report.output.directory = held_names(wallet.step()).version();
   report.troubles = std::move(synced.troubles);
   return report;
 }

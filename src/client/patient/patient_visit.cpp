@@ -9,6 +9,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
+#include "client/patient/wallet_names.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient.h"
 #include "core/roles/patient/patient_history.h"
@@ -178,7 +179,7 @@ Result<Reported<StartOutput>> start_patient(const StartInvitation& invitation, c
   if (has_other_keys) TRY_VOID(present_desk_code(*wallet, invitation, pat::visited(wallet->step()).empty()));
   speaker.tell(Phrase::start_visits, {short_name(hospital)});
   TRY(const Visited visited, visit_hospital(*wallet, hospital));
-  wallet->directory().keep_current(wallet->hospitals(), wallet->chains().sup(), hospital);
+  if (wallet->hospitals().has_protocol_3(hospital).value_or(false)) refresh_names(*wallet, true);
 
   Reported<StartOutput> report({to_string(wallet->self().identity()), short_name(hospital), folder.string(), (folder / "card").string()});
   report.say(speaker.say(Phrase::start_done_patient, {short_name(hospital), folder.string()}));

@@ -6,6 +6,7 @@
 #include "client/patient/patient_sync.h"
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
+#include "client/patient/wallet_names.h"
 #include "core/base/sort_by.h"
 #include "core/roles/patient/patient_locks.h"
 #include "core/roles/patient/patient_recovery.h"
@@ -131,6 +132,7 @@ class KeyReplacer {
     pat::note_what_ends(state_, old, wall_clock());
     roles::WriteSet step = wallet_.step();
     pat::carry_over(step, old, before(), accesses);
+    carry_over_names(step, old, wallet_.rng());
     step.put(pat::key_replacements, before(), state_);
     return wallet_.commit(step);
   }

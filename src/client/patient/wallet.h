@@ -47,8 +47,8 @@ class Wallet final : public Session {
   [[nodiscard]] ChainReader& chains() { return chains_; }
   [[nodiscard]] MedReader& med() { return med_; }
   [[nodiscard]] RecordsClient& hospitals() { return hospitals_; }
-  [[nodiscard]] DirectoryCache& directory() { return directory_; }
-  [[nodiscard]] std::string display_name(const Identity& who) const override { return directory_.names()->display_name(who, language()); }
+  [[nodiscard]] DirectoryCache& directory() { return directory_; }  // whole directories, which only `patient directory` fetches
+  [[nodiscard]] std::string display_name(const Identity& who) const override;  // from wallet_names.h
   [[nodiscard]] Rng& rng() { return random_; }
   [[nodiscard]] const SecretBytes& passphrase() const { return passphrase_; }
   // Returns true once: for the first round of sync since the wallet was opened.
@@ -73,6 +73,7 @@ class Wallet final : public Session {
   // Does the same. Errors: SUP has no such account.
   [[nodiscard]] Result<roles::Party> party(const Identity& who);
 
+  Time names_asked;  // when refresh_names() last asked
   Time slot_compared;  // when follow_other_devices() last found all well
   Time backup_fetched;  // when it last looked for a keyslot or a code that another device has announced
 

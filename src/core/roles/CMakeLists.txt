@@ -4,12 +4,12 @@ caduceus_library(roles
           replica.h
           error_report.h patient_document.h record_origin.h
           newcomer_request.h record_request.h record_status.h sealed_backup.h succession_request.h tables.h upkeep_request.h vault_request.h lookup.h scan_codes.h
-          desk_notice.h front_desk.h number_request.h representation.h
+          desk_notice.h directory_excerpt.h front_desk.h number_request.h representation.h
   SOURCES access_log.cpp directory.cpp history_request.cpp letter.cpp mailbox.cpp newcomer.cpp record_request.cpp record_status.cpp
           replica.cpp
           record_origin.cpp
           sealed_backup.cpp tables.cpp vault_request.cpp lookup.cpp scan_codes.cpp
-          front_desk.cpp number_request.cpp representation.cpp
+          directory_excerpt.cpp front_desk.cpp number_request.cpp representation.cpp
   USES med sup clinical)
 
 caduceus_library(hospital_roles

@@ -2,7 +2,7 @@
 // A desk code is a patient's invitation; the hospital's node remembers what the front desk made it for.
 #pragma once
 
-#include "core/roles/directory.h"
+#include "core/roles/directory_excerpt.h"
 #include "core/roles/newcomer_request.h"
 #include "core/roles/representation.h"
 
@@ -87,6 +87,6 @@ struct AskGiver {
   static auto fields(auto& self, auto visit) { return visit(self.policy, self.alpha); }
 };
 
-using FrontDeskRequest = std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver>;
+using FrontDeskRequest = std::variant<KeepDeskCode, UseDeskCode, SetRepresentative, AskOwnEntry, AskGiver, AskNames>;
 
 }  // namespace caduceus::roles

@@ -77,6 +77,10 @@ void RecordFrontDesk::serve(const RecordCall& call, const roles::UseDeskCode& us
         [this](const RecordCall& mine) { context_.answer(mine, front_desk_answer(roles::Done{})); });
 }
 
+void RecordFrontDesk::serve(const RecordCall& call, const roles::AskNames& ask) {
+  context_.answer(call, front_desk_answer(names_.answer(context_.step(), ask)));
+}
+
 void RecordFrontDesk::spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then) {
   const auto code = context_.step().get(roles::desk_codes, locator);
   if (!code) return context_.refuse(call, Reject::token_unknown);

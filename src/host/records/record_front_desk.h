@@ -1,7 +1,8 @@
-// Serves desk codes, record numbers and representatives at a hospital's records port (core/roles/front_desk.h).
+// Serves desk codes, record numbers, representatives and names at a hospital's records port (core/roles/front_desk.h).
 #pragma once
 
 #include "core/roles/front_desk.h"
+#include "core/roles/hospital/hospital_directories.h"
 #include "host/records/record_visits.h"
 
 namespace caduceus {
@@ -29,6 +30,7 @@ class RecordFrontDesk {
   void serve(const RecordCall& call, const roles::SetRepresentative& order);
   void serve(const RecordCall& call, const roles::AskOwnEntry& ask);
   void serve(const RecordCall& call, const roles::AskGiver& ask);
+  void serve(const RecordCall& call, const roles::AskNames& ask);
 
   // Refuses the call, or calls `then` once the code is spent on disk, with its re-admission.
   void spend(const RecordCall& call, const Bytes32& locator, const std::optional<Hello>& hello, const Then& then);
@@ -40,6 +42,7 @@ class RecordFrontDesk {
   RecordContext& context_;
   RecordEndings& endings_;
   RecordVisits& visits_;
+  roles::DirectoryIndex names_;
 };
 
 }  // namespace caduceus

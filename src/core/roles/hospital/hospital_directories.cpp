@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/crypto/hash.h"
+
 namespace caduceus::roles {
 
 Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update, Time now, Rng& rng) {
@@ -54,6 +56,36 @@ Directories newer_directories(const WriteSet& step, const AskDirectories& ask) {
     bytes += encode(answer.newer.items.emplace_back(*step.get(directories, hospital))).size();
   }
   return answer;
+}
+
+const DirectoryIndex::Indexed& DirectoryIndex::at(const WriteSet& step, const Identity& hospital, Time issued) {
+  const auto found = all_.find(hospital);
+  if (found != all_.end() && found->second.whole.directory.issued == issued) return found->second;
+  return all_.insert_or_assign(hospital, Indexed(step.get(directories, hospital).value())).first->second;
+}
+
+DirectoryExcerpts DirectoryIndex::answer(const WriteSet& step, const AskNames& ask) {
+  DirectoryExcerpts excerpts;
+  if (ask.profiles) {
+    const AskDirectories ours = held_directories(step);
+    Bytes32 hash{};
+    for (const auto& [hospital, issued] : ours.held.items) {
+      if (excerpts.items.size() == AskNames::most_hospitals) break;
+      hash = profiles_hash(hash, hospital, excerpts.items.emplace_back(at(step, hospital, issued).excerpt()).head.profile);
+    }
+    if (hash == *ask.profiles) excerpts.items.clear();
+  }
+  for (const WantedName& wanted : ask.doctors.items) {
+    const auto issued = step.get(directory_versions, wanted.employer);
+    if (!issued) continue;
+    const Indexed& indexed = at(step, wanted.employer, *issued);
+    const std::vector<ListedDoctor>& doctors = indexed.whole.directory.doctors.items;
+    const auto found = std::ranges::lower_bound(doctors, wanted.doctor, {}, &ListedDoctor::doctor);
+    if (found == doctors.end() || found->doctor != wanted.doctor || sha256(encode(*found)) == wanted.held) continue;
+    const auto position = static_cast<std::size_t>(found - doctors.begin());
+    excerpts.items.emplace_back(indexed.excerpt()).doctor.emplace(*found, indexed.tree.prove(position));
+  }
+  return excerpts;
 }
 
 }  // namespace caduceus::roles

@@ -1,7 +1,7 @@
 // Keeps the newest directory of every hospital at a node, its own among them (docs/protocol.md §2, "Directories").
 #pragma once
 
-#include "core/roles/directory.h"
+#include "core/roles/directory_excerpt.h"
 #include "core/roles/tables.h"
 
 namespace caduceus::roles {
@@ -19,5 +19,24 @@ constexpr Table<Identity, Time> directory_versions{187};  // so that a caller wh
 [[nodiscard]] AskDirectories held_directories(const WriteSet& step);
 // Returns what the caller lacks, and stops once that exceeds 1 MiB.
 [[nodiscard]] Directories newer_directories(const WriteSet& step, const AskDirectories& ask);
+
+// Answers AskNames from memory. It reads and hashes each version of a directory once.
+class DirectoryIndex {
+ public:
+  [[nodiscard]] DirectoryExcerpts answer(const WriteSet& step, const AskNames& ask);
+
+ private:
+  struct Indexed {
+    explicit Indexed(SignedDirectory one) : whole(std::move(one)), tree(doctors_tree(whole.directory)) {}
+    [[nodiscard]] DirectoryExcerpt excerpt() const { return {directory_head(whole.directory, tree), whole.signature}; }
+
+    SignedDirectory whole;
+    MerkleTree tree;
+  };
+  // REQUIRES: this is the stored version.
+  const Indexed& at(const WriteSet& step, const Identity& hospital, Time issued);
+
+  std::map<Identity, Indexed> all_;
+};
 
 }  // namespace caduceus::roles

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/crypto/hash.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -73,6 +74,40 @@ TEST_F(DirectoriesTest, ACallerWhoIsUpToDateCostsTheSameAtAnySize) {
     EXPECT_TRUE(newer_directories(WriteSet(counted), held_directories(read())).newer.items.empty());
     EXPECT_EQ(counted.bytes, 8U);
   }
+}
+
+TEST_F(DirectoriesTest, AWalletsNamesCostTheSameAtAnySize) {
+  const Identity& id = employer.signing.identity;
+  const ListedDoctor own = staff(1, "Dr Lee", 7).doctors.items[0];
+  DirectoryIndex index;
+  std::vector<std::size_t> sizes;
+  for (const std::size_t size : {500U, 5000U}) {
+    publish(employer.signing, staff(size, "Dr Lee"), now);
+    const AskNames current{profiles_hash({}, id, {}), {{{id, own.doctor, sha256(encode(own))}}}};
+    EXPECT_TRUE(index.answer(read(), current).items.empty()) << "other doctors' changes cost a wallet nothing";
+    const Counted counted(tables);
+    const DirectoryExcerpts first = index.answer(WriteSet(counted), {Bytes32{}, {{{id, own.doctor}}}});
+    ASSERT_EQ(first.items.size(), 2U);
+    for (const DirectoryExcerpt& one : first.items) EXPECT_TRUE(verify(ppub, employer.signing.verification_key(), one));
+    EXPECT_EQ(counted.bytes, 16U);
+    sizes.push_back(encode(first).size());
+  }
+  EXPECT_EQ(sizes[1] - sizes[0], 4 * sizeof(Bytes32));
+}
+
+TEST_F(DirectoriesTest, AnExcerptHasTheNewestNameAndCannotBeChanged) {
+  const VerificationKey key = employer.signing.verification_key();
+  const Identity listed = publish(employer.signing, staff(3, "Dr Li"), now).directory.doctors.items[0].doctor;
+  const AskNames ask{{}, {{{key.identity, listed}, {key.identity, doctor.signing.identity}, {hospital.signing.identity, listed}}}};
+  DirectoryIndex index;
+  EXPECT_EQ(index.answer(read(), ask).items.size(), 1U);
+  publish(employer.signing, staff(1, "Dr Lee"), now);
+  DirectoryExcerpt excerpt = index.answer(read(), ask).items.at(0);
+  EXPECT_EQ(verify(ppub, hospital.signing.verification_key(), excerpt).error(), Reject::licence_issuer);
+  excerpt.head.profile.telephone.value = "1";
+  EXPECT_EQ(verify(ppub, key, excerpt).error(), Reject::signature_invalid);
+  EXPECT_EQ(std::exchange(excerpt.doctor.value().first.profile.name.english.value, "Dr Other"), "Dr Lee");
+  EXPECT_EQ(verify(ppub, key, excerpt).error(), Reject::merkle_root);
 }
 
 TEST_F(DirectoriesTest, FullDirectoriesComeOneAnAnswerAndGrowNoFurther) {
