@@ -144,7 +144,7 @@ caduceus_library(records
           records/record_front_desk.h
           records/record_lookups.h records/directory_exchange.h records/record_notifications.h
           records/record_replicas.h
-          records/blob_changes.h records/long_value_mover.h records/long_value_reader.h
+          records/blob_changes.h records/blob_guard.h records/long_value_mover.h records/long_value_reader.h
           records/record_callers.h records/record_senders.h records/level_announcer.h records/record_endings.h records/record_renewals.h
   SOURCES records/backup_keeper.cpp records/enrolment_front.cpp records/successor_tokens.cpp records/key_issuer.cpp records/record_access.cpp records/record_admin.cpp
           records/record_answers.cpp records/record_backings.cpp records/record_context.cpp records/record_deliveries.cpp
@@ -155,7 +155,7 @@ caduceus_library(records
           records/record_lookups.cpp records/directory_exchange.cpp records/record_notifications.cpp
           records/record_callers.cpp records/record_senders.cpp records/level_announcer.cpp records/record_endings.cpp
           records/record_replicas.cpp
-          records/blob_changes.cpp records/long_value_mover.cpp records/long_value_reader.cpp
+          records/blob_changes.cpp records/blob_guard.cpp records/long_value_mover.cpp records/long_value_reader.cpp
           records/record_renewals.cpp
   USES hospital_roles notify runtime)
 
@@ -164,7 +164,7 @@ caduceus_test(records CHEAP_ARGON2
           records/record_answers_test.cpp records/record_backings_test.cpp records/record_deliveries_test.cpp
           records/record_callers_test.cpp records/record_history_test.cpp records/record_endings_test.cpp records/record_renewals_test.cpp
           records/record_publisher_test.cpp records/record_server_test.cpp records/record_store_test.cpp records/record_streams_test.cpp
-          records/record_lookups_test.cpp records/long_value_mover_test.cpp
+          records/record_lookups_test.cpp records/long_value_mover_test.cpp records/blob_guard_test.cpp
           records/record_vault_test.cpp records/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk doctor_roles threshold_world)
 

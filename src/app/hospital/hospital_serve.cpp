@@ -18,13 +18,16 @@
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/hospital_backing.h"
+#include "core/roles/hospital/hospital_endings.h"
 #include "hospital_fhir/feed_server.h"
 #include "host/hospital/hospital_node.h"
+#include "host/records/blob_guard.h"
 #include "host/records/record_server.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/runtime.h"
 #include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
+#include "host/store/s3_client.h"
 #include "http/listen_address.h"
 
 namespace caduceus {
@@ -161,6 +164,25 @@ Result<void> keep_rules(store::Store& records, const MemberSecrets& member, cons
   return tables.write(step);
 }
 
+Result<std::unique_ptr<store::BlobStore>> open_guarded_blobs(const BlobService& service, const HospitalFolder& folder,
+                                                             store::Store& records, const MemberSecrets& member) {
+  BlobSource source{[service, files = folder.blobs()] { return open_blobs(service, files); }};
+  if (service) {
+    store::S3Service impatient = *service;
+    impatient.patience = std::chrono::seconds(10);
+    TRY(const std::shared_ptr<store::S3Client> client, store::S3Client::make(std::move(impatient)));
+    source.probe = [client]() -> Result<void> {
+      TRY_VOID(client->ask_once({.query = "list-type=2&max-keys=1"}));
+      return {};
+    };
+  }
+  SystemRandom random;
+  const SealedTables tables(records, RecordContext::tables_column, member.table_key(), random);
+  const bool is_restored = roles::position_in_journal(roles::WriteSet(tables)).is_restored;
+  auto copy = decode<MemberSecrets>(encode_secret(member).expose()).value();  // hospital_keys() takes the keys out
+  return guard_blobs(std::move(source), records, hospital_keys(copy).records, is_restored);
+}
+
 std::string port_of(const std::string& address) { return address.substr(address.rfind(':') + 1); }
 
 // Says who serves, at which ports, and how far its chains are.
@@ -260,7 +282,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
   TRY_VOID(keep_rules(*record_store, secrets, config));
-  TRY(const auto blobs, open_blobs(config.blobs, folder.blobs()));
+  TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets));
   folder.remove_old_checkpoint();
   std::error_code ignored;
   std::filesystem::remove(folder.restored(), ignored);

@@ -5,6 +5,7 @@
 #include "core/crypto/answer.h"
 #include "core/crypto/hash.h"
 #include "core/roles/hospital/hospital_endings.h"
+#include "host/records/blob_guard.h"
 #include "host/runtime/stored_value.h"
 #include "host/runtime/system.h"
 
@@ -38,6 +39,16 @@ Result<RecordStore> open_records(SealedTables& tables, store::Store& store, stor
   // Every blob is noted in the tables before it is stored or erased, so only a restore leaves unknown ones.
   const auto orphans = roles::position_in_journal(step).is_restored ? RecordStore::Orphans::erase : RecordStore::Orphans::ignore;
   TRY(RecordStore records, RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt, orphans));
+  if (are_blobs_awaited(blobs)) {
+    // The blobs stay in doubt until the next start. An erasure's key does not wait for that.
+    for (const RecordId& body : on_order) {
+      store::Batch key;
+      key.erase(RecordStore::Columns::records, body);
+      TRY_VOID(records.keep(key));
+      TRY_VOID(store.destroy(RecordStore::Columns::records, body));
+    }
+    return records;
+  }
   for (const RecordId& body : on_order) TRY_VOID(records.erase(body));  // of their keys no file may have a trace
   for (const RecordId& body : in_doubt) step.erase(roles::bodies_in_doubt, body);
   if (!in_doubt.empty()) TRY_VOID(tables.write(step));

@@ -4,11 +4,10 @@
 #include <iostream>
 
 #include "core/base/check.h"
+#include "host/records/blob_guard.h"
 
 namespace caduceus {
 namespace {
-
-constexpr std::string_view mark_key = "blobs";  // of meta
 
 // A crash leaves one for each writer at work, at most. More of them are records whose keys an older copy of the store has not.
 constexpr std::size_t most_orphans = 100;
@@ -69,6 +68,7 @@ Result<RecordStore> RecordStore::open(store::Store& store, store::BlobStore& blo
   RecordStore opened(store, blobs, std::move(record_key), rng);
   TRY_VOID(opened.find_mark());
   TRY_VOID(opened.log_->open(opened.mark_));
+  if (are_blobs_awaited(blobs)) return opened;
   if (orphans == Orphans::erase) TRY_VOID(opened.erase_orphans(in_doubt));
   for (const RecordId& id : in_doubt) {
     TRY(const auto key, store.get(Columns::records, id));
@@ -80,11 +80,10 @@ Result<RecordStore> RecordStore::open(store::Store& store, store::BlobStore& blo
 // That these blobs belong to this store, and this key: or else all of them would be orphans. The store has the id of a blob that is no
 // record, sealed like one.
 Result<void> RecordStore::find_mark() {
-  TRY(const auto sealed, store_->get(Columns::meta, as_bytes(mark_key)));
-  if (sealed) {
-    const auto opened = caduceus::open(record_key_, as_bytes(mark_key), *sealed);
-    if (!opened || opened->size() != mark_.size()) return failure("records: the record key is not the one that this store was made with");
-    std::ranges::copy(opened->expose(), mark_.begin());
+  TRY(const auto mark, read_blob_mark(*store_, record_key_));
+  if (mark) {
+    mark_ = *mark;
+    if (are_blobs_awaited(*blobs_)) return {};  // The guard looks for it later.
     TRY(const auto there, blobs_->open(mark_));
     if (there) return {};
     TRY(const bool no_blobs, is_empty(*blobs_));
@@ -95,7 +94,7 @@ Result<void> RecordStore::find_mark() {
     if (!no_blobs) return failure("records: there are blobs, but the store with their keys is new: it was lost, or is another one");
     mark_ = rng_->bytes<sizeof mark_>();
     store::Batch batch;
-    batch.put(Columns::meta, as_bytes(mark_key), seal(record_key_, as_bytes(mark_key), mark_, *rng_));
+    batch.put(Columns::meta, as_bytes(blob_mark_key), seal(record_key_, as_bytes(blob_mark_key), mark_, *rng_));
     TRY_VOID(store_->write(batch));
   }
   TRY(const auto writer, blobs_->create(mark_));
