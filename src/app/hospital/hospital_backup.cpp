@@ -148,9 +148,10 @@ class Backup {
     manifest_.state = "state-" + std::to_string(manifest_.time.value());
     TRY_VOID(copy_small_files());
     TRY_VOID(copy_folder(folder_.checkpoint(), manifest_.state + "/records"));
-    // Opening the checkpoint changes its files, so it comes after their copy.
-    TRY(const auto store,
-        store::open_rocks_store(folder_.checkpoint(), RecordContext::columns, {.checked_on_opening = 0, .compacts = false}));
+    // Nearly all table files belong to a column that says nothing about blobs.
+    auto columns = RecordContext::columns;
+    if (!is_full_) columns.at(static_cast<std::size_t>(RecordContext::tables_column)) = {};
+    TRY(const auto store, store::read_rocks_store(folder_.checkpoint(), columns));
     return blobs_ ? blobs_->update(*store, manifest_.time) : true;
   }
 

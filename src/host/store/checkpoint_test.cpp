@@ -70,6 +70,33 @@ TEST_F(checkpoint, of_a_store_that_is_written_to_has_every_batch_up_to_one_whole
   }
 }
 
+TEST_F(checkpoint, is_whole_while_erasures_flush_the_store) {
+  const auto store = open("store");
+  std::jthread writer([&](const std::stop_token& stop) {
+    for (std::uint64_t n = 0; !stop.stop_requested(); ++n) {
+      write(*store, n);
+      EXPECT_TRUE(store->destroy(one_column, as_bytes("none")));
+    }
+  });
+  constexpr std::array<std::string_view, 2> only_other{"", "other"};
+  for (int i = 0; i < 30; ++i) {
+    const std::string name = std::to_string(i);
+    ASSERT_TRUE(store->checkpoint(folder.path() / name));
+    const std::uint64_t rows = count(*read_rocks_store(folder.path() / name, only_other).value(), other_column);
+    EXPECT_EQ(count(*open(name), one_column), rows);
+  }
+}
+
+TEST_F(checkpoint, whose_log_is_cut_is_not_read) {
+  const auto store = open("store");
+  write(*store, 0);
+  ASSERT_TRUE(store->checkpoint(folder.path() / "copy"));
+  for (const auto& file : std::filesystem::directory_iterator(folder.path() / "copy/rocksdb")) {
+    if (file.path().extension() == ".log") std::filesystem::resize_file(file, file.file_size() / 2);
+  }
+  EXPECT_FALSE(read_rocks_store(folder.path() / "copy", both_columns));
+}
+
 TEST_F(checkpoint, is_not_made_over_another_nor_out_of_memory) {
   const auto store = open("store");
   std::filesystem::create_directory(folder.path() / "copy");

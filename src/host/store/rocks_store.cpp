@@ -140,11 +140,13 @@ struct Close {
 // i + 1.
 struct Database {
   std::unique_ptr<rocksdb::DB, Close> rocks;
-  std::vector<rocksdb::ColumnFamilyHandle*> families;  // they die with the database
+  std::vector<rocksdb::ColumnFamilyHandle*> families;  // they die with the database; null if not opened
 
   ~Database() {
-    for (auto* family : families) [[maybe_unused]]
-      const auto closed = rocks->DestroyColumnFamilyHandle(family);
+    for (auto* family : families) {
+      if (family == nullptr) continue;
+      [[maybe_unused]] const auto closed = rocks->DestroyColumnFamilyHandle(family);
+    }
   }
   Database() = default;
   Database(Database&&) = default;
@@ -228,7 +230,9 @@ class RocksStore final : public Store {
     auto status = rocksdb::Checkpoint::Create(database_.rocks.get(), &bare);
     if (!status.ok()) return cannot_copy(status);
     const std::unique_ptr<rocksdb::Checkpoint> checkpoint(bare);
-    status = checkpoint->CreateCheckpoint(folder / "rocksdb");
+    // A short log is copied. A flush would make a tiny table, and every fourth table starts a merge with large ones.
+    constexpr std::size_t longest_copied_log = 8 * mebibyte;
+    status = checkpoint->CreateCheckpoint(folder / "rocksdb", longest_copied_log);
     if (!status.ok()) return cannot_copy(status);
     TRY(auto mark, BatchMark::create(folder / "newest_batch"));
     return mark.raise(mark_.number());
@@ -264,7 +268,7 @@ class RocksStore final : public Store {
 
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Column column) const {
     const std::size_t number = static_cast<std::size_t>(column) + 1;
-    CHECK(number < database_.families.size());
+    CHECK(number < database_.families.size() && database_.families[number] != nullptr);
     return database_.families[number];
   }
 
@@ -316,8 +320,23 @@ Result<std::unique_ptr<const Store>> RocksStore::snapshot() const { return std::
 
 std::vector<rocksdb::ColumnFamilyDescriptor> descriptors(std::span<const std::string_view> columns) {
   std::vector<rocksdb::ColumnFamilyDescriptor> families{{rocksdb::kDefaultColumnFamilyName, batches_options()}};
-  for (const auto name : columns) families.emplace_back(std::string(name), column_options());
+  for (const auto name : columns) {
+    if (!name.empty()) families.emplace_back(std::string(name), column_options());
+  }
   return families;
+}
+
+Result<Database> open_read_only(const std::filesystem::path& folder, std::span<const std::string_view> columns) {
+  Database database;
+  rocksdb::DB* rocks = nullptr;
+  std::vector<rocksdb::ColumnFamilyHandle*> opened;
+  const auto status = rocksdb::DB::OpenForReadOnly(database_options(), folder / "rocksdb", descriptors(columns), &opened, &rocks);
+  if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
+  database.rocks.reset(rocks);
+  auto next = opened.begin();
+  database.families.push_back(*next++);
+  for (const auto name : columns) database.families.push_back(name.empty() ? nullptr : *next++);
+  return database;
 }
 
 // Opens the database of a store that was there before. Checks every byte of a small one, and changes no file.
@@ -334,18 +353,14 @@ Result<Database> open_to_look(const std::filesystem::path& folder, std::span<con
     if (std::ranges::find(columns, name) != columns.end()) continue;
     return failure("store {0}: has a column {1} that this program does not know: a newer one wrote it", {folder.string(), name});
   }
-  Database database;
-  rocksdb::DB* rocks = nullptr;
-  status = rocksdb::DB::OpenForReadOnly(database_options(), path, descriptors(names), &database.families, &rocks);
-  if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
-  database.rocks.reset(rocks);
+  TRY(Database database, open_read_only(folder, names));
   std::uint64_t bytes = 0;
-  for (const auto& table : tables_of(*rocks)) bytes += table.size;
+  for (const auto& table : tables_of(*database.rocks)) bytes += table.size;
   if (bytes > small) return database;
   rocksdb::ReadOptions everything;
   everything.fill_cache = false;
   everything.readahead_size = std::size_t{1} << 20U;
-  status = rocks->VerifyChecksum(everything);
+  status = database.rocks->VerifyChecksum(everything);
   if (!status.ok()) return tl::unexpected(trouble(folder, "cannot open", status));
   return database;
 }
@@ -400,6 +415,16 @@ Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& fol
   }
   TRY_VOID(mark->raise(newest));
   return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark), options.scrub_after);
+}
+
+Result<std::unique_ptr<const Store>> read_rocks_store(const std::filesystem::path& folder, std::span<const std::string_view> columns) {
+  const auto mark_path = folder / "newest_batch";
+  TRY(auto mark, BatchMark::open(mark_path));
+  if (!mark) return failure("store {0}: is damaged: {1}", {folder.string(), mark_path.string() + " is gone"});
+  TRY_VOID(check_manifest(folder / "rocksdb"));
+  TRY(auto database, open_read_only(folder, columns));
+  TRY_VOID(check_batches(folder, database, mark->number()));
+  return std::make_unique<RocksStore>(folder, std::move(database), *std::move(mark), std::chrono::weeks(1));
 }
 
 Result<void> verify_rocks_table(const std::filesystem::path& file) {

@@ -30,10 +30,14 @@ namespace caduceus::store {
 struct RocksOptions {
   std::uint64_t checked_on_opening = 4U << 20U;    // a store with at most so many bytes of tables is small
   std::chrono::milliseconds scrub_after{600'000};  // when the thread begins
-  bool compacts = true;                            // false for a copy that is only looked at
+  bool compacts = true;                            // whether tables are merged
 };
 [[nodiscard]] Result<std::unique_ptr<Store>> open_rocks_store(const std::filesystem::path& folder,
                                                               std::span<const std::string_view> columns, const RocksOptions& options);
+
+// Opens a checkpoint for reading, and changes no file. A column whose name is empty here is not opened, and must not be read.
+[[nodiscard]] Result<std::unique_ptr<const Store>> read_rocks_store(const std::filesystem::path& folder,
+                                                                    std::span<const std::string_view> columns);
 
 // Checks every checksum of one .sst file.
 [[nodiscard]] Result<void> verify_rocks_table(const std::filesystem::path& file);

@@ -258,6 +258,32 @@ TEST_F(rocks_store, damage_in_a_large_store_is_found_in_the_background_and_named
   EXPECT_NE(written.error().message.find(name + ": cannot read: Corruption"), std::string::npos) << written.error().message;
 }
 
+TEST_F(rocks_store, checkpoints_and_their_small_column_cost_the_same_at_ten_times_the_size) {
+  auto without_blocks = rocks_columns;
+  without_blocks.at(static_cast<std::size_t>(blocks_column)) = {};
+  const auto cost_of = [&](std::uint32_t rows) {
+    folder = temporary.path() / std::to_string(rows);
+    Batch batch;
+    for (std::uint32_t n = 0; n < rows; ++n) batch.put(blocks_column, big_endian(n), Bytes(1000));
+    EXPECT_TRUE(open()->write(batch));
+    const auto store = open();
+    const std::uint64_t before = test::bytes_moved();
+    for (Byte n = 0; n < 8; ++n) {
+      batch.clear();
+      batch.put(blocks_column, big_endian(7U), Bytes{n});
+      batch.put(safety_column, as_bytes("newest"), Bytes{n});
+      EXPECT_TRUE(store->write(batch));
+      const auto copy = folder / std::to_string(n);
+      EXPECT_TRUE(store->checkpoint(copy));
+      EXPECT_EQ(read_rocks_store(copy, without_blocks).value()->get(safety_column, as_bytes("newest")).value(), Bytes{n});
+    }
+    return test::bytes_moved() - before;
+  };
+  const std::uint64_t small = cost_of(1000), large = cost_of(10'000);
+  EXPECT_LT(2 * large, 3 * small);
+  RecordProperty("bytes", std::to_string(small) + " " + std::to_string(large));
+}
+
 TEST_F(rocks_store, opening_and_a_read_cost_the_same_at_ten_times_the_size) {
   const auto cost_of = [&](std::uint32_t rows) {
     folder = temporary.path() / std::to_string(rows);
