@@ -13,6 +13,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::size_t piece_size = std::size_t{1} << 18U;
+constexpr std::size_t first_piece_size = std::size_t{1} << 15U;  // A large buffer costs more than copying a small file.
 
 struct Free {
   void operator()(EVP_MD_CTX* context) const { EVP_MD_CTX_free(context); }
@@ -24,7 +25,7 @@ Result<FileContent> read_pieces(const std::filesystem::path& path, Take take) {
   if (!file.is_open()) return system_failure("cannot open", path);
   const std::unique_ptr<EVP_MD_CTX, Free> digest(EVP_MD_CTX_new());
   CHECK(EVP_DigestInit_ex2(digest.get(), EVP_sha256(), nullptr) == 1);
-  Bytes piece(piece_size);
+  Bytes piece(first_piece_size);
   FileContent content;
   for (;;) {
     const ssize_t size = ::read(file.get(), piece.data(), piece.size());
@@ -35,6 +36,7 @@ Result<FileContent> read_pieces(const std::filesystem::path& path, Take take) {
     CHECK(EVP_DigestUpdate(digest.get(), bytes.data(), bytes.size()) == 1);
     content.size += bytes.size();
     TRY_VOID(take(bytes));
+    if (bytes.size() == piece.size()) piece.resize(piece_size);
   }
   CHECK(EVP_DigestFinal_ex(digest.get(), content.sha256.data(), nullptr) == 1);
   return content;
