@@ -60,7 +60,7 @@ export function formatNumber(value: number, digits = 3): string {
 export function formatSize(bytes: number): string {
   const units = ["byte", "kilobyte", "megabyte", "gigabyte"] as const;
   const step = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), units.length - 1);
-  const options = { style: "unit", unit: units[step], unitDisplay: "short", maximumFractionDigits: 1 } as const;
+  const options = { style: "unit", unit: units[step], unitDisplay: step === 0 ? "long" : "short", maximumFractionDigits: 1 } as const;
   return formatter(`size ${step}`, () => new Intl.NumberFormat(locale(), options)).format(bytes / 1000 ** step);
 }
 

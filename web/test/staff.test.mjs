@@ -145,9 +145,10 @@ const nameless = { patient: "patient:0123456789abcdef0123#2", known_as: null };
 const people = new Map([ann, other, nameless].map((one) => [one.patient, one]));
 
 test("what a clerk types is a name with a birth date, or the beginning of an id", () => {
-  for (const date of ["1980-03-02", "2 Mar 1980", "March 2, 1980", "1980年3月2日"]) {
+  for (const date of ["1980-03-02", "1980/3/2", "2 Mar 1980", "March 2, 1980", "1980年3月2日"]) {
     assert.deepEqual(searchFor(` LEE ${date}`), { name: "lee 1980-03-02" });
   }
+  for (const date of ["02/03/1980", "3/2/1980", "2.3.1980"]) assert.deepEqual(searchFor(date), { name: "02-03-1980" });
   for (const name of ["1980", "ada", "may 1980", "王小明"]) assert.deepEqual(searchFor(name), { name });
   for (const patient of ["d077", "0770", "patient:ab"]) assert.deepEqual(searchFor(patient), { patient });
   assert.deepEqual(searchFor(" "), {});

@@ -185,7 +185,8 @@ Result<Reported<HospitalPatients>> patients(Desk& desk, const PatientsInput& inp
     HospitalPatientRow row{to_string(one.patient), one.records, one.last, {}, {}};
     std::string known_as, has = desk.say(Phrase::desk_none_yet);
     if (one.last) {
-      has = desk.say(Phrase::desk_patients_records, {std::to_string(one.records), day_of(*one.last)});
+      has = one.records == 1 ? desk.say(Failure("1 record, from {0}", {day_of(*one.last)}))
+                             : desk.say(Phrase::desk_patients_records, {std::to_string(one.records), day_of(*one.last)});
     }
     if (one.name) {
       known_as = one_line(one.name->known_as.value);

@@ -8,7 +8,7 @@ import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { DoctorCell, TimeCell } from "./cells.tsx";
-import { type Filter, Filters, inputOf, noFilter } from "./filters.tsx";
+import { awaitsPatient, type Filter, Filters, inputOf, noFilter } from "./filters.tsx";
 import { useReport } from "./operations.ts";
 import { PageButtons, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
@@ -52,7 +52,7 @@ export function Emergencies() {
           />
         </section>
       )}
-      {report && (
+      {report && !awaitsPatient(filter) && (
         <section>
           <h2>{say("emergency_count", { n: report.emergencies.length })}</h2>
           <EmergencyTable of={report.emergencies} people={people} empty={say(report.next ? "older_unsearched" : "no_match")} />

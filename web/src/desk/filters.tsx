@@ -64,6 +64,8 @@ export function DoctorSelect({ among, ...choice }: ChoiceOfPerson & { among: rea
 const mostSuggested = 6;
 const nobody = "nobody"; // until a patient is chosen; no patient's id begins so
 
+export const awaitsPatient = (filter: Filter) => filter.patient === nobody;
+
 function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { people: People }) {
   const value = filter === nobody ? "" : filter;
   const [text, setText] = useKept("patient", "");

@@ -8,7 +8,7 @@ import { save } from "../save.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { DoctorCell, PatientCell, RecordsCell, TimeCell } from "./cells.tsx";
-import { Filters, inputOf, noFilter } from "./filters.tsx";
+import { awaitsPatient, Filters, inputOf, noFilter } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
@@ -46,7 +46,7 @@ export function Log({ patient = "" }: { patient?: string }) {
       </Filters>
       <Troubles of={rest} />
       {!report && !rest.error && <Loading />}
-      {report && (report.entries.length > 0 || !report.next) && <Entries of={report.entries} people={people} />}
+      {report && !awaitsPatient(filter) && (report.entries.length > 0 || !report.next) && <Entries of={report.entries} people={people} />}
       {report?.next && report.entries.length < pageRows && <Notice tone="warning">{say("older_unsearched")}</Notice>}
       {report && <PageButtons {...paging} next={report.next} rows={report.entries.length} />}
     </Page>

@@ -75,9 +75,10 @@ export function FoundRecords({ search, people }: { search: Search; people: Peopl
   const [doomed, setDoomed] = useState<KeptRecord>();
   if (!report) return rest.error ? <Troubles of={rest} /> : <Loading />;
   const rows = report.records.length;
+  const counted = report.next || paging.cursors.length > 0 ? "page_records" : "found_records";
   return (
     <section>
-      <h2>{say(Object.keys(given).length + paging.cursors.length > 0 ? "found_records" : "newest_records", { n: rows })}</h2>
+      <h2>{say(Object.keys(given).length + paging.cursors.length > 0 ? counted : "newest_records", { n: rows })}</h2>
       <Troubles of={rest} />
       {(rows > 0 || !report.next) && <RecordTable of={report.records} people={people} erase={setDoomed} />}
       {report.next && rows < pageRows && <Notice tone="warning">{say("searched_partly")}</Notice>}

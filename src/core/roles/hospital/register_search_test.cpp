@@ -149,6 +149,17 @@ TEST(register_search, finds_names_as_they_are_typed_and_forgets_them) {
   }
 }
 
+TEST(register_search, finds_other_spellings_and_both_readings_of_a_date) {
+  SearchedHospital h;
+  h.build();
+  h.name(1, "Jürgen O’Brien-Weiß", "1952-03-02");
+  h.name(2, "JUERGEN OBrien Weiss", "1952-02-03");
+  for (const char* text : {"jürgen", "juergen", "jurgen", "obrien", "O'Brien", "weiss", "Weiß", "02-03-1952"}) {
+    EXPECT_EQ(h.named(text).size(), 2U) << text;
+  }
+  for (const char* text : {"brien", "obrienweiss", "1952-03-02"}) EXPECT_EQ(h.named(text), std::set{SearchedHospital::patient(1)}) << text;
+}
+
 TEST(register_search, reads_no_more_rows_in_ten_times_the_hospital) {
   const auto reads_at = [](std::uint32_t size) {
     SearchedHospital h;
