@@ -53,8 +53,8 @@ class ConditionTargets {
 
 class WritePlanner {
  public:
-  WritePlanner(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries)
-      : chart_(chart), view_(chart.view()), known_(known_patient(view_.tables, patient)), entries_(entries) {
+  WritePlanner(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries, const std::set<std::string>& lost_ids)
+      : chart_(chart), view_(chart.view()), known_(known_patient(view_.tables, patient)), entries_(entries), lost_ids_(lost_ids) {
     for (const BundleEntry& entry : entries) {
       plan_.push_back({std::string(entry.writes() ? entry.resource : "")});
       if (entry.type != "Patient" || entry.is_too_large()) continue;
@@ -108,7 +108,9 @@ class WritePlanner {
     chart_.look_at(std::set{known_.identity});
     for (ServedResource& one : chart_.patients()) stored_.add(std::move(one));
     for (ServedResource& one : chart_.resources(known_.person.id, FhirChart::Versions::all)) {
-      if (one.is_own && one.type != "Patient" && one.newest == one.id) stored_.add(std::move(one));
+      if (one.is_own && one.type != "Patient" && one.newest == one.id &&
+          !lost_ids_.contains(one.stored_as.substr(0, 2 * sizeof(TransactionHash))))
+        stored_.add(std::move(one));
     }
     for (std::size_t i = 0; i < entries_.size(); ++i) {
       const BundleEntry& entry = entries_[i];
@@ -211,6 +213,7 @@ class WritePlanner {
   const AgentView& view_;
   ExpectedPatient known_;
   const std::vector<BundleEntry>& entries_;
+  const std::set<std::string>& lost_ids_;  // of records
   std::vector<PlannedEntry> plan_;
   std::map<std::string, bool> posted_patients_;  // whether each is this patient
   bool has_stranger_ = false;
@@ -223,8 +226,9 @@ class WritePlanner {
 
 }  // namespace
 
-std::vector<PlannedEntry> plan_entries(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries) {
-  return WritePlanner(chart, patient, entries).plan();
+std::vector<PlannedEntry> plan_entries(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries,
+                                       const std::set<std::string>& lost_ids) {
+  return WritePlanner(chart, patient, entries, lost_ids).plan();
 }
 
 }  // namespace caduceus

@@ -14,6 +14,7 @@ struct PlannedEntry {
 
 // Returns a plan for each entry, followed by the Medications that resolved references need in the record. Conditions see
 // only what this doctor has written for the patient. REQUIRES: the chart has not looked at another patient.
-[[nodiscard]] std::vector<PlannedEntry> plan_entries(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries);
+[[nodiscard]] std::vector<PlannedEntry> plan_entries(FhirChart& chart, const Identity& patient, const std::vector<BundleEntry>& entries,
+                                                     const std::set<std::string>& lost_ids = {});
 
 }  // namespace caduceus

@@ -86,7 +86,8 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
 
   const auto written = write_records(session, *chart, sources->records, Repeats::left_out);
   // What was signed is known by its bytes now, whether the hospital has it or not.
-  const auto planned = plan_records(session, patient, sources->records, Repeats::left_out);
+  const bool are_all_new = written && std::ranges::none_of(*written, [](const WrittenRow& row) { return row.before.has_value(); });
+  const auto planned = plan_records(session, patient, sources->records, are_all_new ? Repeats::just_delivered : Repeats::left_out);
   if (!planned) return tl::unexpected(without_path(refusal_of(planned.error()), file));
   roles::WriteSet copies = session.step();
   for (const PlannedRecord& one : *planned) {
@@ -210,6 +211,12 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
   FhirChart chart(session, request, FhirChart::Asks::nobody);
   TRY(const Identity whose, whose_records(chart, entries));
   std::vector<PlannedEntry> plan = plan_entries(chart, whose, entries);
+  // A condition must not be met by a record that the hospital has lost.
+  if (std::ranges::any_of(plan, [](const PlannedEntry& one) { return one.answer && one.resource.empty(); })) {
+    std::set<std::string> lost;
+    for (const TransactionHash& htxm : lost_records(session, whose, roles::written_for(session.step(), whose))) lost.insert(to_hex(htxm));
+    if (!lost.empty()) plan = plan_entries(chart, whose, entries, lost);
+  }
   std::vector<PostedResource> all(entries.size());
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = plan[i].answer.value_or(PostedResource());
   if (is_all_or_nothing && std::ranges::any_of(all, [](const PostedResource& one) { return one.status >= 400; })) return all;

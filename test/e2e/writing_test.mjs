@@ -72,6 +72,29 @@ async function thePatientSeesIt() {
   }
 }
 
+async function lostInARestore() {
+  const erased = file('erased.txt', 'To be erased.\n'), lost = file('lost.txt', 'A rash.\n'), fixed = file('fixed.txt', 'No cough.\n');
+  const { htxm } = (await good('write', ...card(), erased)).records[0];
+  await net.of('h2', 'hospital', 'erase', '--record', htxm, '--reason', 'order');
+  await net.of('h2', 'hospital', 'backup', '--out', net.path('backup'));
+  const withdraw = () => good('withdraw', ...card(), '--record', '4.1', '--reason', 'a mistake');
+  await good('write', ...card(), lost);
+  await good('correct', ...card(), '--record', '2.1', fixed);
+  await withdraw();
+  await net.daemon('h2').stop();
+  rmSync(net.path('h2'), { recursive: true });
+  await net.of('h2', 'hospital', 'restore', '--from', net.path('backup'), '--old-machine-is-off');
+  await net.start('h2');
+  const written = async () => (await good('written', ...card())).records;
+  expect((await written()).filter((one) => one.lost).length === 3, 'three records are lost');
+  const skipped = async (command) => (await good(command, ...card(), erased, lost, fixed)).records.map((one) => !!one.before).join();
+  for (const command of ['check', 'write']) expect((await skipped(command)) === 'true,false,false', `${command} skips only the erased one`);
+  expect((await skipped('write')) === 'true,true,true', 'they are written once');
+  await withdraw();
+  const all = await written();
+  expect(all.length === 9 && !all.some((one) => one.lost) && all[1].replaced_by && all[3].withdrawn_by, JSON.stringify(all));
+}
+
 async function main() {
   await net.up();
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
@@ -80,6 +103,7 @@ async function main() {
   await theRightChart();
   await correctedAndWithdrawn();
   await thePatientSeesIt();
+  await lostInARestore();
   await net.down();
 }
 

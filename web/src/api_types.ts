@@ -3011,6 +3011,7 @@ export type WrittenRow = {
   replaced_by?: string;
   withdraws?: string;
   withdrawn_by?: string;
+  lost?: boolean;
 };
 
 export type WrittenRows = {

@@ -58,6 +58,7 @@ Result<Reported<WriteOutput>> write_for_patient(DoctorSession& session, const Wr
 
 // Says in words what a record has to do with another one; empty when nothing.
 std::string relation(const DoctorSession& session, const WrittenRow& record) {
+  if (record.lost && !record.replaced_by && !record.withdrawn_by) return session.say(Failure("lost by the hospital: write it again"));
   for (const auto& [other, phrase] :
        {std::pair(record.withdrawn_by, Phrase::line_withdrawn), std::pair(record.replaced_by, Phrase::line_replaced),
         std::pair(record.withdraws, Phrase::line_withdraws), std::pair(record.replaces, Phrase::line_replaces)}) {
@@ -72,6 +73,7 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
   input.deliver_first(session, report);
   const auto all = roles::written_for(session.step(), card.patient.identity);
   const roles::WrittenIndex index(all);
+  const auto lost = input.is_offline ? std::set<TransactionHash>() : lost_records(session, card.patient.identity, all);
   const auto place_of = [&](const roles::Written& one) {
     return one.record.place ? to_text(*one.record.place) : session.say(Phrase::place_waits);
   };
@@ -79,7 +81,8 @@ Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput
   for (const roles::Written& one : all) {
     WrittenRow record{one.record.place ? std::optional(to_text(*one.record.place)) : std::nullopt, to_hex(one.htxm), one.record.title.value,
                       one.record.written};
-    if (const auto* const later = index.successor_of(one.htxm)) {
+    if (lost.contains(one.htxm)) record.lost = true;
+    if (const auto* const later = index.successor_of(one.htxm); later != nullptr && (record.lost || !lost.contains(later->htxm))) {
       (later->record.withdraws ? record.withdrawn_by : record.replaced_by) = place_of(*later);
     }
     if (one.record.replaces) {
@@ -152,7 +155,8 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
     found.title = one_line(known->record.title.value);
     if (known->record.place) found.place = to_text(*known->record.place);
   }
-  if (const auto* const later = roles::WrittenIndex(all).successor_of(found.htxm)) {
+  const auto* const later = roles::WrittenIndex(all).successor_of(found.htxm);
+  if (later != nullptr && lost_records(session, card.patient.identity, {later, 1}).empty()) {
     const std::string by = later->record.place ? to_text(*later->record.place) : session.say(Phrase::place_waits);
     return session.fail(later->record.withdraws ? Phrase::withdrawn_already : Phrase::replaced_already, {found.place, by});
   }

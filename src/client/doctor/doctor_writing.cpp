@@ -6,10 +6,12 @@
 
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_delivery.h"
+#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/answer.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/doctor_deliveries.h"
+#include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/patient_names.h"
 
 namespace caduceus {
@@ -82,6 +84,7 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     drafts.push_back(std::move(one.draft));
     digests.push_back(one.digest);
     notes.push_back(one.source->note);
+    notes.back().replaces = one.replaces;
   }
   auto slot = take_slot(session);
   if (!slot) return session.fail(Phrase::nothing_signed, {session.say(slot.error())});
@@ -90,7 +93,13 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
                                                         session.now(), session.random(), std::move(notes));
   roles::remember_signed(change, session.self(), pending, digests);
   const auto hashes = record_hashes(session.self().hospital(), pending.deliver.group.group);
+  std::vector<std::filesystem::path> old_copies;
   for (std::size_t i = 0; i < fresh.size(); ++i) {
+    for (const TransactionHash& lost : fresh[i].lost) {
+      change.erase(roles::written_records, {chart.patient(), lost});
+      roles::forget_facts(change, chart.patient(), lost);
+      old_copies.push_back(written_copy(change, written_folder(session), lost));
+    }
     const RecordSource& source = *fresh[i].source;
     if (source.note.replaces) roles::forget_facts(change, chart.patient(), *source.note.replaces);
     // Records that were written against a warning teach nothing about the patient.
@@ -100,7 +109,47 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     if (pending.drafts.items[i].size <= longest_copy_shown) TRY_VOID(keep_copy(session, change, hashes[i], source.file));
   }
   TRY_VOID(session.write(change));
+  std::error_code ignored;
+  for (const std::filesystem::path& copy : old_copies) std::filesystem::remove(copy, ignored);
   return pending;
+}
+
+// Returns the earlier records that the plan repeats, and the versions that those replace.
+std::vector<roles::Written> repeated_records(std::span<const PlannedRecord> plan, std::span<const roles::Written> before,
+                                             const roles::WrittenIndex& index) {
+  std::set<Bytes32> digests, replaced, seen;
+  for (const PlannedRecord& one : plan) one.replaces ? replaced.insert(*one.replaces) : digests.insert(one.digest);
+  std::vector<roles::Written> all;
+  for (const roles::Written& one : before) {
+    if (!digests.contains(one.record.digest) && !(one.record.replaces && replaced.contains(*one.record.replaces))) continue;
+    for (const roles::Written* version = &one; version != nullptr && seen.insert(version->htxm).second;) {
+      all.push_back(*version);
+      version = version->record.replaces ? index.find(*version->record.replaces) : nullptr;
+    }
+  }
+  return all;
+}
+
+// Lets planned records take the place of lost ones, which it removes from `before`. A plan without repeats asks nobody.
+Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, std::span<PlannedRecord> plan,
+                             std::vector<roles::Written>& before, Repeats repeats) {
+  const roles::WrittenIndex index(before);
+  const auto lost = lost_records(session, patient, repeated_records(plan, before, index));
+  for (PlannedRecord& one : plan) {
+    const roles::Written* version = one.replaces ? index.successor_of(*one.replaces) : index.with_digest(one.digest);
+    if (version == nullptr || !lost.contains(version->htxm)) continue;
+    if (repeats == Repeats::left_out && index.successor_of(version->htxm) != nullptr) {
+      return failure("the hospital has lost {0}, which you corrected later: write the corrected version instead",
+                     {one_line(version->record.title.value)});
+    }
+    while (version != nullptr && lost.contains(version->htxm)) {
+      one.lost.push_back(version->htxm);
+      if (!one.source->note.replaces) one.replaces = version->record.replaces;
+      version = version->record.replaces ? index.find(*version->record.replaces) : nullptr;
+    }
+  }
+  std::erase_if(before, [&](const roles::Written& one) { return lost.contains(one.htxm); });
+  return {};
 }
 
 // A patient who has replaced their keys keeps their hospital numbers, so the old identity has to give them up.
@@ -211,20 +260,42 @@ std::string whom(const Session& session, const Chart& chart) {
   return chart.name.empty() ? session.say(Phrase::writes_for_nameless, {card}) : session.say(Phrase::writes_for, {chart.name, card});
 }
 
+std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient, std::span<const roles::Written> records) {
+  const Identity& hospital = session.self().hospital();
+  const roles::WriteSet view = session.step();
+  std::vector<TransactionHash> asked;
+  for (const roles::Written& one : records) {
+    if (one.record.place && !view.get(roles::known_erasures, {hospital, one.htxm})) asked.push_back(one.htxm);
+  }
+  const auto answers = fetch_statuses(session.hospitals(), hospital, patient, asked);
+  if (!answers)
+    session.tell(session.say(Failure("could not check that the hospital still has your earlier records: {0}", {answers.error()})));
+  if (!answers || answers->empty()) return {};  // a hospital of an earlier release is not asked
+  std::set<TransactionHash> lost(asked.begin(), asked.end());
+  for (const roles::SignedStatuses& answer : *answers) {
+    for (const roles::StatedStatus& held : answer.records.items) lost.erase(hash_of(held.terms));
+  }
+  return lost;
+}
+
 Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient, std::span<const RecordSource> sources,
                                                 Repeats repeats) {
   const auto salt = roles::digest_salt(session.chains().member().table_key(), patient);
-  const std::vector<roles::Written> before = roles::written_for(session.step(), patient);
+  std::vector<PlannedRecord> read;
+  read.reserve(sources.size());
+  for (const RecordSource& source : sources) {
+    TRY(read.emplace_back(), read_record(session, source, salt));
+    read.back().replaces = source.note.replaces;
+  }
+  std::vector<roles::Written> before = roles::written_for(session.step(), patient);
+  if (repeats != Repeats::just_delivered) TRY_VOID(plan_for_losses(session, patient, read, before, repeats));
+  if (repeats == Repeats::written) return read;
   const roles::WrittenIndex index(before);
   std::set<Bytes32> seen;
   std::vector<PlannedRecord> all;
-  for (const RecordSource& source : sources) {
-    TRY(PlannedRecord planned, read_record(session, source, salt));
-    if (repeats == Repeats::left_out) {
-      if (const roles::Written* const same = index.with_digest(planned.digest)) planned.before = *same;
-      if (!planned.before && !seen.insert(planned.digest).second) continue;
-    }
-    all.push_back(std::move(planned));
+  for (PlannedRecord& planned : read) {
+    if (const roles::Written* const same = index.with_digest(planned.digest)) planned.before = *same;
+    if (planned.before || seen.insert(planned.digest).second) all.push_back(std::move(planned));
   }
   return all;
 }

@@ -2,6 +2,8 @@
 // is known to be of, signed and delivered once.
 #pragma once
 
+#include <set>
+
 #include "client/doctor/card_input.h"
 #include "client/doctor/doctor_operations.h"
 #include "client/doctor/doctor_session.h"
@@ -104,13 +106,24 @@ void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources)
 // "for Ann Lee (patient:d077…)"
 [[nodiscard]] std::string whom(const Session& session, const Chart& chart);
 
-enum class Repeats : std::uint8_t { left_out, written };
+// Asks the hospital which of these delivered records a restore has lost. An erased record is not lost. If the hospital
+// does not answer, its earlier acknowledgement stands, and the user is told.
+[[nodiscard]] std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient,
+                                                     std::span<const roles::Written> records);
+
+enum class Repeats : std::uint8_t {
+  left_out,  // unless the hospital has lost the earlier record
+  just_delivered,  // left out without asking the hospital
+  written,
+};
 // What becomes of a record.
 struct PlannedRecord {
   const RecordSource* source = nullptr;
   roles::RecordDraft draft;
   Bytes32 digest{};  // by which the agent knows these bytes again
   std::optional<roles::Written> before;  // the record that has them already: this one is left out
+  std::optional<TransactionHash> replaces{};  // as the source says, or as the lost record did
+  std::vector<TransactionHash> lost{};  // records that the agent forgets when this one is signed
 };
 // Reads all files once. A file that is there twice is planned once.
 [[nodiscard]] Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient,
@@ -126,7 +139,8 @@ struct WrittenRow {
   Omittable<std::string> replaced_by{};
   Omittable<std::string> withdraws{};
   Omittable<std::string> withdrawn_by{};
-  CADUCEUS_KEYS(WrittenRow, place, htxm, title, written, before, replaces, replaced_by, withdraws, withdrawn_by);
+  Omittable<bool> lost{};  // by the hospital, in a restore
+  CADUCEUS_KEYS(WrittenRow, place, htxm, title, written, before, replaces, replaced_by, withdraws, withdrawn_by, lost);
 };
 struct WriteOutput {
   std::optional<std::uint64_t> batch;

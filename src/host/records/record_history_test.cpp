@@ -81,6 +81,14 @@ TEST_F(RecordHistoryTest, SignsStatusesOnlyOfRecordsThatTheDoctorHasRead) {
   EXPECT_EQ(refusal(patient(), roles::AskStatuses{patient(), {kept}}), name_of(Reject::caller_other));
 }
 
+TEST_F(RecordHistoryTest, ConfirmsHeldAndErasedRecordsToTheirAuthor) {
+  visit();
+  const auto kept = keep({text(1), text(2)});
+  get<roles::ErasureReceipt>(hospital().identity(), roles::EraseRecord{kept[1], {"order"}});
+  EXPECT_EQ(states_for(doctor().identity(), kept).size(), 2U);
+  EXPECT_TRUE(states_for(doctor().identity(), {TransactionHash{7}}).empty());
+}
+
 TEST_F(RecordHistoryTest, ListsCurrentRecordsWithTokensThatRead) {
   visit();
   const auto kept = keep({text(1), text(2), text(3)});

@@ -135,9 +135,13 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
   std::vector<StatedStatus> all;
   for (const TransactionHash& htxm : ask.records.items) {
     const auto record = step.get(held_records, htxm);
-    if (!record || record->patient != ask.patient || !readings.contains(record->place)) continue;
+    if (!record) continue;
+    // An author takes silence for a loss, so is answered also after either has replaced their keys.
+    const bool is_author = record->terms.doctor.role == doctor.role && record->terms.doctor.name == doctor.name;
+    const bool was_read = record->patient == ask.patient && readings.contains(record->place);
+    if (!is_author && !was_read) continue;
     if (!file) file.emplace(step, hospital, ask.patient);
-    if (readers_of(*record, readings, *file).contains(doctor)) all.push_back(file->status_of(*record));
+    if (is_author || readers_of(*record, readings, *file).contains(doctor)) all.push_back(file->status_of(*record));
   }
   return all;
 }

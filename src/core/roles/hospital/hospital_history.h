@@ -35,7 +35,7 @@ class PatientFile {
   std::map<Bytes32, Time> excluded_;
 };
 
-// Returns the statuses of those records that the access log shows this doctor to have asked for. Anybody else gets
+// Returns the statuses of those records that this doctor wrote, or has asked for by the access log. Anybody else gets
 // none, as for a patient who was never here (R22).
 [[nodiscard]] std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor,
                                                      const AskStatuses& ask);
