@@ -125,6 +125,10 @@ await runAndReset(net, async () => {
   );
   assert.equal(read.records.length, count);
   await net.of('h2', 'hospital', 'audit');
+  for (const chain of ['sup', 'med']) {
+    const { err } = await net.attemptOf('h1', 'chain', 'verify', `--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`);
+    assert.match(err, /If all hospitals prune/);
+  }
   await proveWithoutSupBlocks(await closeHospital(), receipt);
   for (const name of miners) await net.daemon(name).stop();
   await sleep(3000);

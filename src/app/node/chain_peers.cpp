@@ -55,6 +55,12 @@ class Nodes {
   [[nodiscard]] tl::unexpected<Failure> refused(Phrase what, const std::string& why) const {
     return fail(say(language_, Phrase::refused_in_words, {say(language_, what), why}));
   }
+  // Adds what to do about blocks that the node has pruned.
+  [[nodiscard]] static tl::unexpected<Failure> pruned(const tl::unexpected<Failure>& what) {
+    return failure(
+        "{0}. If all hospitals prune, stop your node and run caduceus chain verify without --sup-node and --med-node. See Pruning in operations.md",
+        {what.value()});
+  }
 
  private:
   template <class T>
@@ -65,7 +71,8 @@ class Nodes {
     else if (auto* const wanted = std::get_if<T>(&one))
       return std::move(*wanted);
     if (const auto* const refusal = std::get_if<Refusal>(&one)) {
-      return refused(Phrase::node_refuses, in_words(language_, *refusal));
+      const auto what = refused(Phrase::node_refuses, in_words(language_, *refusal));
+      return refusal->reason.value == "block-not-here" ? pruned(what) : what;
     }
     return fail(Phrase::node_answers_otherwise);
   }
@@ -118,14 +125,15 @@ Result<SupChecked> verify_sup_of(const QueryOptions::Opened& who, store::Store& 
   const Height last = newest.block.height;
 
   TRY(const auto replay, SupReplay::open(work, who.genesis, committees, threads));
+  const auto too_few = [&] { return SupNodes::pruned(nodes.fail(Phrase::node_keeps_few, {std::to_string(status.first.value())})); };
+  // The last result stays, so that a node with more blocks can continue from it.
+  if (status.first > Height(1) && replay->next() <= status.first) return too_few();
   if (replay->next() > Height(1)) {
     const auto there = nodes.ask<SupBlock>(sup::AskBlock{replay->newest() ? replay->newest()->height : Height(0)});
     const bool is_same = there && replay->state() && block_hash(there->header) == replay->newest_hash();
     if (!is_same || replay->next() > last + 1) TRY_VOID(replay->begin());
   }
-  if (replay->next() < status.first) {
-    return nodes.fail(Phrase::node_keeps_few, {std::to_string(status.first.value())});
-  }
+  if (replay->next() < status.first) return too_few();
   while (replay->next() <= last) {
     TRY(const auto blocks, (nodes.blocks<SupBlock, sup::AskBlock>(replay->next(), last)));
     TRY_VOID(replay->add(blocks, [] { return Result<void>(); }));
@@ -157,6 +165,7 @@ Result<MedChecked> verify_med_of(const QueryOptions::Opened& who, store::Store& 
   TRY(const auto replay, MedReplay::open(work, terms, threads));
   const auto root = [&]() -> const med::HeldHeader& { return replay->chain().anchor(); };
   const auto there = nodes.ask<MedBlock>(med::AskBlock{root().height()});
+  if (!there && root().height() > Height(0) && root().height() <= status.height) return tl::unexpected(there.error());
   if (!there || mblock_hash(there->header) != root().hash) TRY_VOID(replay->begin());
 
   Height next = root().height() + 1;
