@@ -44,7 +44,10 @@ async function getKeysApproved() {
   assert.deepEqual([status, json.state], [1, 'waiting']);
   await admit('h2', '--hospital', 'h5', '--fingerprint', json.fingerprint);
   assert.deepEqual((await join('h5')).json, json, 'two of four approve no keys');
+  const { motions } = await net.of('h2', 'hospital', 'members', '--hospital', 'h5');
+  assert.match(motions[0].sentence, /keys of h5 await approval.*h1, h2/);
   await admit('h3', '--hospital', 'h5', '--fingerprint', json.fingerprint);
+  return json.fingerprint;
 }
 
 async function applyDespiteMistakes(id) {
@@ -55,6 +58,8 @@ async function applyDespiteMistakes(id) {
   assert.ok(!forged.err.includes(id) && !existsSync(net.path('h5', 'genesis')));
   const spoken = id.slice(0, 32).toUpperCase().replace(/.{4}/g, '$& ');
   assert.match((await join('h5', '--network-id', spoken, '--out', net.path('nowhere', 'application'))).err, /nowhere/);
+  const taken = ['--host', '127.0.0.1', '--port', net.portsOf('h1').sup.split(':')[1]];
+  assert.match((await net.attemptOf('h5', 'hospital', 'join', invitation('h5'), ...taken)).err, /is the address of h1/);
 
   await net.daemon('h1').stop();
   const { json, err } = await join('h5');
@@ -71,8 +76,9 @@ await runAndReset(net, async () => {
   const { network: id } = await net.call('consortium', 'show', net.path('genesis'));
   await applyBeforeTheHandOver(id);
   await net.handOver();
-  await getKeysApproved();
+  const first = await getKeysApproved();
   const application = await applyDespiteMistakes(id);
+  await assert.rejects(admit('h2', ...application.slice(0, -1), first), /fingerprint of the first approval/);
   for (const member of ['h2', 'h3']) await admit(member, ...application);
   assert.deepEqual((await net.membersAt('h2')).members, ['h1', 'h2', 'h3', 'h4']);
   await admit('h4', ...application);

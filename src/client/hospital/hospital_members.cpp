@@ -2,6 +2,7 @@
 // (docs/protocol.md §14).
 // caduceus hospital shares: which hospitals hold the master secrets (docs/protocol.md §12).
 
+#include "client/consortium/enrolling.h"
 #include "client/hospital/desk.h"
 #include "client/hospital/peer_versions.h"
 #include "client/hospital/record_search.h"
@@ -19,6 +20,13 @@
 namespace caduceus {
 namespace {
 
+struct MembersInput {
+  std::string hospital;
+
+  void declare(const Command& command) {
+    command.add_option("--hospital", hospital, "Also show who has approved the keys of this invited hospital");
+  }
+};
 struct ApplyInput {
   std::filesystem::path out;
 
@@ -160,7 +168,51 @@ void add_versions(const Desk& desk, const CommitteeChain& committees, Reported<C
   }
 }
 
-Result<Reported<ConsortiumMembers>> members(Desk& desk, const NoInput& /*input*/) {
+// Returns nothing if no hospital of this name has asked for its keys.
+Result<std::optional<sup::AdmissionRecord>> key_admission(Desk& desk, const Identity& hospital) {
+  if (!decode<Identity>(encode(hospital))) return std::nullopt;
+  TRY(const auto stored, desk.sup().read<sup::AdmissionRecord>(sup::StateKey::admission(hospital)));
+  return stored.value;
+}
+
+// SUP has these approvals under a hash of the name, so they cannot be listed.
+Result<void> add_invited(Desk& desk, const std::string& name, Reported<ConsortiumMembers>& report) {
+  if (name.empty()) {
+    report.say(desk.say(Failure("To see a hospital whose keys await approval, add --hospital NAME.")));
+    return {};
+  }
+  ConsortiumMembers& output = report.output;
+  if (std::ranges::count(output.members, name) > 0 || std::ranges::count(output.motions, name, &MemberMotionRow::hospital) > 0 ||
+      std::ranges::count(output.changes, name, &MemberChangeRow::hospital) > 0)
+    return {};
+  TRY(const auto record, key_admission(desk, {Role::hospital, {name}, 1}));
+  if (!record) return failure("no hospital named {0} has asked the members for its keys", {name});
+  const std::vector<std::string> approvers = names_of(record->admitters.items);
+  const std::string sentence =
+      desk.say(record->is_made ? Failure("The keys of {0} are approved. Its application comes next.", {name})
+                               : Failure("The keys of {0} await approval. Approved so far by {1}; {2} approvals are needed.",
+                                         {name, ShownValue(approvers).text(), std::to_string(output.quorum)}));
+  output.motions.push_back({SeatAction::join, name, approvers, sentence});
+  report.say(sentence);
+  return {};
+}
+
+// The address of a hospital that has left may be used again.
+Result<void> check_addresses_free(Desk& desk, const CommitteeChain& committees, const SeatChange& join) {
+  const Network network = desk.network().of(committees, {});
+  for (const Seat& seat : committees.newest().seats) {
+    const auto member = network.hospitals.find(seat.hospital.name.value);
+    if (seat.hospital == join.hospital || member == network.hospitals.end()) continue;
+    for (const std::string& address : {member->second.sup, member->second.med, member->second.records}) {
+      if (address != join.addresses->sup.value && address != join.addresses->med.value && address != join.addresses->records.value)
+        continue;
+      return failure("{0} is the address of {1}: the new hospital needs another host or other ports", {address, member->first});
+    }
+  }
+  return {};
+}
+
+Result<Reported<ConsortiumMembers>> members(Desk& desk, const MembersInput& input) {
   TRY(const CommitteeChain committees, newest_committees(desk));
   const Roster& roster = committees.newest();
   TRY(const std::vector<sup::Motion> motions, open_motions(desk, roster));
@@ -189,6 +241,7 @@ Result<Reported<ConsortiumMembers>> members(Desk& desk, const NoInput& /*input*/
     output.motions.push_back({one.change.action, one.change.hospital.name.value, names_of(one.approvers), sentence});
     report.say(sentence);
   }
+  TRY_VOID(add_invited(desk, trimmed_id(input.hospital), report));
   return report;
 }
 
@@ -206,6 +259,7 @@ Result<Reported<MemberApplication>> apply(Desk& desk, const ApplyInput& input) {
   const SeatChange join{SeatAction::join, desk.self(), SeatKey::of(ConsensusKey::of(keys.back().key)),
                         SeatAddresses{{ports.sup}, {ports.med}, {ports.records}}};
   if (const auto fits = decode<SeatChange>(encode(join)); !fits) return desk.refused(Phrase::seat_application, fits.error());
+  TRY_VOID(check_addresses_free(desk, committees, join));
   TRY_VOID(write_durably(input.out, encode(join), IfExists::replace));
   Reported report(MemberApplication{input.out.string(), join_fingerprint(join)});
   report.say(desk.say(Phrase::seat_application), report.output.file).say(desk.say(Phrase::seat_fingerprint), report.output.fingerprint);
@@ -232,7 +286,13 @@ Result<SeatChange> join_meant(Desk& desk, const Roster& roster, const AdmitInput
                         : join_fingerprint(one.change) == typed_fingerprint(input.fingerprint))
       return one.change;
   }
-  return desk.fail(input.withdraws ? Phrase::seat_not_ours : Phrase::seat_other_fingerprint);
+  if (input.withdraws) return desk.fail(Phrase::seat_not_ours);
+  TRY(const auto keys, key_admission(desk, motions.front().change.hospital));
+  if (keys && admission_fingerprint(keys->seal) == typed_fingerprint(input.fingerprint)) {
+    return failure(
+        "this is the fingerprint of the first approval, for the hospital's keys. Its application has a second one: ask its operator to read you that");
+  }
+  return desk.fail(Phrase::seat_other_fingerprint);
 }
 
 // Says the hospital's word, and how the motion stands after it.
@@ -266,6 +326,7 @@ Result<Reported<MemberVote>> admit(Desk& desk, const AdmitInput& input) {
   for (const auto* address : {&join.addresses->sup, &join.addresses->med, &join.addresses->records}) {
     if (!parse_address(address->value)) return desk.fail(Phrase::no_address, {address->value});
   }
+  if (!input.withdraws) TRY_VOID(check_addresses_free(desk, committees, join));
   return approve(desk, committees, join, input.withdraws);
 }
 
