@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: The node serves no records.
           description: Ask /readyz for the reason, and run caduceus hospital status.
+      - alert: CaduceusBlobsUnavailable
+        expr: caduceus_blobs_available == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Reading or storing records fails, even in an emergency.
+          description: Check the disk with DIR/blobs, or the S3 service. caduceus hospital status gives the reason.
       - alert: CaduceusEventLoopStalled
         expr: caduceus_event_loop_silence_seconds > 30
         for: 1m

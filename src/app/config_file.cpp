@@ -116,13 +116,21 @@ tl::unexpected<Failure> at_config_line(std::size_t number, const Failure& what) 
   return failure("line {0}: {1}", {std::to_string(number), what});
 }
 
-Result<std::vector<ConfigLine>> read_config_lines(const CommandDescription& command, std::string_view bytes) {
+Result<std::vector<std::string>> split_config(std::string_view bytes) {
   TRY(const std::string text, formats::decoded_text(bytes));
   const char line_end = text.find('\n') == std::string::npos ? '\r' : '\n';
-  std::vector<ConfigLine> lines;
+  std::vector<std::string> lines;
   std::istringstream stream(text);
-  std::size_t number = 1;
-  for (std::string one; std::getline(stream, one, line_end); ++number) {
+  for (std::string one; std::getline(stream, one, line_end);) lines.push_back(one);
+  return lines;
+}
+
+Result<std::vector<ConfigLine>> read_config_lines(const CommandDescription& command, std::string_view bytes) {
+  TRY(const std::vector<std::string> texts, split_config(bytes));
+  std::vector<ConfigLine> lines;
+  std::size_t number = 0;
+  for (const std::string& one : texts) {
+    ++number;
     if (is_config_comment(without_blanks(one))) continue;
     auto line = read_config_line(command, one, number);
     if (!line) return at_config_line(number, line.error());
@@ -181,6 +189,24 @@ Result<std::vector<std::string>> with_config_file(const Command& program, std::v
   if (!more) return failure("{0}: {1}", {*path, more.error()});
   words.insert(words.end(), more->begin(), more->end());
   return words;
+}
+
+tl::unexpected<Failure> at_setting(const std::filesystem::path& file, const std::vector<std::string>& names, const std::string& value,
+                                   const Failure& what) {
+  std::vector<std::string> lines;
+  if (const auto bytes = read_whole(file, largest_config)) lines = split_config(as_text(bytes->expose())).value_or(lines);
+  std::size_t number = 0;
+  for (const std::string_view line : lines) {
+    ++number;
+    const std::size_t sign = line.find('=');
+    const std::string name(without_blanks(line.substr(0, sign)));
+    if (std::ranges::count(names, name) == 0) continue;
+    std::istringstream parts(bare_setting(name, line.substr(sign + 1)).value_or(""));
+    bool has_value = parts.str() == value;
+    for (std::string part; !has_value && std::getline(parts, part, ',');) has_value = without_blanks(part) == value;
+    if (has_value) return failure("{0}: {1}", {file.string(), at_config_line(number, Failure("{0}: {1}", {name, what})).value()});
+  }
+  return failure("{0}: {1}", {"--" + names.front(), what});
 }
 
 }  // namespace caduceus

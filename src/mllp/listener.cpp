@@ -64,7 +64,6 @@ class SocketListener final : public Listener {
   Result<void> listen(const HttpPlace& place) {
     if (place.certificate) {
       TRY(tls_, HttpTls::open(*place.certificate));
-      if (!trust_store(client_ca_)) return failure("{0} has no certificate in PEM format", {client_ca_.string()});
     }
     SocketError error;
     const Tcp::endpoint at(asio::ip::make_address(place.address, error), place.port);
@@ -228,10 +227,16 @@ class SocketListener final : public Listener {
 
 }  // namespace
 
-Result<std::unique_ptr<Listener>> Listener::open(const HttpPlace& place, const std::filesystem::path& client_ca,
-                                                 std::vector<Responder> responders) {
+Result<void> check_senders(const HttpPlace& place, const std::filesystem::path& client_ca) {
   if (!place.certificate && !is_loopback_address(place.address))
     return failure("MLLP has no passwords: off loopback, give --mllp-certificate and --mllp-client-ca");
+  if (place.certificate && !trust_store(client_ca)) return failure("{0} has no certificate in PEM format", {client_ca.string()});
+  return {};
+}
+
+Result<std::unique_ptr<Listener>> Listener::open(const HttpPlace& place, const std::filesystem::path& client_ca,
+                                                 std::vector<Responder> responders) {
+  TRY_VOID(check_senders(place, client_ca));
   auto listener = std::make_unique<SocketListener>(client_ca, std::move(responders));
   TRY_VOID(listener->listen(place));
   return listener;

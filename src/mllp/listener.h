@@ -28,4 +28,7 @@ class Listener {
   virtual void start() = 0;
 };
 
+// Errors: senders off loopback would not be authenticated; `client_ca` has no certificate.
+[[nodiscard]] Result<void> check_senders(const HttpPlace& place, const std::filesystem::path& client_ca);
+
 }  // namespace caduceus::mllp

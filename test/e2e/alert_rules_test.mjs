@@ -15,6 +15,7 @@ const healthy = {
   up: [1],
   process_start_time_seconds: [0],
   caduceus_ready: [1],
+  caduceus_blobs_available: [1],
   caduceus_time_seconds: [0, 60],
   caduceus_clock_jump_seconds: [0],
   caduceus_event_loop_silence_seconds: [1],
@@ -42,6 +43,7 @@ const healthy = {
 const faults = [
   ['NodeDown', 2, { up: [0] }],
   ['NotReady', 5, { caduceus_ready: [0] }],
+  ['BlobsUnavailable', 1, { caduceus_blobs_available: [0] }],
   ['EventLoopStalled', 2, { caduceus_event_loop_silence_seconds: [0, 60] }],
   ['SupStalled', 2, { caduceus_sup_block_timestamp_seconds: [-6] }],
   ['ClockWrong', 2, { caduceus_time_seconds: [-20, 60] }],

@@ -138,7 +138,7 @@ async function whatTheEngineerSees() {
   net.makeCertificate(5);
   expect((await warnings()).length === 1, 'nobody is warned of a certificate that ends');
   const refused = await net.attempt('hospital', 'serve', '--dir', net.path(hospital), '--pages', '0.0.0.0:7443', ...net.words);
-  expect(refused.err.includes('--pages-certificate'), refused.err);
+  expect(refused.err.includes('--web-certificate'), refused.err);
 }
 
 try {

@@ -98,6 +98,55 @@ TEST_F(desk, warns_until_there_is_a_backup) {
   const json after = read("status");
   EXPECT_FALSE(warns(after, "backup")) << after;
   EXPECT_EQ(after.at("last_backup"), backup.at("time"));
+  node_.reset();
+  ASSERT_EQ(caduceus("hospital restore --old-machine-is-off --from " + path("backup") + " --dir " + path("again") + sesame()).status, 0);
+  serve("again");
+  EXPECT_EQ(json::parse(caduceus("hospital status --json --dir " + path("again") + sesame()).output).at("last_backup"), backup.at("time"));
+}
+
+TEST_F(desk, warns_while_the_blobs_are_gone) {
+  const auto becomes = [&](bool is_gone) {
+    for (int i = 0; i < 600 && std::filesystem::exists(path("h1/blob-outage")) != is_gone; ++i) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+    EXPECT_EQ(warns(read("status"), "storage is unavailable"), is_gone);
+  };
+  for (const bool is_replaced : {false, true}) {
+    std::filesystem::rename(path("h1/blobs"), path("away"));
+    if (is_replaced) std::filesystem::create_directories(path("h1/blobs/unfinished"));
+    becomes(true);
+    std::filesystem::remove_all(path("h1/blobs"));
+    std::filesystem::rename(path("away"), path("h1/blobs"));
+    becomes(false);
+  }
+  EXPECT_EQ(run("grep -c 'ALARM: the blobs' " + path("log")).output, "2\n");
+}
+
+TEST_F(desk, says_that_pruning_is_on) {
+  serve("h1 --keep-blocks 46");
+  EXPECT_NE(ask("status").output.find("Pruning is on: keep-blocks = 46"), std::string::npos);
+  EXPECT_EQ(run("grep -c -e 'pruning is on' -e 'counts blocks, not days' " + path("log")).output, "2\n");
+  serve("h1");
+  EXPECT_EQ(ask("status").output.find("Pruning"), std::string::npos);
+}
+
+TEST_F(desk, check_finds_what_would_stop_the_start) {
+  const auto check = [&](const std::string& settings, const std::string& more = "") {
+    std::ofstream(path("t.conf")) << "# draft\n" << settings;
+    return ask("serve --check --config " + path("t.conf") + more);
+  };
+  const std::string sup = json::parse(std::ifstream(path("network.json"))).at("hospitals").at("h1").at("sup");
+  expect_failure(check("mllp = 0.0.0.0:2575"), "line 2: mllp: MLLP has no passwords");
+  expect_failure(check("metrics = 0.0.0.0:7009\nweb = 7009"), "line 3: web: port 7009 is already used for metrics");
+  expect_failure(check("fhir = " + sup), "already used for SUP");
+  expect_failure(check("door = 443"), "line 2: door: ");
+  expect_failure(check("web = banana"), "line 2: web: --web takes");
+  expect_failure(check("web = 7080", " --web banana"), "caduceus: --web: ");
+  expect_failure(check("trusted-proxy = 127.0.0.2, banana"), "line 2: trusted-proxy: ");
+  expect_failure(check("gateway = 127.0.0.1:8080\ngateway-certificate = missing.pem"), "missing.pem");
+  expect_failure(caduceus("hospital serve --check --dir " + path("nowhere")), "nowhere");
+  EXPECT_EQ(check("metrics = 127.0.0.2:7009\nweb = 7009").status, 0);
+  EXPECT_NE(check("keep-med-blocks = 35").output.find("counts blocks, not days"), std::string::npos);
 }
 
 TEST_F(desk, says_who_works_there) {

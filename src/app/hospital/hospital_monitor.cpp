@@ -143,18 +143,19 @@ Result<std::unique_ptr<HospitalMonitor>> HospitalMonitor::open(const std::string
   return monitor;
 }
 
-void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records) {
+void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const BlobWatch& blobs) {
   const RecordServer::Figures figures = records.figures();
-  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}};
+  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.is_available()};
+  sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents answers.", sample.has_blobs);
   add_record_metrics(sample.metrics, figures);
   add_committee_metrics(sample.metrics, node.sup());
   sample.metrics.add("caduceus_event_loop_delay_seconds_total", "Time that samples waited for the event loop.", delay_.count());
   service_.publish(std::move(sample));
   // The handler owns the timer, because the loop ends before this object.
   const auto timer = std::make_shared<boost::asio::steady_timer>(loop, std::chrono::seconds(1));
-  timer->async_wait([this, timer, &loop, &node, &records](const boost::system::error_code& /*never_cancelled*/) {
+  timer->async_wait([this, timer, &loop, &node, &records, &blobs](const boost::system::error_code& /*never_cancelled*/) {
     delay_ += MetricsService::Clock::now() - timer->expiry();
-    watch(loop, node, records);
+    watch(loop, node, records, blobs);
   });
 }
 

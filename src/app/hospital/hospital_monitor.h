@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 
+#include "app/hospital/blob_watch.h"
 #include "app/hospital/metrics_service.h"
 #include "host/hospital/hospital_node.h"
 #include "host/records/record_server.h"
@@ -28,8 +29,8 @@ class HospitalMonitor {
   // Listens and answers at once, so a long start is reported. Returns null if `address` is empty.
   [[nodiscard]] static Result<std::unique_ptr<HospitalMonitor>> open(const std::string& address, Setup setup);
 
-  // Takes a sample every second. REQUIRES: the loop runs only while this object and both servers exist.
-  void watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records);
+  // Takes a sample every second. REQUIRES: the loop runs only while this object and the arguments exist.
+  void watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const BlobWatch& blobs);
   [[nodiscard]] const std::string& link() const { return link_; }
 
  private:

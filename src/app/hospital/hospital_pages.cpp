@@ -141,6 +141,13 @@ Result<std::string> begin_doctor(const fs::path& hospital, const fs::path& docto
   return name;
 }
 
+// Returns a phrase with the standard name of --pages, as the help and the configuration file have it.
+tl::unexpected<Failure> web_failure(std::string text) {
+  constexpr std::string_view released = "--pages";
+  for (std::size_t at = text.find(released); at != std::string::npos; at = text.find(released)) text.replace(at, released.size(), "--web");
+  return failure(std::move(text));
+}
+
 // Says where other computers find the pages. Errors: nobody may see them there without TLS.
 Result<HttpPlace> house_place(const PagesOptions& options, Language language) {
   const auto given = parse_address(options.place);
@@ -148,10 +155,10 @@ Result<HttpPlace> house_place(const PagesOptions& options, Language language) {
   const auto address = boost::asio::ip::make_address(given ? given->host : "", is_name);
   std::uint16_t port = 0;
   if (given) std::from_chars(given->port.data(), given->port.data() + given->port.size(), port);
-  if (is_name || port == 0) return failure(say(language, Phrase::house_bad_place, {options.place}));
+  if (is_name || port == 0) return web_failure(say(language, Phrase::house_bad_place, {options.place}));
   HttpPlace place{address.to_string(), port, {}};
   if (options.certificate.empty() && address.is_loopback()) return place;
-  if (options.certificate.empty()) return failure(say(language, Phrase::house_needs_certificate));
+  if (options.certificate.empty()) return web_failure(say(language, Phrase::house_needs_certificate));
   place.certificate = HttpCertificate{options.certificate, options.key};
   return place;
 }
@@ -244,17 +251,17 @@ std::uint16_t PagesOptions::local_port() const {
   return std::from_chars(place.data(), end, port).ptr == end ? port : std::uint16_t{0};
 }
 
-Result<void> PagesOptions::check(Language language) const {
-  if (local_port() != 0 && (!certificate.empty() || !doctors.empty())) return failure(say(language, Phrase::house_needs_address));
-  if (local_port() == 0 && !place.empty()) TRY_VOID(house_place(*this, language));
-  return {};
+Result<HttpPlace> PagesOptions::listens_at(Language language) const {
+  if (local_port() != 0 && (!certificate.empty() || !doctors.empty())) return web_failure(say(language, Phrase::house_needs_address));
+  if (local_port() == 0) return house_place(*this, language);
+  return HttpPlace{"127.0.0.1", local_port(), {}};
 }
 
 Result<std::unique_ptr<HospitalPages>> HospitalPages::open(const PagesOptions& options, const TrustedProxies& proxies,
                                                            const fs::path& hospital, const SecretBytes& passphrase, Language language) {
   auto made = std::make_unique<HospitalPages>();
   made->language_ = language;
-  TRY_VOID(options.check(language));
+  TRY_VOID(options.listens_at(language));
   if (const std::uint16_t port = options.local_port(); port != 0) {
     TRY_VOID(remember_certificate(hospital, std::nullopt));
     TRY(made->desk_, Desk::open(hospital, passphrase, language));

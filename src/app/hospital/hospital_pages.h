@@ -24,7 +24,7 @@ struct PagesOptions {
   // Returns the admin console's local port, or 0 if `place` is anything else.
   [[nodiscard]] std::uint16_t local_port() const;
   // Errors: the address is malformed, or the options do not go together.
-  [[nodiscard]] Result<void> check(Language language) const;
+  [[nodiscard]] Result<HttpPlace> listens_at(Language language) const;
 };
 
 class HospitalPages {

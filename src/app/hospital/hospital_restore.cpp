@@ -8,6 +8,7 @@
 #include "app/hospital/hospital_commands.h"
 #include "app/node/member_options.h"
 #include "app/terminal.h"
+#include "client/hospital/backup_disks.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/lost_periods.h"
 #include "core/roles/hospital/hospital_publishing.h"
@@ -196,6 +197,7 @@ Result<void> restore_hospital(const HospitalRestoreOptions& options) {
   const std::string name = to_string(member.known.identity);
   TRY(const std::vector<std::string> lost, lost_records(HospitalFolder(made.folder()), member));
   TRY(const Waits waits, begin_restored_waits(made.folder(), genesis, member, now));
+  TRY_VOID(BackupDisks(made.folder()).remember(options.from, manifest.time));
   TRY_VOID(keep_lost_period(made.folder(), {manifest.time, now}));
   TRY_VOID(write_unsynced(HospitalFolder(made.folder()).restored(), {}));
   std::error_code ignored;

@@ -1,12 +1,17 @@
 // Runs `caduceus hospital serve`: a hospital's node on both chains, its records port and its public door, in one
 // process.
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/address.hpp>
+#include <unistd.h>
 
+#include <boost/asio/io_context.hpp>
+#include <iostream>
+
+#include "app/config_file.h"
 #include "app/fhir_options.h"
+#include "app/hospital/blob_watch.h"
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/hospital_monitor.h"
 #include "app/hospital/hospital_pages.h"
+#include "app/hospital/listener_check.h"
 #include "app/hospital/mllp_options.h"
 #include "app/hospital/notification_options.h"
 #include "app/hospital/public_gateway.h"
@@ -15,6 +20,7 @@
 #include "client/consortium/enrolling.h"
 #include "client/hospital/hospital_folder.h"
 #include "client/hospital/hospital_invite.h"
+#include "client/hospital/hospital_status.h"
 #include "client/network/node_peers.h"
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/hospital_backing.h"
@@ -28,7 +34,6 @@
 #include "host/runtime/system.h"
 #include "host/store/rocks_store.h"
 #include "host/store/s3_client.h"
-#include "http/listen_address.h"
 
 namespace caduceus {
 namespace {
@@ -164,8 +169,22 @@ Result<void> keep_rules(store::Store& records, const MemberSecrets& member, cons
   return tables.write(step);
 }
 
-Result<std::unique_ptr<store::BlobStore>> open_guarded_blobs(const BlobService& service, const HospitalFolder& folder,
-                                                             store::Store& records, const MemberSecrets& member) {
+struct WatchedBlobs {
+  std::unique_ptr<store::BlobStore> store;
+  std::unique_ptr<BlobWatch> watch;
+};
+
+// Looks for the blob that marks the store as this database's, which a disk that is no longer mounted lacks.
+Result<void> find_blob_mark(const store::BlobStore& blobs, const store::Store& records, const SecretKey& record_key) {
+  TRY(const auto mark, read_blob_mark(records, record_key));
+  if (!mark) return {};
+  TRY(const auto blob, blobs.open(*mark));
+  if (!blob) return failure("blobs: the blobs are not those of this store");
+  return {};
+}
+
+Result<WatchedBlobs> open_guarded_blobs(const BlobService& service, const HospitalFolder& folder, store::Store& records,
+                                        const MemberSecrets& member) {
   BlobSource source{[service, files = folder.blobs()] { return open_blobs(service, files); }};
   if (service) {
     store::S3Service impatient = *service;
@@ -180,7 +199,14 @@ Result<std::unique_ptr<store::BlobStore>> open_guarded_blobs(const BlobService& 
   const SealedTables tables(records, RecordContext::tables_column, member.table_key(), random);
   const bool is_restored = roles::position_in_journal(roles::WriteSet(tables)).is_restored;
   auto copy = decode<MemberSecrets>(encode_secret(member).expose()).value();  // hospital_keys() takes the keys out
-  return guard_blobs(std::move(source), records, hospital_keys(copy).records, is_restored);
+  const auto key = std::make_shared<const SecretKey>(hospital_keys(copy).records);
+  TRY(auto blobs, guard_blobs(source, records, key->copy(), is_restored));
+  const auto probe = [ask = source.probe, files = folder.blobs() / "unfinished", &guarded = *blobs, &records, key]() -> Result<void> {
+    if (ask) TRY_VOID(ask());
+    if (!ask && ::access(files.c_str(), W_OK) != 0) return system_failure("blobs: cannot write in", files);
+    return find_blob_mark(guarded, records, *key);
+  };
+  return WatchedBlobs{std::move(blobs), std::make_unique<BlobWatch>(folder.path(), probe, std::chrono::seconds(service ? 15 : 2))};
 }
 
 std::string port_of(const std::string& address) { return address.substr(address.rfind(':') + 1); }
@@ -222,45 +248,82 @@ Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions
   return HospitalMonitor::open(options.metrics, std::move(setup));
 }
 
-// Opens no port and writes nothing, so the node may be running.
-Result<void> check_listeners(const HospitalServeOptions& options) {
-  std::vector<std::optional<HttpPlace>> places{parse_listen_address(options.door.place), parse_listen_address(options.mllp.place)};
-  if (!options.metrics.empty()) {
-    TRY(places.emplace_back(), metrics_place(options.metrics));
+Result<void> check_listeners(const HospitalServeOptions& options, ListenerCheck& listeners) {
+  const auto check = [&](const std::vector<std::string>& names, const std::string& value, const Result<HttpPlace>& place) -> Result<void> {
+    if (value.empty()) return {};
+    Result<void> good = place ? listeners.add(names.front(), *place) : tl::unexpected(place.error());
+    if (good && names.front() == "mllp") good = mllp::check_senders(*place, options.mllp.client_ca);
+    return good ? good : at_setting(options.config_file, names, value, good.error());
+  };
+  TRY_VOID(check({"metrics"}, options.metrics, metrics_place(options.metrics)));
+  TRY_VOID(check({"web", "pages"}, options.pages.place, options.pages.listens_at(language_of(options.language))));
+  TRY_VOID(check({"gateway", "door"}, options.door.place, options.door.listens_at(options)));
+  TRY_VOID(check({"fhir"}, options.fhir.fhir, options.fhir.place(options)));
+  TRY_VOID(check({"mllp"}, options.mllp.place, options.mllp.listens_at()));
+  for (const std::string& proxy : options.proxies) {
+    const auto parsed = TrustedProxies::parse(std::vector{proxy});
+    if (!parsed) return at_setting(options.config_file, {"trusted-proxy"}, proxy, parsed.error());
   }
-  if (options.fhir.is_on()) {
-    TRY(places.emplace_back(), options.fhir.place(options));
-  }
-  for (const auto& place : places) {
-    boost::system::error_code is_name;
-    if (place) boost::asio::ip::make_address(place->address, is_name);
-    if (is_name) return failure("cannot listen on {0}: give an IP address of this machine, not a name", {place->address});
-  }
-  TRY_VOID(options.door.check(options));
-  TRY_VOID(options.pages.check(language_of(options.language)));
-  TRY_VOID(options.mllp.check());
-  show(options.json, {{"valid", "", true}, {"", "", options.say(Phrase::settings_are_valid)}});
+  const auto good = options.door.check_url(options);
+  return good ? good : at_setting(options.config_file, {"gateway-url", "door-url"}, options.door.url, good.error());
+}
+
+Result<HospitalPorts> own_ports(const HospitalServeOptions& options, const Network& network, const Identity& self) {
+  const auto own = network.hospitals.find(self.name.value);
+  if (own != network.hospitals.end()) return own->second;
+  return options.fail(Phrase::listens_nowhere, {(options.directory / "network.json").string(), to_string(self)});
+}
+
+// Needs no passphrase, takes no port and writes nothing, so the node may be running.
+Result<void> check_settings(const HospitalServeOptions& options, const Network& network) {
+  TRY(const Member self, load_member(MemberFolder(options.directory).known()));
+  TRY(const HospitalPorts ports, own_ports(options, network, self.identity));
+  ListenerCheck listeners;
+  listeners.reserve("SUP", ports.sup);
+  listeners.reserve("MED", ports.med);
+  listeners.reserve("records", ports.records);
+  TRY_VOID(check_listeners(options, listeners));
+  const auto advise = [&](const std::string& name, std::uint64_t kept, std::uint64_t advised) {
+    if (kept == 0 || kept >= advised) return;
+    const Failure warning("{0} counts blocks, not days: {1} is less than the advised {2}. See Pruning in operations.md",
+                          {name, std::to_string(kept), std::to_string(advised)});
+    std::cerr << "caduceus: " << options.say(warning) << '\n';
+  };
+  advise("keep-blocks", options.keep_blocks, 1'300'000);  // 30 days
+  advise("keep-med-blocks", options.keep_med_blocks, 20'000);  // two weekly verifications
+  if (options.only_checks) show(options.json, {{"valid", "", true}, {"", "", options.say(Phrase::settings_are_valid)}});
   return {};
 }
 
+// Tells the log and `hospital status`.
+Result<void> note_pruning(const HospitalServeOptions& options) {
+  std::string settings;
+  if (options.keep_blocks > 0) settings = "keep-blocks = " + std::to_string(options.keep_blocks);
+  if (options.keep_med_blocks > 0)
+    settings.append(settings.empty() ? "" : ", ").append("keep-med-blocks = " + std::to_string(options.keep_med_blocks));
+  if (settings.empty()) {
+    std::error_code ignored;
+    std::filesystem::remove(options.directory / pruning_note, ignored);
+    return {};
+  }
+  std::clog << "pruning is on: " + settings + "\n";
+  return write_durably(options.directory / pruning_note, as_bytes(settings), IfExists::replace);
+}
+
 Result<void> serve_hospital(const HospitalServeOptions& options) {
-  TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options));
-  TRY(const TrustedProxies proxies, TrustedProxies::parse(options.proxies));
-  if (options.only_checks) return check_listeners(options);
+  TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options, options.config_file));
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const Network network, folder.network(genesis));
   TRY(const HospitalConfig config, options.overrides.config_of(folder));
+  if (auto checked = check_settings(options, network); !checked || options.only_checks) return checked;
+  TRY(const TrustedProxies proxies, TrustedProxies::parse(options.proxies));
   TRY(const SecretBytes passphrase, options.passphrase.read(options.say(Phrase::hospitals_passphrase)));
   TRY(MemberSecrets secrets, MemberFolder(options.directory).open(passphrase));
   TRY_VOID(check_sup_member(secrets, genesis));
   const Identity self = secrets.known.identity;
   TRY(const CommitteeChain committees, load_epochs(options.directory, genesis.committees()));
-  const auto own = network.hospitals.find(self.name.value);
-  if (own == network.hospitals.end()) {
-    return options.fail(Phrase::listens_nowhere, {(options.directory / "network.json").string(), to_string(self)});
-  }
-  const HospitalPorts& ports = own->second;
+  TRY(const HospitalPorts ports, own_ports(options, network, self));
   TRY(std::vector<PeerAddress> sup_peers_of_ours, sup_peers(genesis, committees, self, network.sup_nodes()));
   TRY(std::vector<PeerAddress> med_peers_of_ours, med_peers(genesis, self, network.med_nodes()));
   std::vector<PeerAddress> record_peers_of_ours = record_peers(genesis, network, self);
@@ -281,6 +344,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
                                         network, secrets.credentials(), options));
   const std::string wallet_link = door ? door->wallet_link() : "";
   TRY_VOID(folder.keep_wallet_link(wallet_link));
+  TRY_VOID(note_pruning(options));
   TRY_VOID(keep_rules(*record_store, secrets, config));
   TRY(const auto blobs, open_guarded_blobs(config.blobs, folder, *record_store, secrets));
   folder.remove_old_checkpoint();
@@ -306,7 +370,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   for (const PeerAddress& one : record_peers_of_ours) record_options.elsewhere.push_back(one.address);
   AsioRuntime runtime(loop, *record_store, options.threads + (config.blobs ? wait_for_blobs : 0));
   TRY(const auto records, RecordServer::open(runtime, genesis, hospital_keys(secrets), identities_of(record_peers_of_ours), *record_store,
-                                             *blobs, chains, record_options));
+                                             *blobs.store, chains, record_options));
   node->sup().on_members([&server = *records](const Members& members) { server.meet(members); });
   const auto admits = [&server = *records](const Caller& caller) { return server.admits(caller); };
   listeners.push_back(
@@ -332,7 +396,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
         records->start(*transports[2]);
         records->register_key_of(credentials().certificate);
         node->start(*transports[0], *transports[1]);
-        if (monitor) monitor->watch(loop, *node, *records);
+        if (monitor) monitor->watch(loop, *node, *records, *blobs.watch);
         if (mllp) mllp->start();
         if (feed) feed->start();
         if (pages) pages->start(sup_store, med_store, committees);

@@ -44,8 +44,9 @@ HttpResponse MetricsService::refuse(const HttpRequest& /*request*/, unsigned sta
 void MetricsService::serve(HttpRequest request, std::function<void(HttpResponse)> answer) {
   const std::optional<Sample> sample = newest();
   const std::chrono::duration<double> silence = sample ? Clock::now() - sample->taken : Clock::duration();
-  const bool is_alive = silence <= longest_loop_silence, is_ready = is_alive && sample && sample->serves_records;
+  const bool is_alive = silence <= longest_loop_silence, is_ready = is_alive && sample && sample->serves_records && sample->has_blobs;
   std::string_view state = is_ready ? "ok" : "sup_behind";
+  if (sample && !sample->has_blobs) state = "blobs_unavailable";
   if (!sample) state = "starting";
   if (!is_alive) state = "event_loop_stalled";
 

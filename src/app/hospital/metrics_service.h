@@ -36,6 +36,7 @@ class MetricsService final : public HttpService {
     Clock::time_point taken;
     bool serves_records = false;
     MetricsText metrics;
+    bool has_blobs = true;
   };
 
   // `of_machine` adds what needs no event loop. It is called on the server's thread.

@@ -20,23 +20,23 @@ void MllpOptions::declare(const Command& command) {
                   .needs(chain));
 }
 
-Result<void> MllpOptions::check() const {
-  if (place.empty() || parse_listen_address(mllp_address(place))) return {};
-  return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
+Result<HttpPlace> MllpOptions::listens_at() const {
+  auto at = parse_listen_address(mllp_address(place));
+  if (!at) return failure("--mllp takes a port or ADDRESS:PORT, such as 10.0.0.5:2575, not {0}", {place});
+  if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
+  return *std::move(at);
 }
 
 Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network, const MemberSecrets& hospital) const {
   constexpr std::size_t workers = 4;
   if (place.empty()) return nullptr;
-  TRY_VOID(check());
-  auto at = parse_listen_address(mllp_address(place));
-  if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
+  TRY(const HttpPlace at, listens_at());
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {
     one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()),
            self = hospital.known.identity](const mllp::Block& block) { return mllp::receive(*node, self, block); };
   }
-  return mllp::Listener::open(*at, client_ca, std::move(responders));
+  return mllp::Listener::open(at, client_ca, std::move(responders));
 }
 
 Shown MllpOptions::shown(const mllp::Listener& listener) const {

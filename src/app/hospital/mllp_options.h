@@ -13,7 +13,7 @@ struct MllpOptions {
 
   void declare(const Command& command);
   // Errors: the address is malformed.
-  [[nodiscard]] Result<void> check() const;
+  [[nodiscard]] Result<HttpPlace> listens_at() const;
   // Returns null without --mllp.
   [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital) const;
   [[nodiscard]] Shown shown(const mllp::Listener& listener) const;

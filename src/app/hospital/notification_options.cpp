@@ -2,6 +2,7 @@
 
 #include <fstream>
 
+#include "app/config_file.h"
 #include "host/store/passphrase.h"
 
 namespace caduceus {
@@ -22,16 +23,21 @@ void NotificationOptions::declare(const Command& command) {
   command.add_option("--smtp-ca", config.smtp_ca, "The mail server's CA certificates (PEM), if the system does not trust it").needs(server);
 }
 
-Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageOption& words) const {
+Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageOption& words,
+                                                                 const std::filesystem::path& config_file) const {
+  const auto wrong = [&](const std::string& name, const std::string& value, const std::string& why) {
+    return at_setting(config_file, {name}, value, Failure(why));
+  };
   if (config.push_services.empty() && config.smtp.empty()) return SecretBytes();
-  if (!roles::is_email_address(config.from)) return words.fail(Phrase::notify_bad_from);
+  if (!roles::is_email_address(config.from)) return wrong("notify-from", config.from, words.say(Phrase::notify_bad_from));
   for (const std::string& service : config.push_services) {
-    if (!roles::is_push_service(service)) return words.fail(Phrase::notify_bad_service, {service});
+    if (!roles::is_push_service(service)) return wrong("push-services", service, words.say(Phrase::notify_bad_service, {service}));
   }
   const auto server = roles::ServerOrigin::parse(config.smtp);
   const bool is_server = server && (server->scheme == "smtp" || server->scheme == "smtps") && !server->host.starts_with('*');
-  if (!config.smtp.empty() && !is_server) return words.fail(Phrase::notify_bad_smtp);
-  if (!config.smtp_ca.empty() && !std::ifstream(config.smtp_ca)) return words.fail(Phrase::notify_bad_ca, {config.smtp_ca.string()});
+  if (!config.smtp.empty() && !is_server) return wrong("smtp", config.smtp, words.say(Phrase::notify_bad_smtp));
+  if (!config.smtp_ca.empty() && !std::ifstream(config.smtp_ca))
+    return wrong("smtp-ca", config.smtp_ca.string(), words.say(Phrase::notify_bad_ca, {config.smtp_ca.string()}));
   if (smtp_password_file.empty()) return SecretBytes();
   return read_passphrase(ReadFromFile{smtp_password_file}, "");
 }

@@ -12,7 +12,7 @@ struct NotificationOptions {
 
   void declare(const Command& command);
   // Checks the options, and returns the mail server's password, which is empty if there is none.
-  [[nodiscard]] Result<SecretBytes> check_and_read_password(const LanguageOption& words) const;
+  [[nodiscard]] Result<SecretBytes> check_and_read_password(const LanguageOption& words, const std::filesystem::path& config_file) const;
 };
 
 }  // namespace caduceus

@@ -79,8 +79,14 @@ void DoorOptions::declare(const Command& command) {
       .needs(door);
 }
 
-Result<void> DoorOptions::check(const LanguageOption& words) const {
-  if (!place.empty() && !parse_listen_address(place)) return words.fail(Phrase::door_wants_place, {place});
+Result<HttpPlace> DoorOptions::listens_at(const LanguageOption& words) const {
+  auto at = parse_listen_address(place);
+  if (!at) return words.fail(Phrase::door_wants_place, {place});
+  if (!certificate.empty()) at->certificate = HttpCertificate{certificate, key.empty() ? certificate : key};
+  return *std::move(at);
+}
+
+Result<void> DoorOptions::check_url(const LanguageOption& words) const {
   if (!url.empty() && !wallet_link_at(url)) return words.fail(Phrase::door_wants_url, {url});
   return {};
 }
@@ -89,24 +95,21 @@ Result<std::unique_ptr<PublicDoor>> PublicDoor::open(const DoorOptions& options,
                                                      const Explorer::Source& source, const Network& network, TlsCredentials hospital,
                                                      const LanguageOption& words) {
   if (options.place.empty()) return nullptr;
-  TRY_VOID(options.check(words));
-  auto place = parse_listen_address(options.place);
-  if (!options.certificate.empty()) {
-    place->certificate = HttpCertificate{options.certificate, options.key.empty() ? options.certificate : options.key};
-  }
-  place->is_https_only = place->certificate || options.url.starts_with("https://");  // a proxy may do the TLS
-  place->proxies = proxies.empty() ? TrustedProxies::on_loopback() : proxies;
+  TRY_VOID(options.check_url(words));
+  TRY(HttpPlace place, options.listens_at(words));
+  place.is_https_only = place.certificate || options.url.starts_with("https://");  // a proxy may do the TLS
+  place.proxies = proxies.empty() ? TrustedProxies::on_loopback() : proxies;
   std::unique_ptr<PublicDoor> door(new PublicDoor(source));
   HttpService* service = &door->explorer_;
   if (!options.url.empty()) {
     door->wallet_link_ = *wallet_link_at(options.url);
     service = &door->wallets_.emplace(wallets_setting(source, network, std::move(hospital)), door->explorer_, door->random_);
   }
-  auto server = HttpServer::listen(*place, *service, gateway_limits(options.connections, raise_open_files()));
+  auto server = HttpServer::listen(place, *service, gateway_limits(options.connections, raise_open_files()));
   if (!server) return words.fail(Phrase::door_cannot_open, {options.place, words.say(server.error())});
   door->server_ = *std::move(server);
   const std::string address = options.place.substr(0, options.place.rfind(':'));
-  door->link_ = (place->certificate ? "https://" : "http://") + address + ":" + std::to_string(door->server_->port()) + "/chain";
+  door->link_ = (place.certificate ? "https://" : "http://") + address + ":" + std::to_string(door->server_->port()) + "/chain";
   return door;
 }
 

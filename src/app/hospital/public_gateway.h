@@ -18,7 +18,8 @@ struct DoorOptions {
 
   void declare(const Command& command);
   // Errors: the address or the URL is malformed.
-  [[nodiscard]] Result<void> check(const LanguageOption& words) const;
+  [[nodiscard]] Result<void> check_url(const LanguageOption& words) const;
+  [[nodiscard]] Result<HttpPlace> listens_at(const LanguageOption& words) const;
 };
 
 class PublicDoor {

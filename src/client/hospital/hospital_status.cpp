@@ -202,6 +202,11 @@ void add_licence_ends(const Desk& desk, const HospitalState& state, Reported<Hos
   report.say(desk.say(Phrase::next_licence), plain_name(licence->doctor)).say(desk.say(Phrase::next_licence_ends), licence->expires);
 }
 
+std::optional<std::string> note_of_node(const Desk& desk, const char* name) {
+  const auto note = read_whole(desk.folder().path() / name, 65'536);
+  return note ? std::optional(std::string(as_text(note->expose()))) : std::nullopt;
+}
+
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask<roles::RecordStatus>(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config(desk.language()));
@@ -218,6 +223,12 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
     warnings.insert(warnings.begin(), desk.say(Phrase::warn_not_started, {desk.network().hospitals.at(desk.self().name.value).records}));
   }
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
+  if (const auto why = note_of_node(desk, blob_outage_note)) {
+    const Failure outage(
+        "The records' storage is unavailable, so reading or storing records fails, even in an emergency. Check its disk or S3 service: {0}",
+        {*why});
+    warnings.insert(warnings.begin(), desk.say(outage));
+  }
   if (auto one = certificate_warning(desk.folder().path(), desk.language())) warnings.push_back(*std::move(one));
 
   Reported<HospitalStatus> report;
@@ -234,6 +245,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   report.say(desk.say(Phrase::bytes_are_in), output.blobs);
   if (output.last_backup) report.say(desk.say(Phrase::newest_backup), output.last_backup);
   add_licence_ends(desk, state, report);
+  if (const auto kept = note_of_node(desk, pruning_note)) report.say(desk.say(Failure("Pruning is on: {0}", {*kept})));
   for (const std::string& one : warnings) report.say("! " + one);
   add_contradictions(desk, contradictions_by(desk, node.sup), report);
   return report;

@@ -43,6 +43,10 @@ struct PagesCertificate {
 // Says what is wrong with the certificate that is used: it ends within two weeks, or cannot be read.
 [[nodiscard]] std::optional<std::string> certificate_warning(const std::filesystem::path& hospital, Language language);
 
+// Files in which the running node tells `hospital status` why its blobs are unavailable, and what it prunes.
+constexpr const char* blob_outage_note = "blob-outage";
+constexpr const char* pruning_note = "pruning";
+
 // What `hospital status` finds.
 struct HospitalState {
   Time now;
