@@ -131,7 +131,7 @@ EmergencyList PatientFile::emergency_list(const Bytes32& slot) const {
 
 std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskStatuses& ask) {
   const auto readings = readings_of(step, ask.patient);
-  std::optional<PatientFile> file;
+  std::map<Identity, PatientFile> files;
   std::vector<StatedStatus> all;
   for (const TransactionHash& htxm : ask.records.items) {
     const auto record = step.get(held_records, htxm);
@@ -140,8 +140,8 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
     const bool is_author = record->terms.doctor.role == doctor.role && record->terms.doctor.name == doctor.name;
     const bool was_read = record->patient == ask.patient && readings.contains(record->place);
     if (!is_author && !was_read) continue;
-    if (!file) file.emplace(step, hospital, ask.patient);
-    if (is_author || readers_of(*record, readings, *file).contains(doctor)) all.push_back(file->status_of(*record));
+    const PatientFile& file = files.try_emplace(record->patient, step, hospital, record->patient).first->second;
+    if (is_author || readers_of(*record, readings, file).contains(doctor)) all.push_back(file.status_of(*record));
   }
   return all;
 }
