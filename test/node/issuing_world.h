@@ -49,7 +49,7 @@ class IssuingWorld : public testing::Test {
 
     [[nodiscard]] std::size_t workers() const override { return 1; }
     void work(Job job) override {
-      after({}, [job = std::move(job)] { job(0)(); });
+      after(work_time, [job = std::move(job)] { job(0)(); });
     }
     void write(const store::Batch& batch, Then then) override {
       CHECK(store.write(batch).has_value());
@@ -82,6 +82,7 @@ class IssuingWorld : public testing::Test {
     Identity self;
     std::vector<Identity> peers;
     std::size_t answers_left = SIZE_MAX;  // after which it is silent
+    std::chrono::milliseconds work_time{};  // of each job
     std::shared_ptr<const sup::SupState> stale;  // what it takes for SUP's state, if it is behind
     std::map<PeerId, Caller> callers;
     store::MemoryStore store{RecordContext::columns.size()};

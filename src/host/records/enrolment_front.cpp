@@ -25,6 +25,9 @@ struct PartCollector::Collection {
   std::map<HolderNumber, threshold::NonceCommitment> nonces{};
   std::map<HolderNumber, threshold::KeyPart> parts{};
   std::vector<Refusal> refusals{};  // of the first round
+
+  // Says whether a new attempt would ask other holders, or for other shares.
+  [[nodiscard]] bool may_go_better(std::uint64_t newest_round) const { return wants_parts || has_shunned || newest_round != custody.round; }
 };
 
 namespace {
@@ -103,8 +106,15 @@ void PartCollector::ask_for_parts(const Shared& collection) {
 
 void PartCollector::begin_round(const Shared& collection) {
   forget_asked(collection);
-  context_.after(patience, [this, waiting = std::weak_ptr(collection), step = collection->step] {
+  const auto give_up = [this, waiting = std::weak_ptr(collection), step = collection->step] {
     if (const Shared late = waiting.lock(); late && late->step == step) fall_short(late);
+  };
+  context_.after(patience, [this, waiting = std::weak_ptr(collection), give_up] {
+    const Shared late = waiting.lock();
+    if (!late) return;
+    // With nobody else to ask, busy holders get all the time that is left.
+    const bool may_wait = !late->may_go_better(custody().round) && context_.now() < late->until;
+    may_wait ? context_.after(std::chrono::milliseconds(distance(context_.now(), late->until)), give_up) : give_up();
   });
 }
 
@@ -165,7 +175,7 @@ void PartCollector::fall_short(const Shared& collection) {
     one.left_out.push_back(holder);
     shunned_.insert_or_assign(one.custody.holders.items[holder - 1U], context_.now() + shunning);
   }
-  const bool has_news = one.wants_parts || one.has_shunned || custody().round != one.custody.round;
+  const bool has_news = one.may_go_better(custody().round);
   if (!has_news || context_.now() >= one.until) return end(collection, common_refusal(one.refusals, one.custody.threshold()));
   one.asks_all = one.asks_all || (one.has_shunned && !one.wants_parts);
   attempt(collection);

@@ -145,6 +145,16 @@ TEST_F(enrolment_front, a_holder_that_falls_silent_between_the_rounds_is_replace
   EXPECT_EQ(quorums_, (std::vector<Numbers>{{1, 2}})) << "unless it is needed";
 }
 
+TEST_F(enrolment_front, waits_for_busy_holders_when_there_are_no_others) {
+  const Invited ann = invite(the_patient);
+  const auto slow_down = [&](std::chrono::milliseconds work_time) {
+    for (const std::size_t place : {1U, 2U, 3U}) nodes_[place]->work_time = work_time;
+  };
+  slow_down(PartCollector::patience + std::chrono::seconds(2));
+  due_.emplace(now_ + PartCollector::patience.count(), [&] { slow_down({}); });
+  EXPECT_EQ(enrol(ann), "");
+}
+
 TEST_F(enrolment_front, needs_k_holders_but_no_share_of_its_own) {
   const Invited ann = invite(the_patient);
   nodes_[0]->context->hold(nullptr);
