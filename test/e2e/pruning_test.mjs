@@ -125,11 +125,11 @@ await runAndReset(net, async () => {
   );
   assert.equal(read.records.length, count);
   await net.of('h2', 'hospital', 'audit');
+  await proveWithoutSupBlocks(await closeHospital(), receipt);
   for (const chain of ['sup', 'med']) {
-    const { err } = await net.attemptOf('h1', 'chain', 'verify', `--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`);
+    const { err } = await net.attemptOf('pat-a', 'chain', 'verify', `--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`);
     assert.match(err, /If all hospitals prune/);
   }
-  await proveWithoutSupBlocks(await closeHospital(), receipt);
   for (const name of miners) await net.daemon(name).stop();
   await sleep(3000);
   await net.down();
