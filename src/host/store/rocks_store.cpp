@@ -339,6 +339,16 @@ Result<Database> open_read_only(const std::filesystem::path& folder, std::span<c
   return database;
 }
 
+std::uint64_t table_bytes_in(const std::filesystem::path& database) {
+  std::uint64_t bytes = 0;
+  std::error_code error;
+  for (const auto& file : std::filesystem::directory_iterator(database, error)) {
+    const std::uint64_t size = file.file_size(error);
+    if (!error && file.path().extension() == ".sst") bytes += size;
+  }
+  return bytes;
+}
+
 // Opens the database of a store that was there before. Checks every byte of a small one, and changes no file.
 Result<Database> open_to_look(const std::filesystem::path& folder, std::span<const std::string_view> columns, std::uint64_t small) {
   const std::string path = folder / "rocksdb";
@@ -353,10 +363,9 @@ Result<Database> open_to_look(const std::filesystem::path& folder, std::span<con
     if (std::ranges::find(columns, name) != columns.end()) continue;
     return failure("store {0}: has a column {1} that this program does not know: a newer one wrote it", {folder.string(), name});
   }
+  // The numbers of the batches need no other column, and opening for writing checks each table before it changes a file.
+  if (table_bytes_in(path) > small) return open_read_only(folder, {});
   TRY(Database database, open_read_only(folder, names));
-  std::uint64_t bytes = 0;
-  for (const auto& table : tables_of(*database.rocks)) bytes += table.size;
-  if (bytes > small) return database;
   rocksdb::ReadOptions everything;
   everything.fill_cache = false;
   everything.readahead_size = std::size_t{1} << 20U;

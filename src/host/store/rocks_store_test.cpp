@@ -247,6 +247,7 @@ TEST_F(rocks_store, damage_in_a_large_store_is_found_in_the_background_and_named
   bytes[properties] ^= 1;
   write_files(folder, files);
   EXPECT_FALSE(open_rocks_store(folder, rocks_columns, large)) << "this table would be misread";
+  EXPECT_TRUE(read_files(folder) == files) << "a refusal changes no file";
   bytes[properties] ^= 1;
   bytes[10] ^= 1;
   write_files(folder, files);
