@@ -1,6 +1,6 @@
 // Hospitals cannot read their blobs, and answer hospital_busy: in an emergency, a recovery, and the replacement of a recovery code.
 //   node blob_outage_test.mjs BUILD
-import { existsSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '../../tools/demo/story.mjs';
 import { run } from '../../tools/devnet/process.mjs';
@@ -55,11 +55,23 @@ async function recovery() {
   await net.start(other);
 }
 
+// Nothing listens at the bucket's address.
+async function restartWithDeadBucket(name) {
+  await net.daemon(name).stop();
+  const credentials = net.path('credentials'),
+    config = net.path(name, 'hospital.json');
+  writeFileSync(credentials, 'aws_access_key_id = a\naws_secret_access_key = b\n', { mode: 0o600 });
+  const blobs = { endpoint: `https://127.0.0.1:${net.port + 48}`, bucket: 'records', region: 'us-east-1', credentials, ca: '' };
+  writeFileSync(config, JSON.stringify({ ...JSON.parse(readFileSync(config, 'utf8')), blobs }));
+  await net.start(name);
+  expect(net.daemon(name).errors.includes('starts without its blobs'), 'the outage is not logged');
+}
+
 async function emergency() {
   const scan = net.path('eye');
   expect((await run(net.lab, ['scan', '--new', '--out', scan])).status === 0, 'no scan');
   const { account } = await net.of('pat-b', 'patient', 'init', ...net.where, '--relay', 'h1');
-  const { slot } = await net.of('pat-b', 'patient', 'biometrics', 'enrol', '--scan', scan);
+  const { slot } = await net.of('pat-b', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h1');
   await until('MED names the keyslot', async () => {
     await net.of('pat-b', 'patient', 'sync');
     return (await net.attemptOf('pat-b', 'light', 'index', '--account', account.match(/[0-9a-f]{64}/)[0])).json?.slot === slot;
@@ -80,7 +92,10 @@ async function emergency() {
       ...net.withPin,
     );
 
-  hospitals.forEach(takeAway);
+  // Without h4, SUP needs the vote of h2.
+  await restartWithDeadBucket('h2');
+  await net.daemon('h4').stop();
+  ['h1', 'h3'].forEach(takeAway);
   const failed = await open();
   expect(failed.status === 1 && /try again in a moment/.test(failed.err) && failed.err.includes('hospital_busy'), failed.err);
 
