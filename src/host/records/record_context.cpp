@@ -38,8 +38,9 @@ Result<RecordStore> open_records(SealedTables& tables, store::Store& store, stor
   });
   // Every blob is noted in the tables before it is stored or erased, so only a restore leaves unknown ones.
   const auto orphans = roles::position_in_journal(step).is_restored ? RecordStore::Orphans::erase : RecordStore::Orphans::ignore;
+  const bool is_awaited = are_blobs_awaited(blobs);  // The service may answer at any moment.
   TRY(RecordStore records, RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt, orphans));
-  if (are_blobs_awaited(blobs)) {
+  if (is_awaited) {
     // The blobs stay in doubt until the next start. An erasure's key does not wait for that.
     for (const RecordId& body : on_order) {
       store::Batch key;
