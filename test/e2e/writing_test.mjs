@@ -81,18 +81,25 @@ async function lostInARestore() {
   await good('write', ...card(), lost);
   await good('correct', ...card(), '--record', '2.1', fixed);
   await withdraw();
+  const late = file('late.txt', 'Erased after the backup.\n');
+  await net.of('h2', 'hospital', 'erase', '--record', (await good('write', ...card(), late)).records[0].htxm, '--reason', 'order');
+  const wrong = file('wrong.txt', 'Warfarin 50 mg.\n'), right = file('right.txt', 'Warfarin 5 mg.\n');
+  await good('correct', ...card(), '--record', (await good('write', ...card(), wrong)).records[0].place, right);
   await net.daemon('h2').stop();
   rmSync(net.path('h2'), { recursive: true });
   await net.of('h2', 'hospital', 'restore', '--from', net.path('backup'), '--old-machine-is-off');
   await net.start('h2');
   const written = async () => (await good('written', ...card())).records;
-  expect((await written()).filter((one) => one.lost).length === 3, 'three records are lost');
+  expect((await written()).filter((one) => one.lost).length === 5, 'five records are lost');
+  expect((await good('write', ...card(), late)).records[0].before, 'an erased record stays erased, though no backup had it');
+  await good('write', ...card(), right);
+  await refused('which you corrected later', 'write', ...card(), wrong);
   const skipped = async (command) => (await good(command, ...card(), erased, lost, fixed)).records.map((one) => !!one.before).join();
   for (const command of ['check', 'write']) expect((await skipped(command)) === 'true,false,false', `${command} skips only the erased one`);
   expect((await skipped('write')) === 'true,true,true', 'they are written once');
   await withdraw();
   const all = await written();
-  expect(all.length === 9 && !all.some((one) => one.lost) && all[1].replaced_by && all[3].withdrawn_by, JSON.stringify(all));
+  expect(all.length === 11 && !all.some((one) => one.lost) && all[1].replaced_by && all[3].withdrawn_by, JSON.stringify(all));
 }
 
 async function main() {

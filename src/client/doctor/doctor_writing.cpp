@@ -17,6 +17,15 @@
 namespace caduceus {
 namespace {
 
+// FormerRecord is what stays of a lost record once it, or its correction, has been signed again.
+struct FormerRecord {
+  bool is_corrected = false;
+  std::optional<TransactionHash> replaces;
+
+  static auto fields(auto& self, auto visit) { return visit(self.is_corrected, self.replaces); }
+};
+constexpr roles::Table<Bytes32, FormerRecord> former_records{227};  // by digest
+
 // Finds the newest slot of this device on MED that its mark does not account for. A folder that was put back from an old copy shows by it.
 Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& mark) {
   const Licence& licence = session.self().licence.licence;
@@ -96,6 +105,8 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   std::vector<std::filesystem::path> old_copies;
   for (std::size_t i = 0; i < fresh.size(); ++i) {
     for (const TransactionHash& lost : fresh[i].lost) {
+      if (const auto row = change.get(roles::written_records, {chart.patient(), lost}))
+        change.put(former_records, row->digest, {row->digest != fresh[i].digest, fresh[i].replaces});
       change.erase(roles::written_records, {chart.patient(), lost});
       roles::forget_facts(change, chart.patient(), lost);
       old_copies.push_back(written_copy(change, written_folder(session), lost));
@@ -112,6 +123,24 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   std::error_code ignored;
   for (const std::filesystem::path& copy : old_copies) std::filesystem::remove(copy, ignored);
   return pending;
+}
+
+Result<std::set<TransactionHash>> ask_for_losses(RecordsClient& client, const Identity& hospital, const Identity& patient,
+                                                 std::span<const TransactionHash> asked) {
+  TRY(const auto answers, fetch_statuses(client, hospital, patient, asked));
+  if (answers.empty()) return {};  // a hospital of an earlier release is not asked
+  std::set<TransactionHash> unknown(asked.begin(), asked.end());
+  for (const roles::SignedStatuses& answer : answers) {
+    for (const roles::StatedStatus& held : answer.records.items) unknown.erase(hash_of(held.terms));
+  }
+  std::set<TransactionHash> lost = unknown;
+  for (auto next = unknown.begin(); next != unknown.end();) {
+    roles::AskEnded ask;
+    while (next != unknown.end() && ask.rights.items.size() < roles::AskEnded::most) ask.rights.items.emplace_back(patient, *next++);
+    TRY(const auto ended, client.ask<roles::EndedRights>(hospital, ask));
+    for (const TransactionHash& erased : ended.erased.items) lost.erase(erased);
+  }
+  return lost;
 }
 
 // Returns the earlier records that the plan repeats, and the versions that those replace.
@@ -137,11 +166,19 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
   const auto lost = lost_records(session, patient, repeated_records(plan, before, index));
   for (PlannedRecord& one : plan) {
     const roles::Written* version = one.replaces ? index.successor_of(*one.replaces) : index.with_digest(one.digest);
-    if (version == nullptr || !lost.contains(version->htxm)) continue;
-    if (repeats == Repeats::left_out && index.successor_of(version->htxm) != nullptr) {
-      return failure("the hospital has lost {0}, which you corrected later: write the corrected version instead",
-                     {one_line(version->record.title.value)});
+    if (version != nullptr && !lost.contains(version->htxm)) continue;
+    FormerRecord former;
+    if (version != nullptr) {
+      former.is_corrected = index.successor_of(version->htxm) != nullptr;
+    } else if (!one.replaces) {
+      former = session.step().get(former_records, one.digest).value_or(former);
     }
+    if (repeats == Repeats::left_out && former.is_corrected) {
+      return failure("the hospital has lost {0}, which you corrected later: write the corrected version instead",
+                     {one_line(one.draft.title.value)});
+    }
+    // The hospital refused the first attempt to write this correction again.
+    if (former.replaces && index.successor_of(*former.replaces) == nullptr) one.replaces = former.replaces;
     while (version != nullptr && lost.contains(version->htxm)) {
       one.lost.push_back(version->htxm);
       if (!one.source->note.replaces) one.replaces = version->record.replaces;
@@ -267,15 +304,10 @@ std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& p
   for (const roles::Written& one : records) {
     if (one.record.place && !view.get(roles::known_erasures, {hospital, one.htxm})) asked.push_back(one.htxm);
   }
-  const auto answers = fetch_statuses(session.hospitals(), hospital, patient, asked);
-  if (!answers)
-    session.tell(session.say(Failure("could not check that the hospital still has your earlier records: {0}", {answers.error()})));
-  if (!answers || answers->empty()) return {};  // a hospital of an earlier release is not asked
-  std::set<TransactionHash> lost(asked.begin(), asked.end());
-  for (const roles::SignedStatuses& answer : *answers) {
-    for (const roles::StatedStatus& held : answer.records.items) lost.erase(hash_of(held.terms));
-  }
-  return lost;
+  auto lost = ask_for_losses(session.hospitals(), hospital, patient, asked);
+  if (lost) return *std::move(lost);
+  session.tell(session.say(Failure("could not check that the hospital still has your earlier records: {0}", {lost.error()})));
+  return {};
 }
 
 Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Identity& patient, std::span<const RecordSource> sources,

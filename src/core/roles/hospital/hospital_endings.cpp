@@ -2,6 +2,7 @@
 
 #include "core/crypto/aead.h"
 #include "core/crypto/hash.h"
+#include "core/roles/hospital/hospital_history.h"
 #include "core/roles/hospital/hospital_readmission.h"
 #include "core/roles/hospital/hospital_representatives.h"
 #include "core/roles/hospital/hospital_sealed_backups.h"
@@ -52,7 +53,10 @@ struct EndingRepeater {
 
   void operator()(const RecordErased& ending) const {
     constexpr std::string_view reason = "Erased again after a restore from a backup. / 从备份恢复后再次删除。";
-    const auto body = body_to_erase(step, ending.htxm).value_or(std::nullopt);
+    const auto found = body_to_erase(step, ending.htxm);
+    // A record that is newer than the backup has no known patient. Its author must not take it for lost.
+    if (!found) step.put(erased_records, {hospital.identity, ending.htxm}, Byte{1});
+    const auto body = found.value_or(std::nullopt);
     if (!body) return;
     record_erasure(step, sign_erasure(ppub, hospital, ending.htxm, ending.time, reason, rng));
     step.put(bodies_in_doubt, *body, Doubt::erasure);

@@ -151,6 +151,8 @@ EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const I
   std::set<Identity> seen;
   for (const PolicyKey& right : ask.rights.items) {
     if (is_revoked(step, right)) ended.revoked.items.push_back(right.second);
+    if (step.get(erased_records, {hospital, right.second}) && ended.erased.items.size() < EndedRights::most_erased)
+      ended.erased.items.push_back(right.second);
     if (seen.insert(right.first).second) add_erased(step, hospital, doctor, right.first, ended);
   }
   return ended;
