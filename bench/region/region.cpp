@@ -57,6 +57,9 @@ class Region {
     TRY_VOID(in_own_process([&] { fill_directories(history, folders, passphrase); }));
     TRY_VOID(in_own_process([&] { fill_records(history, folders.front(), passphrase); }));
     for (const char* name : RegionNetwork::hospitals) TRY_VOID(net_.start(name));
+    // The node indexes the fill's whole log at once. It restarts, so that no row includes the memory of that.
+    TRY_VOID(net_.measure("h1", "hospital log --newest 1", false));
+    TRY_VOID(net_.start("h1"));
     say("taking the first backup");
     TRY_VOID(net_.measure("h1", backup, false));
     // The second one takes the tables that RocksDB has merged since the fill.
