@@ -56,14 +56,18 @@ class Region {
     for (const char* name : RegionNetwork::hospitals) net_.stop(name);
     TRY_VOID(in_own_process([&] { fill_directories(history, folders, passphrase); }));
     TRY_VOID(in_own_process([&] { fill_records(history, folders.front(), passphrase); }));
-    for (const char* name : RegionNetwork::hospitals) TRY_VOID(net_.start(name));
-    // The node indexes the fill's whole log at once. It restarts, so that no row includes the memory of that.
+    TRY_VOID(restart());
+    // This makes the node index the log that the fill has left.
     TRY_VOID(net_.measure("h1", "hospital log --newest 1", false));
-    TRY_VOID(net_.start("h1"));
     say("taking the first backup");
     TRY_VOID(net_.measure("h1", backup, false));
     // The second one takes the tables that RocksDB has merged since the fill.
     TRY_VOID(net_.run("h1", backup));
+    return {};
+  }
+
+  Result<void> restart() {
+    for (const char* name : RegionNetwork::hospitals) TRY_VOID(net_.start(name));
     return {};
   }
 
@@ -223,6 +227,8 @@ Result<void> run_region(const RegionOptions& options, std::ostream& out) {
   Region large(folder / "large", {options.records, options.patients, options.emergencies}, rounds);
   TRY_VOID(small.prepare());
   TRY_VOID(large.prepare());
+  // No row should include the memory of indexing the fill, or the check of all tables that begins ten minutes after a start.
+  for (Region* region : {&small, &large}) TRY_VOID(region->restart());
   for (const auto measure : {&Region::measure_round, &Region::measure_start}) {
     for (std::size_t round = 0; round < rounds; ++round) {
       for (Region* region : {&small, &large}) TRY_VOID((region->*measure)(round));
