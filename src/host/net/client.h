@@ -33,7 +33,7 @@ class Client {
   // was expected; a certificate was refused. The message says which address, and what to do.
   [[nodiscard]] static Result<Client> connect(const ClientOptions& options, std::chrono::milliseconds timeout);
   // Begins connect() on another thread, and returns what waits for it, once. Dropping that abandons the attempt. An attempt
-  // that has failed or grown old before anybody waits is made again. A browser has no threads, and returns null.
+  // that has failed or grown old before anybody waits is made again. A browser sends it with its next handshakes.
   using Pending = std::function<Result<Client>()>;
   [[nodiscard]] static Pending connect_ahead(ClientOptions options, std::chrono::milliseconds timeout);
 
