@@ -11,11 +11,13 @@
 #include <algorithm>
 #include <cerrno>
 #include <future>
+#include <mutex>
 #include <set>
 #include <system_error>
 #include <thread>
 
 #include "core/base/check.h"
+#include "core/crypto/hash.h"
 #include "host/net/address.h"
 #include "host/net/frame.h"
 #include "host/net/tls_session.h"
@@ -58,6 +60,12 @@ class Socket {
     if (descriptor_ < 0) return std::generic_category().message(errno);
     const int on = 1;
     ::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+    // An idle connection dies in silence when a laptop changes networks. The next request must not wait out its timeout for that.
+    const int probe_seconds = 30, probes = 3;
+    ::setsockopt(descriptor_, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
+    ::setsockopt(descriptor_, IPPROTO_TCP, TCP_KEEPIDLE, &probe_seconds, sizeof probe_seconds);
+    ::setsockopt(descriptor_, IPPROTO_TCP, TCP_KEEPINTVL, &probe_seconds, sizeof probe_seconds);
+    ::setsockopt(descriptor_, IPPROTO_TCP, TCP_KEEPCNT, &probes, sizeof probes);
     if (::connect(descriptor_, to.ai_addr, to.ai_addrlen) == 0) return {};
     if (errno != EINPROGRESS) return std::generic_category().message(errno);
     if (!wait_for(descriptor_, POLLOUT, deadline, is_abandoned)) return "no answer in time";
@@ -75,18 +83,43 @@ class Socket {
   int descriptor_ = -1;
 };
 
+using SharedContext = std::shared_ptr<const TlsContext>;
+SharedContext shared(TlsContext context) { return std::make_shared<const TlsContext>(std::move(context)); }
+
+// Parsing and checking credentials costs about as much as a handshake, so a member's open connections share the result. It
+// holds the key, and ends with the last of them.
+Result<SharedContext> context_of(const TlsCredentials& self) {
+  static std::mutex mutex;
+  static std::array<Bytes32, 4> newest_digests;
+  static std::weak_ptr<const TlsContext> newest;
+  const std::array digests{sha256(self.key.expose()), sha256(self.certificate), sha256(self.trust.authority), sha256(self.trust.ppub)};
+  const std::scoped_lock lock(mutex);
+  if (SharedContext open = newest.lock(); open && digests == newest_digests) return open;
+  TRY(SharedContext made, TlsContext::make(&self).map(shared));
+  newest = made;
+  newest_digests = digests;
+  return made;
+}
+
+Result<SharedContext> context_of(const ClientOptions& options) {
+  if (options.self) return context_of(*options.self);
+  const bool is_nameless = !options.trust.authority.empty();
+  CHECK(is_nameless || !std::holds_alternative<Subject>(options.server));
+  return (is_nameless ? TlsContext::make_nameless(options.trust) : TlsContext::make(nullptr)).map(shared);
+}
+
 }  // namespace
 
 struct Client::State {
   std::string address;
-  TlsContext context;
+  SharedContext context;
   FrameReader reader;
   Socket socket;
   std::unique_ptr<TlsSession> session;
   Bytes server;
   std::function<bool()> is_abandoned;
 
-  State(std::string where, TlsContext with, std::size_t limit) : address(std::move(where)), context(std::move(with)), reader(limit) {}
+  State(std::string where, SharedContext with, std::size_t limit) : address(std::move(where)), context(std::move(with)), reader(limit) {}
   State(const State&) = delete;
   State& operator=(const State&) = delete;
   State(State&&) = delete;
@@ -157,7 +190,7 @@ Result<void> Client::State::connect(const addrinfo* found, Purpose purpose, Cloc
     if (why.empty()) break;
   }
   if (!why.empty()) return cannot("{0}; is it running, and is this its address?", {Failure(why)});
-  session = std::make_unique<TlsSession>(context, socket.get(), TlsSession::Side::connects, purpose);
+  session = std::make_unique<TlsSession>(*context, socket.get(), TlsSession::Side::connects, purpose);
   TRY(const bool done, drive(deadline, [this] { return session->handshake(); }));
   if (!done) return cannot("no answer in time");
   server = session->certificate();
@@ -183,10 +216,7 @@ Client& Client::operator=(Client&&) noexcept = default;
 Client::~Client() = default;
 
 Result<Client> Client::connect(const ClientOptions& options, std::chrono::milliseconds timeout) {
-  const bool is_nameless = !options.self && !options.trust.authority.empty();
-  CHECK(options.self || is_nameless || !std::holds_alternative<Subject>(options.server));
-  TRY(TlsContext context,
-      is_nameless ? TlsContext::make_nameless(options.trust) : TlsContext::make(options.self ? &*options.self : nullptr));
+  TRY(SharedContext context, context_of(options));
   auto state = std::make_unique<State>(options.address, std::move(context), options.answer_limit);
   state->is_abandoned = options.is_abandoned;
   TRY_VOID(state->connect(options.is_door, timeout));

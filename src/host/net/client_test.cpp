@@ -71,6 +71,21 @@ TEST_F(client, a_connection_made_ahead_is_checked_and_outlives_its_attempt) {
   EXPECT_FALSE(ask(Subject(hospital(2))));
 }
 
+TEST_F(client, an_open_connection_lends_its_credentials_to_nobody_else) {
+  const auto first = options(enrol(world.authority, doctor(1)), server), second = options(enrol(world.authority, doctor(2)), server);
+  const auto open = run([&] { return Client::connect(first, 30s); });
+  ASSERT_TRUE(open);
+  EXPECT_TRUE(call(first, as_bytes("x")));
+  EXPECT_EQ(events.ups.back().second, Caller(Subject(doctor(1))));
+
+  TlsCredentials without_the_key = second.self->copy();
+  without_the_key.certificate = first.self->certificate;
+  EXPECT_THAT(call(options(std::move(without_the_key), server), as_bytes("x")).error().message,
+              testing::HasSubstr("does not match the key"));
+  EXPECT_TRUE(call(second, as_bytes("x")));
+  EXPECT_EQ(events.ups.back().second, Caller(Subject(doctor(2))));
+}
+
 TEST_F(client, asks_and_is_answered) {
   Bytes request(3'000'000);
   SeededRng(1).fill(request);
