@@ -314,23 +314,31 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
   return received;
 }
 
-Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals) : session_(session), watch_(session.chains(), hospitals) {
+Keepers::Line::Line(DoctorSession& session)
+    : records([&session](const Identity& hospital) { return session.chains().network().records_of(hospital); },
+              session.chains().member().credentials()),
+      med(session.folder(), session.chains()) {}
+
+Keepers::Keepers(DoctorSession& session, const std::vector<Identity>& hospitals) : session_(session) {
   for (const Identity& hospital : hospitals) {
-    readers_.try_emplace(hospital, session.folder(), session.chains()).first->second.connect_ahead(hospital);
+    Line* const own = hospitals.size() > 1 ? &lines_.try_emplace(hospital, session).first->second : nullptr;
+    (own != nullptr ? own->records : session.hospitals()).connect_ahead(hospital);
+    (own != nullptr ? own->med : session.med()).connect_ahead(hospital);
   }
 }
 
 Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsRequest>& requests, const std::filesystem::path& out) {
+  if (lines_.empty()) return ask_hospitals(session_, requests, out);
   TRY(const Destination to, destination_at(session_, out));
   Receiver receiver(session_);
   std::vector<ReceivedRecords> received(requests.size());
   DoneTalks done;
   std::vector<std::jthread> threads;
-  for (auto& keeper : readers_) {
+  for (auto& keeper : lines_) {
     threads.emplace_back([&] {
-      MedReader& med = keeper.second;
+      Line& line = keeper.second;
       for (std::size_t i = 0; i < requests.size(); ++i) {
-        if (requests[i].hospital == keeper.first) done.add(i, talk_to(watch_.lease(keeper.first).client, med, requests[i], to));
+        if (requests[i].hospital == keeper.first) done.add(i, talk_to(line.records, line.med, requests[i], to));
       }
     });
   }
@@ -339,8 +347,7 @@ Result<std::vector<ReceivedRecords>> Keepers::ask(const std::vector<RecordsReque
     received[i] = receiver.receive(requests[i], std::move(talk));
     // Who waits for a slow hospital knows what lies in the folder already.
     const std::size_t here = received[i].records.size(), all = requests[i].wanted.size();
-    if (readers_.size() > 1)
-      session_.tell(session_.say(Phrase::arrived_from, {requests[i].hospital.name.value, std::to_string(here), std::to_string(all)}));
+    session_.tell(session_.say(Phrase::arrived_from, {requests[i].hospital.name.value, std::to_string(here), std::to_string(all)}));
   }
   TRY_VOID(sync_folder(out));
   return received;

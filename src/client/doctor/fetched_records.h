@@ -6,7 +6,6 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "client/doctor/doctor_session.h"
-#include "client/doctor/hospital_watch.h"
 #include "client/operation/chart_output.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -142,9 +141,15 @@ class Keepers {
   [[nodiscard]] Result<std::vector<ReceivedRecords>> ask(const std::vector<RecordsRequest>& requests, const std::filesystem::path& out);
 
  private:
+  // Line is one thread's connections to a hospital.
+  struct Line {
+    explicit Line(DoctorSession& session);
+    RecordsClient records;
+    MedReader med;
+  };
+
   DoctorSession& session_;
-  HospitalWatch watch_;
-  std::map<Identity, MedReader> readers_;
+  std::map<Identity, Line> lines_;  // none for a single hospital, which is asked over the session's connections
 };
 
 }  // namespace caduceus
