@@ -27,7 +27,18 @@ struct SkimmedDispute {
   }
 };
 constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{held_disputes.id};
-constexpr Table<TransactionHash, Byte> unanswered_disputes{245};  // lacks those that an earlier release took
+constexpr Table<TransactionHash, Byte> unanswered_disputes{245};
+constexpr Table<Byte, Byte> disputes_indexed{228};  // has a row once table 245 covers the disputes that earlier releases took
+
+std::vector<TransactionHash> unindexed_open_disputes(const WriteSet& step) {
+  std::vector<TransactionHash> all;
+  if (step.get(disputes_indexed, Byte{0})) return all;
+  step.for_each_under(skimmed_disputes, {}, [&](const TransactionHash& dispute, const SkimmedDispute& held) {
+    if (!held.is_answered) all.push_back(dispute);
+    return true;
+  });
+  return all;
+}
 
 DoctorBackings backings_of(const WriteSet& step, const Identity& doctor) {
   return step.get(doctor_backings, doctor).value_or(DoctorBackings{});
@@ -94,6 +105,8 @@ Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const Dispu
   if (!is_repeated && dispute->terms.account != account) return reject(Reject::caller_other);
   if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
   if (held) return {};
+  for (const TransactionHash& older : unindexed_open_disputes(step)) step.put(unanswered_disputes, older, Byte{0});
+  step.put(disputes_indexed, Byte{0}, Byte{0});
   step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
   step.put(unanswered_disputes, said.dispute, Byte{0});
   return {};
@@ -134,6 +147,7 @@ std::vector<OpenDispute> disputes_of(const WriteSet& step) {
     if (listed.size() < most) listed.insert(dispute);
     return listed.size() < most;
   };
+  for (const TransactionHash& older : unindexed_open_disputes(step)) add(older, Byte{0});
   step.for_each_under(unanswered_disputes, {}, add);
   step.for_each_under(skimmed_disputes, {}, add);
   std::vector<OpenDispute> all;

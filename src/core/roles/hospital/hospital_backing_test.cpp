@@ -68,10 +68,13 @@ struct dispute_context : testing::Test, HospitalTables {
     emergency.terms.doctor = doctor.signing.identity;
     emergency.terms.hospital = employer.signing.identity;
     emergency.terms.ts3 = now;
+    take(id);
+  }
+  void take(const TransactionHash& hash) {
     sup::DisputeRecord dispute;
     dispute.terms = {account, htxu, dispute_text_hash("not I"), now};
     step([&](WriteSet& writes) {
-      const DisputeWords said{id, self, card().party(), {"not I"}};
+      const DisputeWords said{hash, self, card().party(), {"not I"}};
       EXPECT_TRUE(take_dispute(writes, employer.signing.identity, said, dispute, emergency, account));
     });
   }
@@ -121,6 +124,16 @@ TEST_F(dispute_context, answered_disputes_never_crowd_out_an_open_one) {
   EXPECT_TRUE(found.front().is_answered);
   EXPECT_EQ(found.back().dispute, id);
   EXPECT_EQ(found.back().words.value, "not I");
+
+  // Earlier releases have neither of these tables.
+  step([&](WriteSet& writes) {
+    writes.erase(Table<TransactionHash, Byte>{245}, id);
+    writes.erase(Table<Byte, Byte>{228}, Byte{0});
+  });
+  EXPECT_EQ(disputes_of(read()).back().dispute, id);
+  take({2});
+  EXPECT_EQ(disputes_of(read()).at(1022).dispute, id);
+  EXPECT_EQ(disputes_of(read()).back().dispute, TransactionHash{2});
 }
 
 TEST_F(dispute_context, waits_for_sup) {

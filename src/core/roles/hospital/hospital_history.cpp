@@ -130,6 +130,7 @@ EmergencyList PatientFile::emergency_list(const Bytes32& slot) const {
 }
 
 std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskStatuses& ask) {
+  constexpr std::size_t most_files = 4;  // a request is about one person, whose records may be moving to new keys
   const auto readings = readings_of(step, ask.patient);
   std::map<Identity, PatientFile> files;
   std::vector<StatedStatus> all;
@@ -140,6 +141,7 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
     const bool is_author = record->terms.doctor.role == doctor.role && record->terms.doctor.name == doctor.name;
     const bool was_read = record->patient == ask.patient && readings.contains(record->place);
     if (!is_author && !was_read) continue;
+    if (files.size() == most_files && !files.contains(record->patient)) continue;
     const PatientFile& file = files.try_emplace(record->patient, step, hospital, record->patient).first->second;
     if (is_author || readers_of(*record, readings, file).contains(doctor)) all.push_back(file.status_of(*record));
   }
