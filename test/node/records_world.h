@@ -103,6 +103,8 @@ class RecordsWorld : public testing::Test {
     const SealedTables tables(store_, RecordContext::tables_column, keys_of(hospital()).tables.copy(), random_);
     return read(roles::WriteSet(tables));
   }
+  // REQUIRES: it is stopped.
+  std::size_t blob_count() { return store::ids_of(*place_->open().value()).size(); }
   // While it is stopped: uploads whose bodies were stored when the service of the blobs stopped answering, before their keys were.
   void leave_in_doubt(Byte n) {
     const auto blobs = place_->open();

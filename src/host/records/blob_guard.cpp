@@ -22,16 +22,18 @@ class BlobGuard final : public store::BlobStore {
   Result<void> start(bool is_restored) {
     TRY(const auto mark, read_blob_mark(database_, key_));
     TRY(at_start_, newest_blob_change(database_));
-    if (mark && !is_restored && source_.probe) {
+    // To a restored node the witness is one more blob without a key.
+    if (mark && !is_restored) {
       mark_ = *mark;
-      if (const auto answered = source_.probe(); !answered) {
-        std::clog << "records: " + answered.error().message + "; the node starts without its blobs\n";
+      if (auto reached = reach(); !reached) {
+        if (!source_.probe) return reached;
+        std::clog << "records: " + reached.error().message + "; the node starts without its blobs\n";
         return {};
       }
+      TRY_VOID(check_witness());
+    } else {
+      TRY(blobs_, source_.open());
     }
-    TRY(blobs_, source_.open());
-    // To a restored node the witness is one more blob without a key.
-    if (mark && !is_restored) TRY_VOID(check_witness());
     is_ready_ = true;
     return {};
   }
@@ -63,10 +65,7 @@ class BlobGuard final : public store::BlobStore {
     const std::unique_lock lock(mutex_, std::try_to_lock);
     if (is_ready_) return {};
     if (!lock) return failure("blobs: the service has not answered yet");
-    TRY_VOID(source_.probe());
-    if (!blobs_) {
-      TRY(blobs_, source_.open());
-    }
+    TRY_VOID(reach());
     TRY(const auto mark, blobs_->open(mark_));
     if (!mark) return failure("blobs: the blobs are not those of this store");
     TRY_VOID(check_witness());
@@ -74,15 +73,22 @@ class BlobGuard final : public store::BlobStore {
     return {};
   }
 
-  // A missing or damaged witness says nothing.
-  [[nodiscard]] Result<void> check_witness() const {
+  // Opens the blobs, and reads the witness. A missing or damaged one says nothing.
+  [[nodiscard]] Result<void> reach() const {
+    if (source_.probe) TRY_VOID(source_.probe());
+    if (!blobs_) {
+      TRY(blobs_, source_.open());
+    }
     ByteArray<aead_nonce_size + sizeof(std::uint64_t) + aead_tag_size> sealed{};
     TRY(const auto blob, blobs_->open(witness_blob));
     if (!blob || blob->size() != sealed.size()) return {};
     TRY_VOID(blob->read(sealed));
     const auto opened = caduceus::open(key_, witness_blob, sealed);
-    if (!opened) return {};
-    witnessed_ = decode<std::uint64_t>(opened->expose()).value();
+    if (opened) witnessed_ = decode<std::uint64_t>(opened->expose()).value();
+    return {};
+  }
+
+  [[nodiscard]] Result<void> check_witness() const {
     if (witnessed_ <= at_start_.number) return {};
     return failure("blobs: the records database is an older copy: put the newest one back, or use caduceus hospital restore");
   }

@@ -15,7 +15,7 @@ struct BlobSource {
   std::function<Result<void>()> probe{};  // fails soon if the service is down; files have none
 };
 
-// If the probe fails, each later call tries it again. A new or restored database needs its blobs at once.
+// If the service fails, each later call tries it again. A new or restored database needs its blobs at once.
 // REQUIRES: the database outlives the result. Failure: as `open`; the database is an older copy, and was not restored.
 [[nodiscard]] Result<std::unique_ptr<store::BlobStore>> guard_blobs(BlobSource source, const store::Store& database, SecretKey record_key,
                                                                     bool is_restored);

@@ -59,6 +59,14 @@ TEST_F(blob_guard, a_node_starts_without_its_service_and_goes_on_when_it_is_back
   EXPECT_FALSE(has_blob(doubted));
 }
 
+TEST_F(blob_guard, a_node_starts_with_a_service_that_lists_and_cannot_read) {
+  const RecordId kept = put(record(100)).value();
+  before_opening.set([] { return Result<void>(failure("no answer")); });
+  ASSERT_EQ(start(), "");
+  before_opening.set({});
+  expect_whole(kept, record(100));
+}
+
 TEST_F(blob_guard, a_new_or_restored_node_needs_its_service) {
   is_service_down = true;
   EXPECT_EQ(start("new"), "no answer");

@@ -157,22 +157,29 @@ void RecordAdmin::on(RecordCall call, const roles::EraseRecord& erase) {
   });
 }
 
-// The bytes go first, so that the receipt says what is so.
+// The key goes first, so that the receipt says what is so. A blob that its service does not delete is noise then, and stays in doubt.
 void RecordAdmin::erase(const RecordCall& call, const roles::EraseRecord& order, const Bytes32& body) {
+  struct Erased {
+    roles::ErasureReceipt receipt;
+    bool is_blob_left = false;
+  };
   context_.work(
-      [this, order, body](RecordContext::Worker& own) -> Checked<roles::ErasureReceipt> {
-        TRY_VOID(or_busy(context_.records().erase(body)));
-        return roles::sign_erasure(context_.ppub(), context_.keys().keys.signing, order.htxm, context_.now(), order.reason.value,
-                                   own.random);
+      [this, order, body](RecordContext::Worker& own) -> Checked<Erased> {
+        TRY_VOID(or_busy(context_.records().destroy_key(body)));
+        const bool is_blob_left = !or_busy(context_.records().discard(body));
+        return Erased{
+            roles::sign_erasure(context_.ppub(), context_.keys().keys.signing, order.htxm, context_.now(), order.reason.value, own.random),
+            is_blob_left};
       },
-      [this, call, htxm = order.htxm](const Checked<roles::ErasureReceipt>& receipt) {
-        if (!receipt) return context_.refuse(call, receipt.error());
+      [this, call, body, htxm = order.htxm](const Checked<Erased>& erased) {
+        if (!erased) return context_.refuse(call, erased.error());
         streams_.erased(htxm);
         roles::WriteSet step = context_.step();
         // The journal may have brought the same erasure meanwhile.
-        if (!step.get(roles::erasure_receipts, htxm)) roles::record_erasure(step, *receipt);
-        roles::queue_ending(step, roles::RecordErased{htxm, receipt->time});
-        endings_.acknowledge(call, step, *receipt);
+        if (!step.get(roles::erasure_receipts, htxm)) roles::record_erasure(step, erased->receipt);
+        if (erased->is_blob_left) step.put(roles::bodies_in_doubt, body, roles::Doubt::erasure);
+        roles::queue_ending(step, roles::RecordErased{htxm, erased->receipt.time});
+        endings_.acknowledge(call, step, erased->receipt);
         letters_.send_soon();
       });
 }

@@ -45,8 +45,8 @@ class record_desk : public RecordsWorld {
   record_desk() : RecordsWorld(std::make_unique<Service>(is_down)) {}
 };
 
-TEST_F(record_desk, what_was_ordered_while_the_blobs_service_was_down_is_erased_at_the_next_start) {
-  constexpr std::uint32_t many = 102;  // more than a crash leaves
+TEST_F(record_desk, an_erasure_counts_although_the_blobs_service_deletes_only_at_a_later_start) {
+  constexpr std::uint32_t many = 3;
   visit();
   std::vector<std::string> texts;
   for (std::uint32_t i = 0; i < many; ++i) texts.push_back(text(i));
@@ -54,15 +54,16 @@ TEST_F(record_desk, what_was_ordered_while_the_blobs_service_was_down_is_erased_
   get<roles::Delivered>(doctor().identity(), made);
   const auto hashes = record_hashes(hospital().identity(), made.group.group);
   is_down = true;
-  for (std::uint32_t i = 1; i < many; ++i) {
-    EXPECT_EQ(refusal(hospital().identity(), roles::EraseRecord{hashes[i], {"order"}}), name_of(Reject::hospital_busy));
-  }
+  for (std::uint32_t i = 1; i < many; ++i) get<roles::ErasureReceipt>(hospital().identity(), roles::EraseRecord{hashes[i], {"order"}});
+  ASSERT_TRUE(until([&] { return letters_of<roles::ErasureReceipt>().size() == many - 1; }));
   stop();
+  start();
+  stop();
+  const std::size_t before = blob_count();
   is_down = false;
   start();
-  ASSERT_FALSE(HasFatalFailure());
-  const auto receipt = get<roles::ErasureReceipt>(hospital().identity(), roles::EraseRecord{hashes[1], {"order"}});
-  EXPECT_EQ(receipt.htxm, hashes[1]);
+  stop();
+  EXPECT_EQ(blob_count(), before - (many - 1));
 }
 
 class record_newcomers : public RecordsWorld {

@@ -37,22 +37,16 @@ Result<RecordStore> open_records(SealedTables& tables, store::Store& store, stor
     return true;
   });
   // Every blob is noted in the tables before it is stored or erased, so only a restore leaves unknown ones.
-  const auto orphans = roles::position_in_journal(step).is_restored ? RecordStore::Orphans::erase : RecordStore::Orphans::ignore;
-  const bool is_awaited = are_blobs_awaited(blobs);  // The service may answer at any moment.
-  TRY(RecordStore records, RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt, orphans));
-  if (is_awaited) {
-    // The blobs stay in doubt until the next start. An erasure's key does not wait for that.
-    for (const RecordId& body : on_order) {
-      store::Batch key;
-      key.erase(RecordStore::Columns::records, body);
-      TRY_VOID(records.keep(key));
-      TRY_VOID(store.destroy(RecordStore::Columns::records, body));
-    }
-    return records;
+  TRY(RecordStore records, roles::position_in_journal(step).is_restored
+                               ? RecordStore::open(store, blobs, std::move(record_key), rng, in_doubt, RecordStore::Orphans::erase)
+                               : RecordStore::open(store, blobs, std::move(record_key), rng, {}, RecordStore::Orphans::ignore));
+  for (const RecordId& body : on_order) TRY_VOID(records.destroy_key(body));  // of their keys no file may have a trace
+  // What the service does not delete now stays in doubt until the next start.
+  for (const RecordId& body : in_doubt) {
+    if (are_blobs_awaited(blobs) || !or_busy(records.discard(body))) break;
+    step.erase(roles::bodies_in_doubt, body);
   }
-  for (const RecordId& body : on_order) TRY_VOID(records.erase(body));  // of their keys no file may have a trace
-  for (const RecordId& body : in_doubt) step.erase(roles::bodies_in_doubt, body);
-  if (!in_doubt.empty()) TRY_VOID(tables.write(step));
+  if (!step.writes().empty()) TRY_VOID(tables.write(step));
   return records;
 }
 

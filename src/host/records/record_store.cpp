@@ -70,10 +70,7 @@ Result<RecordStore> RecordStore::open(store::Store& store, store::BlobStore& blo
   TRY_VOID(opened.log_->open(opened.mark_));
   if (are_blobs_awaited(blobs)) return opened;
   if (orphans == Orphans::erase) TRY_VOID(opened.erase_orphans(in_doubt));
-  for (const RecordId& id : in_doubt) {
-    TRY(const auto key, store.get(Columns::records, id));
-    TRY_VOID(key ? opened.erase(id) : blobs.erase(id));
-  }
+  for (const RecordId& id : in_doubt) TRY_VOID(opened.discard(id));
   return opened;
 }
 
@@ -164,9 +161,18 @@ Result<std::optional<RecordReader>> RecordStore::read(const RecordId& id) const 
 
 Result<void> RecordStore::erase(const RecordId& id) {
   if (id == mark_) return {};  // no record
-  TRY_VOID(erase_key(id));
-  TRY_VOID(store_->destroy(Columns::records, id));
+  TRY_VOID(destroy_key(id));
   return blobs_->erase(id);
+}
+
+Result<void> RecordStore::destroy_key(const RecordId& id) {
+  TRY_VOID(erase_key(id));
+  return store_->destroy(Columns::records, id);
+}
+
+Result<void> RecordStore::discard(const RecordId& id) {
+  TRY(const auto key, store_->get(Columns::records, id));
+  return key ? erase(id) : blobs_->erase(id);
 }
 
 Result<void> RecordStore::erase_key(const RecordId& id) {

@@ -120,6 +120,10 @@ class RecordStore {
   // Destroys key and salt, then the blob (R9). When it returns no file of the store holds them; after a crash in it, open() completes it.
   // What was copied from the store before is out of its reach.
   [[nodiscard]] Result<void> erase(const RecordId& id);
+  // Does the first half of erase(), which needs no blob service.
+  [[nodiscard]] Result<void> destroy_key(const RecordId& id);
+  // Erases a record in doubt. One without a key costs the store nothing.
+  [[nodiscard]] Result<void> discard(const RecordId& id);
 
   // These keep a blob that its owner has encrypted. It has an empty entry in the place of a key.
   [[nodiscard]] Result<void> put_opaque(const store::BlobId& id, ByteView bytes);
