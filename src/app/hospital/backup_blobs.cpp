@@ -105,8 +105,12 @@ Result<void> BlobBackup::apply(BlobChanges changes) {
 
 Result<void> BlobBackup::rebuild(const store::Store& checkpoint, Time now) {
   std::error_code ignored;
-  // The empty blob has no key (record_store.h).
-  TRY(auto wanted, blob_files(hospital_, [&](const store::BlobId& id) { return fs::file_size(hospital_ / blob_path(id), ignored) == 0; }));
+  const auto empty_blobs = [&](const fs::path& below) {
+    return blob_files(below, [&](const store::BlobId& id) { return fs::file_size(below / blob_path(id), ignored) == 0; });
+  };
+  // The empty blob has no key, and no node starts without it (blob_guard.h). The backup keeps it if the hospital has lost it.
+  TRY(auto wanted, empty_blobs(hospital_));
+  if (wanted.empty()) wanted = empty_blobs(backup_).value_or(wanted);
   TRY_VOID(checkpoint.for_each_from(RecordStore::Columns::records, {}, [&](ByteView key, ByteView /*value*/) {
     wanted.push_back(decode<store::BlobId>(key).value());
     return true;

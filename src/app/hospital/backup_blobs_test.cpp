@@ -99,6 +99,16 @@ TEST_F(backup_blobs, an_interrupted_backup_spoils_neither_the_last_nor_the_next)
   expect_mirror();
 }
 
+TEST_F(backup_blobs, a_full_backup_of_a_hospital_that_lost_its_blobs_keeps_all) {
+  put();
+  back_up();
+  const auto all = files_in(out);
+  for (const fs::path& file : all) fs::remove(hospital.path() / file);
+  back_up(true);
+  EXPECT_EQ(files_in(out), all);
+  EXPECT_EQ(manifest.blobs.count, 2U);
+}
+
 TEST_F(backup_blobs, an_erasure_after_the_checkpoint_asks_for_another) {
   const auto id = put();
   const auto checkpoint = keys.snapshot().value();
