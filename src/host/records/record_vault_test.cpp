@@ -83,6 +83,14 @@ TEST_F(record_vault, removes_older_slots_when_med_names_the_new_one_alone) {
   EXPECT_FALSE(holder(1).context().step().get(roles::keyslots, patient()));
 }
 
+TEST_F(record_vault, keeps_the_settled_slot_while_med_is_not_here_yet) {
+  pass(5'000);
+  chains_.named.clear();
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(leave(1, make_slot()), "");
+  EXPECT_EQ(slots_kept(), 2U);
+  EXPECT_TRUE(holder(1).context().step().get(roles::matching_slots, {patient(), roles::hash_of_slot(slot_)}));
+}
+
 TEST_F(record_vault, gives_the_slot_to_her_and_to_licensed_doctors_at_a_limited_rate) {
   EXPECT_EQ(fetch(patient(), {}), "");
   EXPECT_EQ(fetch(lee.identity(), {}), name(Reject::caller_other));

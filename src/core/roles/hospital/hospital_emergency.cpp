@@ -111,9 +111,14 @@ Checked<void> keep_slot(WriteSet& step, const Identity& patient, const Identity&
                         std::span<const Bytes32> named, SlotSource source) {
   const Bytes32 slot_hash = hash_of_slot(slot);
   if (source == SlotSource::doctor && std::ranges::count(named, slot_hash) == 0) return reject(Reject::keyslot_other);
-  const auto before = source == SlotSource::doctor ? step.get(awaited_slots, patient) : std::nullopt;
-  const AwaitedSlot awaited = before.value_or(AwaitedSlot{account, slot_hash});
+  const auto before = step.get(awaited_slots, patient);
+  const AwaitedSlot awaited = before && source == SlotSource::doctor ? *before : AwaitedSlot{account, slot_hash};
   std::vector<Bytes32> kept(named.begin(), named.end());
+  // A node that is still fetching MED finds no name there. Only the slot that was waiting gives way then.
+  if (named.empty()) {
+    kept = matching_slots_of(step, patient);
+    if (before) std::erase(kept, before->hash);
+  }
   kept.push_back(awaited.hash);
   erase_slots_but(step, patient, kept);
   put_long(step, matching_slots, {patient, slot_hash}, slot);
