@@ -61,7 +61,7 @@ class Socket {
     const int on = 1;
     ::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     // An idle connection dies in silence when a laptop changes networks. The next request must not wait out its timeout for that.
-    const int probe_seconds = 30, probes = 3;
+    const int probe_seconds = 10, probes = 3;
     ::setsockopt(descriptor_, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
     ::setsockopt(descriptor_, IPPROTO_TCP, TCP_KEEPIDLE, &probe_seconds, sizeof probe_seconds);
     ::setsockopt(descriptor_, IPPROTO_TCP, TCP_KEEPINTVL, &probe_seconds, sizeof probe_seconds);
