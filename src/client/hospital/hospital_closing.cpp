@@ -43,6 +43,7 @@ class Handover {
   // Hands over the records that MED has a bundle of; with `is_last` all.
   Result<void> send_records(bool is_last) {
     patients_.clear();
+    lost_.clear();
     records_ = 0;
     for (std::optional<TransactionHash> after;;) {
       TRY(const auto next, desk_.records().try_ask<roles::HandedPart>(desk_.self(), roles::AskToHandOver{after, {}}));
@@ -53,8 +54,10 @@ class Handover {
       const roles::HandedRecord& record = std::get<roles::HandedPart>(next).record;
       after = hash_of(record.terms);
       if (record.proof.value.empty() && !is_last) continue;
-      TRY_VOID(send(record, [&](std::uint64_t offset) { return desk_.ask<roles::HandedPart>(roles::AskToHandOver{after, offset}); }));
+      const auto sent = send(record, [&](std::uint64_t offset) { return own_part(*after, offset); });
       patients_.insert(record.patient);
+      if (lost_.contains(*after)) continue;
+      if (!sent) return failure("record {0} could not be transferred: {1}", {to_hex(*after), sent.error()});
       if (++records_ % 100 == 0) desk_.tell(desk_.say(Phrase::closing_so_far, {std::to_string(records_)}));
     }
   }
@@ -70,8 +73,18 @@ class Handover {
 
   [[nodiscard]] std::size_t records() const { return records_; }
   [[nodiscard]] std::size_t patients() const { return patients_.size(); }
+  // Returns the records whose bodies the hospital has lost. They hold up no others.
+  [[nodiscard]] const std::set<TransactionHash>& lost() const { return lost_; }
 
  private:
+  Result<roles::HandedPart> own_part(const TransactionHash& htxm, std::uint64_t offset) {
+    TRY(auto answer, desk_.records().try_ask<roles::HandedPart>(desk_.self(), roles::AskToHandOver{htxm, offset}));
+    const auto* const refusal = std::get_if<Refusal>(&answer);
+    if (refusal == nullptr) return std::get<roles::HandedPart>(std::move(answer));
+    if (refusal->reason.value == name(Reject::record_erased)) lost_.insert(htxm);
+    return RecordsClient::unexpected(desk_.self(), *refusal);
+  }
+
   // Makes the same record whenever it is called, so that nobody is told twice.
   [[nodiscard]] roles::HandedPart notice_for(const Identity& patient, const std::string& text, Time closed) const {
     const Bytes32 salt = hash({as_bytes("closing notice"), encode(patient)});
@@ -107,6 +120,7 @@ class Handover {
   Identity successor_;
   SystemRandom random_;
   std::set<Identity> patients_;
+  std::set<TransactionHash> lost_;
   std::size_t records_ = 0;
 };
 
@@ -178,6 +192,12 @@ Result<Reported<HospitalClosure>> close_hospital(Desk& desk, const CloseInput& i
   Reported report(HospitalClosure{successor.name.value, handover.records(), handover.patients()});
   report.say(
       desk.say(Phrase::closing_done, {successor.name.value, std::to_string(handover.records()), std::to_string(handover.patients())}));
+  std::string lost;
+  for (const TransactionHash& htxm : handover.lost()) lost += "\n  " + to_hex(htxm);
+  if (!lost.empty())
+    report.missing = desk.say(Failure(
+        "the bodies of these records are lost, and were not transferred. Put their blobs back from a backup, and run this again:{0}",
+        {lost}));
   return report;
 }
 
