@@ -2,7 +2,7 @@
 // old records are still proven: in a receipt, in an emergency, at the gateway, at a successor, and by an imported snapshot.
 //   node pruning_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../tools/devnet/process.mjs';
 import { forTest, hospitals, miners, runAndReset } from '../../tools/devnet/world.mjs';
@@ -13,6 +13,7 @@ const gateway = `127.0.0.1:${net.port + 48}`;
 const card = net.path('pat-a', 'card'),
   scan = net.path('scan');
 const count = 40,
+  longNote = 70_000,
   pruning = ['--keep-med-blocks', '3'];
 
 const status = (name) => net.of(name, 'hospital', 'status');
@@ -24,7 +25,7 @@ async function writeAndIndex() {
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
   mkdirSync(net.path('notes'));
   const notes = Array.from({ length: count }, (_, i) => net.path('notes', `${i}.txt`));
-  for (const note of notes) writeFileSync(note, note);
+  for (const note of notes) writeFileSync(note, note === notes[0] ? note.padEnd(longNote) : note);
   const { records } = await net.of('dr-chen', 'doctor', 'write', '--patient', card, ...notes);
   await until('the records and the extension are final', async () => {
     const { unpublished, med_final } = await status('h2');
@@ -66,11 +67,35 @@ async function restoreAmongPruningPeers() {
   await until('h2 follows the chain', async () => (await status('h2')).med_final > med_final);
 }
 
+function blobOfLongNote() {
+  const below = (path) => (statSync(path).isDirectory() ? readdirSync(path).flatMap((name) => below(`${path}/${name}`)) : [path]);
+  return below(net.path('h2', 'blobs')).find((path) => Math.abs(statSync(path).size - longNote) < 200);
+}
+
+// The verifier prunes its own copy, and says what it has not read again.
+async function verifyTwice() {
+  const nodes = ['sup', 'med'].flatMap((chain) => [`--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`]);
+  const { med_final } = await status('h1');
+  await until('the verifier takes the records for settled', async () => (await status('h1')).med_final > med_final + 100);
+  assert.equal((await net.of('dr-chen', 'chain', 'verify', ...nodes)).records, count);
+  const { err, json } = await net.attemptOf('dr-chen', 'chain', 'verify', ...nodes);
+  assert.match(err, /SUP: blocks that were verified earlier.*MED: blocks that were verified earlier/s);
+  assert.equal(json.records, count);
+}
+
 async function closeHospital() {
   await net.join('h5', ['h1', 'h3', 'h4']);
   await net.of('h1', 'hospital', 'take-over', '--hospital', 'h2');
-  const closed = await until('h2 closes', () => net.of('h2', 'hospital', 'close', '--successor', 'h1', '--for-good'));
-  assert.equal(closed.records, count);
+  const close = ['h2', 'hospital', 'close', '--successor', 'h1', '--for-good'];
+  const body = blobOfLongNote();
+  renameSync(body, net.path('lost'));
+  const partly = await until('h2 closes without a lost body', async () => {
+    const outcome = await net.attemptOf(...close);
+    return outcome.err.includes('are lost') && outcome;
+  });
+  assert.deepEqual([partly.status, partly.json.records], [1, count - 1]);
+  renameSync(net.path('lost'), body);
+  assert.equal((await net.of(...close)).records, count);
   await net.retire('h2');
   return until('the records are proven at h1', async () => {
     await net.of('pat-a', 'patient', 'sync');
@@ -93,6 +118,7 @@ async function proveWithoutSupBlocks(record, { height }) {
 await runAndReset(net, async () => {
   await net.up();
   const record = await writeAndIndex();
+  await verifyTwice();
   await restoreAmongPruningPeers();
   const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', record.place, '--out', net.path('receipt'));
   assert.equal(receipt.standing, 'confirmed');

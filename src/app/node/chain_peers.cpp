@@ -1,10 +1,12 @@
 #include "app/node/chain_peers.h"
 
+#include <iostream>
 #include <thread>
 
 #include "client/network/node_peers.h"
 #include "client/words/refusals.h"
 #include "core/med/query.h"
+#include "host/med/med_pruning.h"
 #include "host/med/med_service.h"
 #include "host/sup/sup_service.h"
 
@@ -112,6 +114,38 @@ Result<CommitProof> newest_commit(SupNodes& nodes, CommitteeChain& committees, L
   }
 }
 
+void tell_skipped(Language language, const std::string& chain, Height last) {
+  const auto what = Failure("{0}: blocks that were verified earlier, and are read again only with --from-start: 1 to {1}",
+                            {chain, std::to_string(last.value())});
+  if (last > Height(0)) std::clog << in_words(language, what) << '\n';
+}
+
+void tell_other_block(Language language, const std::string& chain, Height height) {
+  const auto what = Failure("{0}: block {1} differs from the one that was verified earlier, so the verification starts over",
+                            {chain, std::to_string(height.value())});
+  std::clog << in_words(language, what) << '\n';
+}
+
+// Discards the last result only if the node shows another chain, and has it from the start.
+Result<void> resume_med(MedReplay& replay, MedNodes& nodes, Height newest, Language language) {
+  const Height common = std::min(replay.chain().anchor().height(), newest);
+  if (common == Height(0)) return {};
+  TRY(const auto there, nodes.ask<MedBlock>(med::AskBlock{common}));
+  if (mblock_hash(there.header) == replay.at(common)) return {};
+  TRY_VOID(nodes.ask<MedBlock>(med::AskBlock{Height(1)}));
+  tell_other_block(language, "MED", common);
+  return replay.begin();
+}
+
+// Keeps the copy as small as a pruned node's store.
+Result<void> prune_settled(store::Store& work, Height last) {
+  while (true) {
+    TRY(const store::Batch batch, prune_med(work, last));
+    if (batch.empty()) return {};
+    TRY_VOID(work.write(batch));
+  }
+}
+
 }  // namespace
 
 Result<SupChecked> verify_sup_of(const QueryOptions::Opened& who, store::Store& work, std::size_t threads,
@@ -125,24 +159,31 @@ Result<SupChecked> verify_sup_of(const QueryOptions::Opened& who, store::Store& 
   const Height last = newest.block.height;
 
   TRY(const auto replay, SupReplay::open(work, who.genesis, committees, threads));
+  if (!replay->state()) TRY_VOID(replay->begin());
   const auto too_few = [&] { return SupNodes::pruned(nodes.fail(Phrase::node_keeps_few, {std::to_string(status.first.value())})); };
   // The last result stays, so that a node with more blocks can continue from it.
   if (status.first > Height(1) && replay->next() <= status.first) return too_few();
-  if (replay->next() > Height(1)) {
-    const auto there = nodes.ask<SupBlock>(sup::AskBlock{replay->newest() ? replay->newest()->height : Height(0)});
-    const bool is_same = there && replay->state() && block_hash(there->header) == replay->newest_hash();
-    if (!is_same || replay->next() > last + 1) TRY_VOID(replay->begin());
+  const auto verified = [&] { return Height(replay->next().value() - 1); };
+  // A node that is behind the last result has nothing new, and a certificate has vouched for what it has.
+  if (verified() > Height(0) && verified() <= last) {
+    TRY(const auto there, nodes.ask<SupBlock>(sup::AskBlock{verified()}));
+    if (block_hash(there.header) != replay->newest_hash()) {
+      tell_other_block(who.language, "SUP", verified());
+      if (status.first > Height(1)) return too_few();
+      TRY_VOID(replay->begin());
+    }
   }
-  if (replay->next() < status.first) return too_few();
+  const Height skipped = std::min(verified(), last);
   while (replay->next() <= last) {
     TRY(const auto blocks, (nodes.blocks<SupBlock, sup::AskBlock>(replay->next(), last)));
     TRY_VOID(replay->add(blocks, [] { return Result<void>(); }));
     TRY_VOID(replay->save());
     progress(replay->next());
   }
-  if (replay->newest_hash() != block_hash(newest.block)) {
+  if (verified() == last && replay->newest_hash() != block_hash(newest.block)) {
     return nodes.fail(Phrase::other_block_committed, {std::to_string(last.value())});
   }
+  tell_skipped(who.language, "SUP", skipped);
   SupChecked checked;
   checked.newest = last;
   checked.first = Height(1);
@@ -162,11 +203,11 @@ Result<MedChecked> verify_med_of(const QueryOptions::Opened& who, store::Store& 
   TRY(const auto status, nodes.ask<med::Status>(med::AskStatus{}));
   if (status.net != terms.net) return nodes.fail(Phrase::node_of_other_network, {to_hex(status.net)});
 
+  TRY_VOID(pack_med_state(work));
   TRY(const auto replay, MedReplay::open(work, terms, threads));
   const auto root = [&]() -> const med::HeldHeader& { return replay->chain().anchor(); };
-  const auto there = nodes.ask<MedBlock>(med::AskBlock{root().height()});
-  if (!there && root().height() > Height(0) && root().height() <= status.height) return tl::unexpected(there.error());
-  if (!there || mblock_hash(there->header) != root().hash) TRY_VOID(replay->begin());
+  TRY_VOID(resume_med(*replay, nodes, status.height, who.language));
+  const Height skipped = std::min(root().height(), status.height);
 
   Height next = root().height() + 1;
   MblockHash below = root().hash;
@@ -188,12 +229,14 @@ Result<MedChecked> verify_med_of(const QueryOptions::Opened& who, store::Store& 
     TRY_VOID(replay->add(std::move(blocks)));
     const Height best = replay->chain().best().height();
     if (best.value() > root().height().value() + depth) TRY_VOID(replay->settle(*replay->at(Height(best.value() - depth))));
+    TRY_VOID(prune_settled(work, root().height()));
     progress(best);
   }
   TRY(const bool has_anchor, check_anchor(*replay, anchor));
+  tell_skipped(who.language, "MED", skipped);
   MedChecked checked;
   checked.final = has_anchor ? anchor->height : Height(0);
-  checked.newest = replay->chain().best().height();
+  checked.newest = std::min(replay->chain().best().height(), status.height);
   checked.has_anchor = has_anchor;
   const auto count = [&](store::Column column, std::uint64_t& entries) {
     return work.for_each_from(column, {}, [&](ByteView, ByteView) { return ++entries > 0; });

@@ -7,8 +7,8 @@
 
 namespace caduceus {
 
-// Each goes on where `work` is (SupReplay, MedReplay), if these nodes' chain has the block that it stands at, and
-// begins anew otherwise. It says now and then how far it is. Errors: no node answers; the first block that is not
+// Each goes on where `work` is (SupReplay, MedReplay), unless these nodes show another block there: then it
+// begins anew. It says now and then how far it is. Errors: no node answers; the first block that is not
 // right, by hash, height and Reject.
 
 // From block 1 up to one that SUP's certificates prove committed. A node that keeps old blocks no more cannot be

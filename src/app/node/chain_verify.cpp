@@ -35,8 +35,9 @@ struct VerifyOptions : MemberOptions {
 class WorkFolder {
  public:
   static Result<WorkFolder> open(const std::filesystem::path& directory, const std::string& chain,
-                                 std::span<const std::string_view> columns) {
+                                 std::span<const std::string_view> columns, bool from_start) {
     std::filesystem::path folder = directory / "verify" / chain;
+    if (std::error_code ignored; from_start) std::filesystem::remove_all(folder, ignored);
     TRY(auto opened, store::open_rocks_store(folder, columns));
     return WorkFolder(std::move(folder), std::move(opened));
   }
@@ -70,8 +71,6 @@ class Verification {
     const bool has_med = !options_.med_nodes.empty() || std::filesystem::exists(med.store());
     if (!has_sup && !has_med) return options_.fail(Phrase::no_node_to_check, {options_.directory.string()});
     TRY_VOID(open());
-    std::error_code ignored;
-    if (options_.from_start) std::filesystem::remove_all(options_.directory / "verify", ignored);
     std::vector<Shown> shown;
     std::optional<sup::Anchor> anchor;
     if (has_sup) {
@@ -133,8 +132,8 @@ class Verification {
   template <class T>
   Result<T> check_store(const std::string& chain, std::span<const std::string_view> columns,
                         const std::function<Result<T>(store::Store&)>& check) {
-    for (bool is_resumed = std::filesystem::exists(options_.directory / "verify" / chain);; is_resumed = false) {
-      TRY(WorkFolder work, WorkFolder::open(options_.directory, chain, columns));
+    for (bool is_resumed = !options_.from_start && std::filesystem::exists(options_.directory / "verify" / chain);; is_resumed = false) {
+      TRY(WorkFolder work, WorkFolder::open(options_.directory, chain, columns, !is_resumed));
       Result<T> checked = check(work.store());
       if (!checked) work.remove();
       if (checked || !is_resumed) return checked;
@@ -143,28 +142,28 @@ class Verification {
 
   Result<SupChecked> verify_sup(const NodeFolder& folder) {
     if (!options_.sup_nodes.empty()) {
-      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "sup", SupReplay::columns));
+      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "sup", SupReplay::columns, options_.from_start));
       who_->nodes = options_.sup_nodes;
       return verify_sup_of(*who_, work.store(), options_.threads, progress_of(options_, "SUP"));
     }
     TRY(const auto self, load_member(options_.directory / "member"));
     TRY(const CommitteeChain committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), SupStore::columns));
-    return check_store<SupChecked>("sup", SupReplay::columns, [&](store::Store& work) {
+    return check_store<SupChecked>("stored-sup", SupReplay::columns, [&](store::Store& work) {
       return check_sup(*store, work, genesis_, committees, self.identity, options_.threads, progress_of(options_, "SUP"));
     });
   }
 
   Result<MedChecked> verify_med(const NodeFolder& folder, const std::optional<sup::Anchor>& anchor) {
     if (!options_.med_nodes.empty()) {
-      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "med", MedStore::columns));
+      TRY(const WorkFolder work, WorkFolder::open(options_.directory, "med", MedStore::columns, options_.from_start));
       who_->nodes = options_.med_nodes;
       return verify_med_of(*who_, work.store(), anchor, options_.threads, progress_of(options_, "MED"));
     }
     MedTerms terms = MedTerms::of(genesis_);
     TRY(terms.committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), MedStore::columns));
-    return check_store<MedChecked>("med", MedStore::columns, [&](store::Store& work) {
+    return check_store<MedChecked>("stored-med", MedStore::columns, [&](store::Store& work) {
       return check_med(*store, work, terms, anchor, options_.threads, progress_of(options_, "MED"));
     });
   }
@@ -177,9 +176,7 @@ class Verification {
 Result<void> verify_snapshot(const VerifyOptions& options) {
   const NodeFolder folder(options.directory, "sup");
   TRY(const sup::Genesis genesis, options.genesis.empty() ? folder.genesis() : options.load_genesis(options.genesis));
-  std::error_code ignored;
-  std::filesystem::remove_all(options.directory / "verify" / "snapshot", ignored);  // one that was broken off is not gone on with
-  TRY(WorkFolder work, WorkFolder::open(options.directory, "snapshot", MedStore::columns));
+  TRY(WorkFolder work, WorkFolder::open(options.directory, "snapshot", MedStore::columns, true));
   auto checked =
       read_snapshot(options, options.snapshot, genesis, {nullptr, {}, work.store(), {}}, options.threads, progress_of(options, "MED"));
   work.remove();
