@@ -172,7 +172,7 @@ void fill_directories(const RegionHistory& history, std::span<const std::filesys
     must(disk->write(tables.commit(step)));
   };
   std::vector<std::pair<VerificationKey, roles::SignedDirectory>> all;
-  for (const std::filesystem::path& hospital : hospitals) {
+  for (const std::filesystem::path& hospital : hospitals.first(std::min(hospitals.size(), history.size.doctors()))) {
     change(hospital, [&](roles::WriteSet& step, const SigningKey& key) {
       CHECK(roles::update_directory(step, ppub, key, past_staff(history, all.size(), hospitals.size()), wall_clock(), rng));
       all.emplace_back(key.verification_key(), step.get(roles::directories, key.identity).value());
