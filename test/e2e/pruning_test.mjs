@@ -72,14 +72,28 @@ function blobOfLongNote() {
   return below(net.path('h2', 'blobs')).find((path) => Math.abs(statSync(path).size - longNote) < 200);
 }
 
-// The verifier prunes its own copy, and says what it has not read again.
-async function verifyTwice() {
-  const nodes = ['sup', 'med'].flatMap((chain) => [`--${chain}-node`, `h1=${net.network.hospitals.h1[chain]}`]);
+// The verifier prunes its own copy, and says what it has not read again. A silent or lagging node costs it no progress.
+async function verifyAgain() {
+  const verify = (name) => {
+    const nodes = ['sup', 'med'].flatMap((chain) => [`--${chain}-node`, `${name}=${net.network.hospitals[name][chain]}`]);
+    return net.attemptOf('dr-chen', 'chain', 'verify', ...nodes);
+  };
+  await net.daemon('h4').stop();
   const { med_final } = await status('h1');
-  await until('the verifier takes the records for settled', async () => (await status('h1')).med_final > med_final + 100);
-  assert.equal((await net.of('dr-chen', 'chain', 'verify', ...nodes)).records, count);
-  const { err, json } = await net.attemptOf('dr-chen', 'chain', 'verify', ...nodes);
-  assert.match(err, /SUP: blocks that were verified earlier.*MED: blocks that were verified earlier/s);
+  await until('the verifier takes the records for settled', async () => (await status('h1')).med_final > med_final + 105, 300_000);
+  const first = (await verify('h1')).json;
+  assert.equal(first.records, count);
+  assert.equal((await verify('h4')).status, 1);
+  await net.down();
+  await net.start('h4');
+  const lagging = await verify('h4');
+  assert.equal(lagging.status, 0, lagging.err);
+  assert.ok(lagging.json.sup_height < first.sup_height);
+  await net.daemon('h4').stop();
+  await net.up();
+  const { err, json } = await verify('h1');
+  const skipped = [...err.matchAll(/verified earlier.* 1 to (\d+)/g)].map((found) => Number(found[1]));
+  assert.deepEqual(skipped, [first.sup_height, first.height - 100]);
   assert.equal(json.records, count);
 }
 
@@ -118,7 +132,7 @@ async function proveWithoutSupBlocks(record, { height }) {
 await runAndReset(net, async () => {
   await net.up();
   const record = await writeAndIndex();
-  await verifyTwice();
+  await verifyAgain();
   await restoreAmongPruningPeers();
   const receipt = await net.of('pat-a', 'patient', 'receipt', '--record', record.place, '--out', net.path('receipt'));
   assert.equal(receipt.standing, 'confirmed');
