@@ -65,7 +65,7 @@ wallet_unit(core chains
     replica
     front_desk representation
     record_origin
-  core/roles/patient/ patient patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
+  core/roles/patient/ patient lost_records patient_news patient_access_list patient_accesses patient_grants patient_history patient_index patient_letters patient_records
     index_conflicts patient_devices replication shared_tables
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)

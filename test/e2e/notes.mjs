@@ -1,5 +1,5 @@
 // Steps that the stories about time, restores and ended rights share.
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { hospitals, miners } from '../../tools/devnet/world.mjs';
 import { until } from './newcomers.mjs';
 
@@ -23,4 +23,14 @@ export async function goToDay(net, days, servers = [...hospitals, ...miners]) {
   });
   await Promise.all(servers.map((name) => net.start(name)));
   return Date.now() + days * 86_400_000;
+}
+
+/** Backs the hospital up, does the work, and restores that backup. */
+export async function loseInRestore(net, hospital, work) {
+  await net.of(hospital, 'hospital', 'backup', '--out', net.path('backup'));
+  await work();
+  await net.daemon(hospital).stop();
+  rmSync(net.path(hospital), { recursive: true });
+  await net.of(hospital, 'hospital', 'restore', '--from', net.path('backup'), '--old-machine-is-off');
+  await net.start(hospital);
 }

@@ -1,24 +1,15 @@
 // After a restore, a doctor's software sends again what the hospital has lost. Each record is then stored exactly once.
 //   node resend_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent, resourcesOf } from './fhir/agent.mjs';
-import { writeNote } from './notes.mjs';
+import { loseInRestore, writeNote } from './notes.mjs';
 
 const net = new Devnet(forTest('resend'));
 const card = ['--patient', net.path('pat-a', 'card')];
 const stored = async () => (await net.of('h2', 'hospital', 'status')).records;
 const written = async () => (await net.of('dr-chen', 'doctor', 'written', ...card)).records;
-
-async function loseInRestore(work) {
-  await net.of('h2', 'hospital', 'backup', '--out', net.path('backup'));
-  await work();
-  await net.daemon('h2').stop();
-  rmSync(net.path('h2'), { recursive: true });
-  await net.of('h2', 'hospital', 'restore', '--from', net.path('backup'), '--old-machine-is-off');
-  await net.start('h2');
-}
 
 async function resendResults(agent) {
   const token = await agent.token('laboratory', 'read,write');
@@ -46,7 +37,7 @@ async function resendResults(agent) {
   ];
   assert.equal(await send('Iron'), 201);
   const before = await stored();
-  await loseInRestore(async () => assert.deepEqual(await sendAll(), [200, 201, 201, 201]));
+  await loseInRestore(net, 'h2', async () => assert.deepEqual(await sendAll(), [200, 201, 201, 201]));
   assert.equal(await stored(), before);
   // A sender may stamp each attempt anew.
   assert.deepEqual(await sendAll('2026-12-02T10:00:00Z'), [200, 201, 201, 201]);
@@ -59,7 +50,7 @@ async function resendResults(agent) {
 async function rewriteRefusedCorrection(wrong) {
   const right = net.path('right.txt');
   writeFileSync(right, 'Warfarin 5 mg');
-  await loseInRestore(() => net.of('dr-chen', 'doctor', 'correct', ...card, '--record', wrong.place, right));
+  await loseInRestore(net, 'h2', () => net.of('dr-chen', 'doctor', 'correct', ...card, '--record', wrong.place, right));
   await net.of('h2', 'hospital', 'revoke', '--doctor', 'dr-chen.h2');
   assert.match((await net.attemptOf('dr-chen', 'doctor', 'write', ...card, right)).err, /revoked/);
   await net.of('h2', 'hospital', 'reinstate', '--doctor', 'dr-chen.h2');

@@ -35,6 +35,7 @@ clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir =
   source.id = record.htxm ? to_hex(*record.htxm) : "";
   source.keywords = record.keywords;
   source.hospital_name = record.hospital_name;
+  source.is_unconfirmed = record.is_unconfirmed;
   source.is_own = record.is_own;
   source.origin = record.origin();
   if (record.is_withdrawal) {
@@ -59,6 +60,7 @@ void add_case_entries(std::vector<ReadableRecord>& records, const roles::WriteSe
     std::tie(record.patient, record.hospital, record.place, record.htxm) =
         std::tie(opened.patient, entry->hospital, entry->place, entry->htxm);
     record.title = roles::title_of(*entry);
+    record.is_unconfirmed = view.get(roles::unconfirmed_records, {entry->hospital, entry->htxm}).has_value();
     for (std::size_t i = 1; i < entry->keywords.items.size(); ++i) record.keywords.push_back(entry->keywords.items[i].value);
     if (const auto known = view.get(roles::known_statuses, {entry->hospital, entry->htxm}); known && has_ended(known->status.state)) {
       record.status = chart_status(known->status.state);
@@ -180,7 +182,7 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
 std::string cache_key(const ReadableRecord& one) {
   const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
   return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
-         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + "\n";
+         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + (one.is_unconfirmed ? "?\n" : "\n");
 }
 
 std::string DoctorChart::json_of(std::size_t source) const {

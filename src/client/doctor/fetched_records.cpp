@@ -49,6 +49,7 @@ struct Talk {
   std::vector<Opened> records;
   Result<std::vector<std::optional<med::Place>>> places;  // on MED, of the records that arrived
   Result<std::vector<roles::SignedStatuses>> statuses;
+  std::vector<TransactionHash> asked_about{};  // for their statuses
 };
 
 Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
@@ -102,15 +103,15 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
 
 // Asks MED for the records that arrived, and meanwhile the hospital for the statuses of all.
 void look_up(RecordsClient& hospital, MedReader& med, const RecordsRequest& request, bool is_cut, Talk& talk) {
-  std::vector<TransactionHash> arrived, all;
+  std::vector<TransactionHash> arrived;
   for (std::size_t i = 0; i < talk.records.size(); ++i) {
     const auto htxm = talk.records[i] ? arrived.emplace_back(talk.records[i]->head.htxm) : request.wanted[i].htxm;
-    if (htxm && !is_cut) all.push_back(*htxm);
+    if (htxm && !is_cut) talk.asked_about.push_back(*htxm);
   }
   const std::jthread finding([&] {
     if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
   });
-  talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, all);
+  talk.statuses = fetch_statuses(hospital, request.hospital, request.patient, talk.asked_about);
   if (request.meanwhile) request.meanwhile();
 }
 
@@ -184,8 +185,8 @@ class Receiver {
  private:
   // An emergency gets a withdrawn record as one that is not there, and only its status says why.
   void add_statuses(const RecordsRequest& request, const Talk& talk, ReceivedRecords& received) {
-    const auto taken =
-        talk.statuses.and_then([&](const auto& all) { return take_statuses(session_, request.hospital, request.patient, all); });
+    const auto taken = talk.statuses.and_then(
+        [&](const auto& all) { return take_statuses(session_, request.hospital, request.patient, talk.asked_about, all); });
     if (!taken) session_.tell(session_.say(Phrase::statuses_not_asked, {request.hospital.name.value, session_.say(taken.error())}));
     for (MissingRecord& one : received.missing) {
       const auto& htxm = std::ranges::find(request.wanted, one.place, &WantedRecord::place)->htxm;

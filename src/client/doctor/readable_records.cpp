@@ -99,6 +99,8 @@ class Shelf {
     std::erase_if(all_, [&](const ReadableRecord& one) { return erased_.contains(one.id) || (one.htxm && is_erased(one, *one.htxm)); });
     for (ReadableRecord& record : all_) {
       take_status(record);
+      record.is_unconfirmed = record.htxm && view_.get(roles::unconfirmed_records, {record.hospital, *record.htxm});
+      if (record.is_unconfirmed && record.status == clinical::RecordStatus::current) record.status = clinical::RecordStatus::unknown;
       record.key = terms_.key;
     }
     std::ranges::stable_sort(all_, {}, [](const ReadableRecord& one) { return std::pair(one.since, one.id); });

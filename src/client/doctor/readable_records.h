@@ -51,6 +51,7 @@ struct ReadableRecord {
   clinical::RecordStatus status = clinical::RecordStatus::unknown;  // as its hospital has signed it, or as its author knows it
   Time status_as_of;                                                // 0 if no hospital has said it
   std::optional<TransactionHash> corrected_by;
+  bool is_unconfirmed = false;  // its hospital left it out of the last answer about statuses
   bool is_withdrawal = false;  // it only withdraws another record
   std::optional<Identity> writer;
   Time written;  // 0 if that is not known

@@ -21,20 +21,21 @@ Result<std::vector<roles::SignedStatuses>> fetch_statuses(RecordsClient& client,
 Result<void> ask_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
                           std::span<const TransactionHash> records) {
   TRY(const auto fetched, fetch_statuses(session.hospitals(), hospital, patient, records));
-  return take_statuses(session, hospital, patient, fetched);
+  return take_statuses(session, hospital, patient, records, fetched);
 }
 
 Result<void> take_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
-                           std::span<const roles::SignedStatuses> fetched) {
+                           std::span<const TransactionHash> asked, std::span<const roles::SignedStatuses> fetched) {
+  if (fetched.empty()) return {};
+  TRY(const MemberAccount account, session.account_of(hospital));
+  roles::WriteSet step = session.step();
   for (const roles::SignedStatuses& said : fetched) {
-    TRY(const MemberAccount account, session.account_of(hospital));
     const auto is_good = said.patient == patient ? verify(session.self().ppub, account.key, said) : reject(Reject::letter_parties);
     if (!is_good) return session.refused(session.say(Phrase::answer_of, {hospital.name.value}), is_good.error());
-    roles::WriteSet step = session.step();
     roles::note_statuses(step, hospital, said.records.items, said.time);
-    TRY_VOID(session.write(step));
   }
-  return {};
+  roles::note_unconfirmed(step, hospital, asked, fetched);
+  return session.write(step);
 }
 
 std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vector<ReadableRecord>& records, Time since) {

@@ -18,6 +18,6 @@ std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vec
 [[nodiscard]] Result<std::vector<roles::SignedStatuses>> fetch_statuses(RecordsClient& client, const Identity& hospital,
                                                                         const Identity& patient, std::span<const TransactionHash> records);
 [[nodiscard]] Result<void> take_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
-                                         std::span<const roles::SignedStatuses> fetched);
+                                         std::span<const TransactionHash> asked, std::span<const roles::SignedStatuses> fetched);
 
 }  // namespace caduceus

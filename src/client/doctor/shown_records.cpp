@@ -14,8 +14,11 @@ namespace {
 std::optional<roles::KnownStatus> known_status(const DoctorSession& session, const FetchedRecord& record) {
   return session.step().get(roles::known_statuses, {record.hospital, record.file.htxm});
 }
-clinical::RecordStatus status_in(const std::optional<roles::KnownStatus>& known) {
-  return known ? chart_status(known->status.state) : clinical::RecordStatus::unknown;
+clinical::RecordStatus status_in(const DoctorSession& session, const FetchedRecord& record) {
+  const auto known = known_status(session, record);
+  const bool holds =
+      known && (has_ended(known->status.state) || !session.step().get(roles::unconfirmed_records, {record.hospital, record.file.htxm}));
+  return holds ? chart_status(known->status.state) : clinical::RecordStatus::unknown;
 }
 roles::RecordOrigin fetched_origin(const FetchedRecord& record, const std::optional<roles::KnownStatus>& known) {
   if (record.file.on_chain) return roles::origin_of(record.file.on_chain->doctor);
@@ -48,8 +51,8 @@ ReceivedRows received_rows(const DoctorSession& session, const std::vector<Fetch
     }
     const auto known = known_status(session, record);
     row.origin = fetched_origin(record, known);
-    row.status = status_in(known);
-    row.status_text = status_text(clinical::Formatter(session.language()), status_in(known));
+    row.status = status_in(session, record);
+    row.status_text = status_text(clinical::Formatter(session.language()), status_in(session, record));
     if (known) row.status_as_of = known->as_of;
     if (known && known->status.corrected_by) row.corrected_by = to_hex(*known->status.corrected_by);
   }
@@ -66,7 +69,7 @@ void add_records(const DoctorSession& session, const std::vector<FetchedRecord>&
     const auto known = known_status(session, record);
     if (const auto origin = author_in_words(session.language(), fetched_origin(record, known)); !origin.empty())
       report.say("  ! " + origin);
-    const std::string status = status_text(clinical::Formatter(session.language()), status_in(known));
+    const std::string status = status_text(clinical::Formatter(session.language()), status_in(session, record));
     if (!status.empty()) report.say("  ! " + status);
     report.say("    " + record.path.string()).say("    " + session.say(state));
   }

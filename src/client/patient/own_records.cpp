@@ -14,6 +14,7 @@
 #include "core/clinical/plain_names.h"
 #include "core/clinical/record_heading.h"
 #include "core/clinical/search.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/patient/patient_news.h"
@@ -129,7 +130,7 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .height = record.on_med ? std::optional(record.on_med->height.value()) : std::nullopt,
           .replaced_by = correction == corrections.end() ? std::nullopt : std::optional(correction->second.by),
           .withdrawn = correction != corrections.end() && correction->second.withdraws,
-          .status = chart_status(state),
+          .status = pat::status_in_wallet(step, record, state),
           .excluded = is_excluded,
           .indexed = indexed && indexed->is_on_med};
 }
@@ -163,6 +164,7 @@ void say_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& shown
     if (found == listed.end()) continue;
     const PatientRecordRow& row = *found->second;
     rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
+    if (row.status.text() == "unknown" && !record.erased) rows.back().at(3) = wallet.say(Failure("lost by the hospital"));
     if (describes) rows.back().back() = one_line(clinical::Formatter(wallet.language()).clauses({row.heading, row.contents}));
     for (const std::string& excerpt : row.excerpts) rows.push_back({"", "", "", "", "  " + excerpt});
   }
@@ -181,7 +183,7 @@ PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pa
   for (const pat::HeldRecord& record : all) {
     if (found.records.size() == input.newest) break;
     if (!only.empty() && !only.contains(to_string(record.name()))) continue;
-    const roles::RecordState state = revisions.status_of(record.notice.terms).state;
+    const roles::RecordState state = pat::state_of(step, revisions, record);
     const bool is_new = !has_ended(state) && pat::is_new_record(step, record, wall_clock());
     if (input.is_new && !is_new) continue;
     PatientRecordRow row = record_row(step, record, corrections, state, excluded.contains(record.htxm()));
@@ -276,6 +278,11 @@ Corrections corrections_of(const roles::WriteSet& step) {
     const auto by = step.get(pat::records_by_hash, later);
     const auto earlier = step.get(pat::records_by_hash, *note.replaces);
     if (by && earlier && by->hospital == earlier->hospital) all[*note.replaces] = {to_string(*by), note.withdraws};
+    return true;
+  });
+  step.for_each_under(pat::record_losses, {}, [&](const pat::RecordName& name, const pat::RecordLoss& loss) {
+    const auto record = step.get(pat::held_records, name);
+    if (record && loss.resent_as) all.insert({record->htxm(), {to_string(pat::RecordName{name.hospital, *loss.resent_as}), false}});
     return true;
   });
   return all;

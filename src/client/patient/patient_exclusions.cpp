@@ -7,6 +7,7 @@
 #include "client/patient/record_history.h"
 #include "client/patient/recovery.h"
 #include "core/clinical/presentation.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
@@ -81,7 +82,7 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   for (const Identity& hospital : hospitals) add(hospital, roles::subject_of(hospital), "", "");
   const roles::Revisions revisions = pat::revisions_of(step);
   for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if (revisions.status_of(record.notice.terms).state != roles::RecordState::current || record.erased) continue;
+    if (pat::state_of(step, revisions, record) != roles::RecordState::current || record.erased) continue;
     add(record.name().hospital, revisions.first_version(record.htxm()), to_string(record.name()), title_after_day(record.notice));
   }
   report.say_in_columns(rows);

@@ -11,6 +11,7 @@
 #include "core/clinical/mentions.h"
 #include "core/clinical/plain_names.h"
 #include "core/roles/desk_notice.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_index.h"
 #include "core/roles/record_origin.h"
@@ -63,13 +64,14 @@ struct OwnChart {
 bool is_fhir(const pat::HeldRecord& record) { return record.notice.media_type.value.starts_with("application/fhir+json"); }
 bool is_long(const pat::HeldRecord& record) { return record.notice.size > roles::RecordNotice::most_inline; }
 
-clinical::Source source_of(const pat::HeldRecord& record, const roles::Revisions& revisions) {
+clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& record, const roles::Revisions& revisions) {
   const roles::RecordNotice& notice = record.notice;
-  const roles::RecordState state = revisions.status_of(notice.terms).state;
+  const roles::RecordState state = pat::state_of(step, revisions, record);
   clinical::Source source{to_string(record.name()),         short_name(record.name().hospital),
                           title_after_day(notice),          day_of(notice),
                           seconds_at(notice.terms.written), std::uint64_t{notice.place.batch} << 32U | notice.place.index};
-  source.status = chart_status(state);
+  source.status = pat::status_in_wallet(step, record, state);
+  source.is_unconfirmed = source.status == clinical::RecordStatus::unknown;
   source.id = to_hex(record.htxm());
   source.origin = roles::origin_of(notice.terms.doctor);
   const bool is_notice = state == roles::RecordState::withdrawal || roles::is_desk_notice(notice.terms.doctor);
@@ -124,8 +126,9 @@ Result<Reported<ViewedRecord>> show(Wallet& wallet, const ShowInput& input) {
   TRY(const RecordContent content, content_of(wallet, to_string(record.name())));
   LongRecords own;
   if (is_long(record)) own.emplace(record.htxm(), as_text(content.bytes));
-  auto report = record_report(clinical::Resources(as_text(content.bytes)), source_of(record, pat::revisions_of(wallet.step())),
-                              summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
+  auto report =
+      record_report(clinical::Resources(as_text(content.bytes)), source_of(wallet.step(), record, pat::revisions_of(wallet.step())),
+                    summary_of(wallet.step(), std::move(own), wallet.language(), wall_clock(), {}, &wallet).chart);
   report.troubles = freshness.troubles;
   return report;
 }
@@ -136,7 +139,7 @@ LongRecords fetch_long_records(Wallet& wallet, std::vector<std::string>& trouble
   const roles::Revisions revisions = pat::revisions_of(wallet.step());
   LongRecords all;
   for (const pat::HeldRecord& record : pat::records_of(wallet.step())) {
-    if (!is_fhir(record) || !is_long(record) || record.erased || has_ended(revisions.status_of(record.notice.terms).state)) continue;
+    if (!is_fhir(record) || !is_long(record) || record.erased || has_ended(pat::state_of(wallet.step(), revisions, record))) continue;
     const auto content = content_of(wallet, to_string(record.name()));
     if (content) all.emplace(record.htxm(), as_text(content->bytes));
     if (!content) troubles.push_back(to_string(record.name()) + ": " + wallet.say(content.error()));
@@ -163,7 +166,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
   clinical::ChartInput input{
       {}, [&](std::size_t source) { return summary.json_of(step, source); }, coverage_of(step, language, names), language, seconds_at(now)};
   for (const pat::HeldRecord& record : summary.records) {
-    clinical::Source& source = input.sources.emplace_back(source_of(record, revisions));
+    clinical::Source& source = input.sources.emplace_back(source_of(step, record, revisions));
     if (names != nullptr) source.hospital_name = names->display_name(record.name().hospital);
     const bool is_away = source.content == clinical::Content::fhir && is_long(record) && !summary.long_records.contains(record.htxm());
     if (is_away) source.content = clinical::Content::not_fetched;

@@ -2,6 +2,7 @@
 
 #include "client/patient/access_logs.h"
 #include "client/patient/error_reports.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
@@ -45,13 +46,19 @@ Result<roles::History> ask_history(Wallet& wallet, const Identity& hospital, rol
 // Returns how many entries the hospital's access log has of the patient.
 Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Synced& synced) {
   wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
-  bool has_all = true, is_first = true;
-  for (roles::AskHistory ask{pat::cursor_at(wallet.step(), hospital).after};;) {
+  bool has_all = true, is_first = true, has_started_over = false;
+  for (roles::AskHistory ask = pat::overlapping_ask(wallet.step(), hospital);;) {
     TRY(const roles::History page, ask_history(wallet, hospital, ask, std::exchange(is_first, false)));
     TRY(const bool has_page, fetch_missed(wallet, hospital, page, synced));
     has_all = has_all && has_page;
     roles::WriteSet step = wallet.step();
+    if (pat::note_losses(step, hospital, ask, page) && !std::exchange(has_started_over, true)) {
+      TRY_VOID(wallet.commit(step));
+      ask = {};
+      continue;
+    }
     pat::take_history(step, hospital, ask, page, wall_clock());
+    if (page.is_all) pat::match_resent(step, hospital, wall_clock());
     TRY_VOID(wallet.commit(step));
     if (page.is_all) {
       TRY_VOID(tell_exclusions(wallet, hospital));

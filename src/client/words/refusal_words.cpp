@@ -161,7 +161,7 @@ const auto refusal_sentences = std::to_array<RefusalWords>({
     // Records.
     {"record_unknown", "there is no such record at this hospital: look for its number in the list of records"},
     {"record_place", "records have numbers like 1.2: look for it in the list of records"},
-    {"record_erased", "the hospital has permanently erased this record: request the others without it"},
+    {"record_erased", "the hospital has erased this record, or lost it in a restore: request the others without it"},
     {"record_hash", not_the_record},
     {"answer_records", not_the_record},
     {"record_not_on_chain", "the record is not confirmed yet: try again in a few minutes"},

@@ -52,6 +52,24 @@ void label_strangers(Chart& chart) {
   }
 }
 
+// Such a record stays in the chart: it may be the only copy of an allergy.
+void warn_of_unconfirmed(Chart& chart) {
+  const Formatter format(chart.language);
+  std::map<std::string, std::size_t> counts;  // by hospital
+  for (const Source& one : chart.sources) {
+    if (one.is_unconfirmed && one.feeds_chart() && one.content != Content::notice) ++counts[first_of({one.hospital_name, one.hospital})];
+  }
+  for (const auto& [hospital, count] : counts) {
+    chart.patient_warnings.push_back(
+        format.say("{0} no longer confirms some records ({1}), and may have lost data. Check with it before you rely on its entries."_t,
+                   {hospital, std::to_string(count)}));
+  }
+  for (Entry& entry : chart.entries) {
+    if (chart.sources[entry.source].is_unconfirmed)
+      entry.labels.push_back(format.say("may be outdated: the hospital no longer confirms it"_t));
+  }
+}
+
 void add_source(Chart& chart, std::size_t source, RecordEntries record, std::vector<Person>& people) {
   if (!record.is_fhir) chart.sources[source].content = Content::unreadable;
   const std::size_t first = chart.entries.size();
@@ -116,6 +134,7 @@ Chart chart_of(ChartInput input) {
   chart.newest = reconcile_versions(chart);
   merge_entries(chart);
   warn_of_missed_entries(chart, std::move(missed));
+  warn_of_unconfirmed(chart);
   return chart;
 }
 

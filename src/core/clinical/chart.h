@@ -40,6 +40,7 @@ struct Source {
   bool is_own = false;  // the chart's reader wrote it, and knows its text
   std::string letters{};  // the text of its files, where a caller has read them to look for mentions
   RecordOrigin origin = RecordOrigin::doctor;
+  bool is_unconfirmed = false;  // its hospital has answered, and left it out
 
   [[nodiscard]] bool feeds_chart() const { return status == RecordStatus::current || status == RecordStatus::unknown; }
   // Says whether the chart names what it lacks without the record. A system replaces a whole record to change one entry,

@@ -51,13 +51,13 @@ caduceus_library(patient_roles
           patient/emergency_scan.h
           patient/patient_access_list.h patient/patient_accesses.h patient/patient_grants.h patient/patient_index.h
           patient/index_conflicts.h patient/patient_devices.h patient/replication.h patient/shared_tables.h
-          patient/patient_error_reports.h
+          patient/patient_error_reports.h patient/lost_records.h
           patient/patient_letters.h patient/patient_matching.h patient/patient_records.h patient/patient_recovery.h patient/patient_history.h
           patient/patient_locks.h patient/patient_notifications.h
   SOURCES patient/patient.cpp patient/patient_succession.cpp patient/patient_news.cpp
           patient/emergency_scan.cpp patient/patient_access_list.cpp patient/patient_accesses.cpp patient/patient_grants.cpp
           patient/index_conflicts.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
-          patient/patient_error_reports.cpp
+          patient/patient_error_reports.cpp patient/lost_records.cpp
           patient/patient_index.cpp patient/patient_letters.cpp patient/patient_matching.cpp patient/patient_records.cpp
           patient/patient_recovery.cpp patient/patient_slot_upkeep.cpp patient/patient_history.cpp
           patient/patient_locks.cpp
@@ -71,7 +71,7 @@ caduceus_test(roles
           hospital/console_service_test.cpp hospital/hospital_notifications_test.cpp hospital/hospital_numbers_test.cpp
           hospital/hospital_readmission_test.cpp hospital/hospital_sealed_backups_test.cpp hospital/hospital_shares_test.cpp
           hospital/hospital_intake_test.cpp hospital/register_search_test.cpp
-          hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp
+          hospital/hospital_error_reports_test.cpp hospital/service_records_test.cpp patient/patient_error_reports_test.cpp patient/lost_records_test.cpp
           hospital/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/patient_access_list_test.cpp patient/patient_index_test.cpp
           patient/replication_test.cpp
           patient/patient_letters_test.cpp patient/patient_news_test.cpp patient/patient_matching_test.cpp patient/patient_records_test.cpp

@@ -56,7 +56,7 @@ std::vector<TransactionHash> missed_records(const WriteSet& step, const Identity
 
 void take_history(WriteSet& step, const Identity& hospital, const AskHistory& asked, const History& page, Time now) {
   HospitalCursor cursor = cursor_at(step, hospital);
-  const bool follows_cursor = cursor.after == asked.after;
+  const bool follows_cursor = cursor.after >= asked.after;
   if (follows_cursor && page.is_all && missed_records(step, hospital, page).empty()) note_all_records_known(step, hospital);
   for (const History::Record& record : page.records.items) {
     if (!follows_cursor || is_missed(step, hospital, record)) break;

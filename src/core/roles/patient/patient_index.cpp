@@ -7,6 +7,7 @@
 #include "core/roles/desk_notice.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/index_conflicts.h"
+#include "core/roles/patient/lost_records.h"
 #include "core/roles/patient/patient_history.h"
 #include "core/roles/patient/patient_records.h"
 
@@ -81,7 +82,7 @@ Checked<med::PutEntry> entry_of(const WriteSet& step, const MedAccount& account,
 std::set<TransactionHash> replaced_records(const WriteSet& step) {
   std::set<TransactionHash> all = excluded_records(step);
   step.for_each_under(held_records, {}, [&](const RecordName& /*name*/, const HeldRecord& record) {
-    if (record.erased || is_desk_notice(record.notice.terms.doctor)) all.insert(record.htxm());
+    if (record.erased || is_desk_notice(record.notice.terms.doctor) || is_resent(step, record)) all.insert(record.htxm());
     return true;
   });
   step.for_each_under(record_notes, {}, [&](const TransactionHash& later, const RecordNote& note) {

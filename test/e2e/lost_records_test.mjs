@@ -1,0 +1,90 @@
+// A restore loses what the EHR has sent. Charts say so, and once the EHR has sent it again, its later changes reach them.
+//   node lost_records_test.mjs BUILD
+import assert from 'node:assert/strict';
+import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
+import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { Agent } from './fhir/agent.mjs';
+import { until } from './newcomers.mjs';
+import { loseInRestore, untilPublished } from './notes.mjs';
+
+const net = new Devnet(forTest('lost-records'));
+const port = net.port + 44;
+const feed = Object.assign(new Agent(), { base: `http://127.0.0.1:${port}/fhir/R4` });
+const hospital = (...args) => net.of('h2', 'hospital', ...args);
+const patient = (...args) => net.of('pat-a', 'patient', ...args);
+const newToken = async () => (await hospital('token', 'make', '--name', 'ehr', '--may', 'write')).token;
+
+function prescribe(token, id) {
+  const body = {
+    resourceType: 'MedicationRequest',
+    id,
+    status: 'active',
+    intent: 'order',
+    subject: { reference: 'Patient?identifier=urn:example:mrn|501' },
+    medicationCodeableConcept: { text: id },
+  };
+  return feed.must(201, `MedicationRequest/${id}`, { method: 'PUT', token, body, connection: 'close' });
+}
+
+async function catchUp() {
+  await untilPublished(net, 'h2');
+  await until('the index has the current records, and no others', async () => {
+    await patient('sync');
+    await patient('publish');
+    const { records } = await patient('records', '--verify');
+    return records.every((one) => !one.kind || one.indexed === (one.status === 'current' && !one.excluded));
+  });
+}
+
+async function emergencyChart(doctor) {
+  const emergency = (...args) => net.attemptOf(doctor, 'doctor', 'emergency', ...args, ...net.withPin);
+  const opened = await emergency('open', '--card', net.path('emergency card'), '--reason', '1');
+  assert.equal(opened.status, 0, opened.err);
+  return (await emergency('read', '--case', opened.json.case, '--all', '--out', net.path(`read by ${doctor}`))).json.summary;
+}
+
+// A medicine that is labelled as possibly outdated ends in a question mark.
+function expectChart(chart, medicines, unconfirmed) {
+  assert.deepEqual(chart.medicines.map((one) => one.name + (/may be outdated/.test(one.text) ? '?' : '')).sort(), medicines);
+  const counts = chart.patient.warnings.map((text) => Number(text.match(/no longer confirms some records \((\d+)\)/)?.[1]));
+  assert.deepEqual(counts, unconfirmed ? [unconfirmed] : []);
+}
+
+await runAndReset(net, async () => {
+  net.serveOptions.h2 = ['--fhir', `${port}`];
+  await net.up();
+  await patient('visit', '--hospital', 'h2');
+  await hospital('identifiers', '--system', 'urn:example:mrn');
+  const { identity } = await patient('status', '--offline');
+  await hospital('name-patient', '--patient', identity, '--known-as', 'Greta Holm', '--born', '1955-04-03');
+  await hospital('bind-number', '--patient', identity, '--number', '501');
+  await patient('emergency', 'card', '--out', net.path('emergency card'));
+  let token = await newToken();
+  await prescribe(token, 'Warfarin');
+  const heldChart = async () => (await net.of('dr-okafor', 'doctor', 'chart', '--patient', net.path('pat-a', 'card'))).summary;
+  const late = ['Digoxin', 'Insulin', 'Lithium'];
+  await loseInRestore(net, 'h2', async () => {
+    for (const name of late) await prescribe(token, name);
+    await patient('sync');
+    await patient('exclude', '--record', 'h2:4.1', '--yes');
+    await catchUp();
+    verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1', '2.1'] })), 2);
+    expectChart(await heldChart(), ['Digoxin', 'Warfarin'], 0);
+  });
+  await until('h2 has caught up', async () => (await hospital('status')).votes_again === 0);
+  await patient('sync');
+  expectChart(await patient('summary'), ['Digoxin?', 'Insulin?', 'Lithium?', 'Warfarin'], 3);
+  // The hospital has also lost its log of this fetch, so it would announce no correction of either record.
+  expectChart(await heldChart(), ['Digoxin?', 'Warfarin?'], 2);
+  expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2);
+
+  token = await newToken();
+  for (const name of late) await prescribe(token, name);
+  await feed.must(200, 'MedicationRequest/Digoxin', { method: 'DELETE', token });
+  await catchUp();
+  expectChart(await patient('summary'), ['Insulin', 'Lithium', 'Warfarin'], 0);
+  expectChart(await emergencyChart('dr-chen'), ['Insulin', 'Warfarin'], 0);
+  verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] })), 1);
+  expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
+  await net.down();
+});
