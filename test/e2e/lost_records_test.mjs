@@ -14,16 +14,16 @@ const hospital = (...args) => net.of('h2', 'hospital', ...args);
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
 const newToken = async () => (await hospital('token', 'make', '--name', 'ehr', '--may', 'write')).token;
 
-function prescribe(token, id) {
+function prescribe(token, id, newStatus) {
   const body = {
     resourceType: 'MedicationRequest',
     id,
-    status: 'active',
+    status: newStatus ?? 'active',
     intent: 'order',
     subject: { reference: 'Patient?identifier=urn:example:mrn|501' },
     medicationCodeableConcept: { text: id },
   };
-  return feed.must(201, `MedicationRequest/${id}`, { method: 'PUT', token, body, connection: 'close' });
+  return feed.must(newStatus ? 200 : 201, `MedicationRequest/${id}`, { method: 'PUT', token, body, connection: 'close' });
 }
 
 async function catchUp() {
@@ -61,7 +61,8 @@ await runAndReset(net, async () => {
   await patient('emergency', 'card', '--out', net.path('emergency card'));
   let token = await newToken();
   await prescribe(token, 'Warfarin');
-  const heldChart = async () => (await net.of('dr-okafor', 'doctor', 'chart', '--patient', net.path('pat-a', 'card'))).summary;
+  const heldChart = async (doctor = 'dr-okafor') =>
+    (await net.of(doctor, 'doctor', 'chart', '--patient', net.path('pat-a', 'card'))).summary;
   const late = ['Digoxin', 'Insulin', 'Lithium'];
   await loseInRestore(net, 'h2', async () => {
     for (const name of late) await prescribe(token, name);
@@ -76,6 +77,9 @@ await runAndReset(net, async () => {
   expectChart(await patient('summary'), ['Digoxin?', 'Insulin?', 'Lithium?', 'Warfarin'], 3);
   // The hospital has also lost its log of this fetch, so it would announce no correction of either record.
   expectChart(await heldChart(), ['Digoxin?', 'Warfarin?'], 2);
+  const who = 'dr-lee';
+  await fetchGrant(net, await share(net, { who, patient: 'pat-a', hospital: 'h2', records: ['1.1', '3.1'] }), { who });
+  assert.match((await heldChart(who)).gaps.join(), /Unread records mention: .*Insulin/);
   expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2);
 
   token = await newToken();
@@ -86,5 +90,14 @@ await runAndReset(net, async () => {
   expectChart(await emergencyChart('dr-chen'), ['Insulin', 'Warfarin'], 0);
   verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] })), 1);
   expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
+
+  // A doctor who skips a version is not told to ask for it.
+  await prescribe(token, 'Warfarin', 'on-hold');
+  assert.match((await heldChart()).patient.warnings.join(), /Missing or outdated here: Warfarin/);
+  await prescribe(token, 'Warfarin', 'stopped');
+  await catchUp();
+  const newest = (await patient('records')).records.at(-1).place;
+  verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: [newest] })), 1);
+  expectChart(await heldChart(), ['Digoxin?'], 1);
   await net.down();
 });

@@ -60,6 +60,22 @@ async function rewriteRefusedCorrection(wrong) {
   assert.equal(all.find((one) => one.htxm === records[0].htxm).lost, undefined);
 }
 
+async function stopLostPrescription() {
+  const doctor = (command, ...args) => net.of('dr-chen', 'doctor', command, ...card, ...args);
+  const patientsMedicines = async () => {
+    await net.of('pat-a', 'patient', 'sync');
+    return (await net.of('pat-a', 'patient', 'summary')).medicines.map((one) => one.name);
+  };
+  await loseInRestore(net, 'h2', async () => {
+    await doctor('prescribe', '--medicine', 'Methotrexate', '--dosage', 'weekly');
+    assert.deepEqual(await patientsMedicines(), ['Methotrexate']);
+  });
+  const [line] = (await doctor('chart')).summary.medicines;
+  assert.match(line.text, /Methotrexate.*no longer confirms/);
+  await doctor('stop', '--entry', line.id, '--reason', 'nausea');
+  assert.deepEqual(await patientsMedicines(), []);
+}
+
 await runAndReset(net, async () => {
   await net.up();
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
@@ -71,5 +87,6 @@ await runAndReset(net, async () => {
     await agent.stop();
   }
   await rewriteRefusedCorrection(wrong);
+  await stopLostPrescription();
   await net.down();
 });

@@ -182,7 +182,8 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
 std::string cache_key(const ReadableRecord& one) {
   const int standing = !one.fetched ? 0 : !one.fetched->on_chain ? 1 : one.fetched->on_chain->is_final ? 2 : 3;
   return one.name() + one.title + one.hospital_name + file_key(one) + std::string(name_of(one.status)) + std::to_string(standing) +
-         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + (one.is_unconfirmed ? "?\n" : "\n");
+         std::to_string(one.written.value()) + (one.corrected_by ? to_hex(*one.corrected_by) : "") + clinical::joined(one.keywords, " ") +
+         (one.is_unconfirmed ? "?\n" : "\n");
 }
 
 std::string DoctorChart::json_of(std::size_t source) const {

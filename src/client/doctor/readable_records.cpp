@@ -170,6 +170,8 @@ class Shelf {
       const auto file = std::ranges::find(history.files.items, place, &roles::FetchedFile::place);
       const bool came = file != history.files.items.end();
       if (came) take_file(record, *file);
+      // The chart names what was asked for in vain: it may be an allergy.
+      if (!came && asked.contains({to_hex(policy.id), place})) record.keywords = {record.title};
       // What was asked for and did not come is not asked for by itself again: each answer is a use, and she sees it.
       if (has_uses && (came || !asked.contains({to_hex(policy.id), place}))) record.fetch_by = policy.id;
     }

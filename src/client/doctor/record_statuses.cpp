@@ -40,9 +40,14 @@ Result<void> take_statuses(DoctorSession& session, const Identity& hospital, con
 
 std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vector<ReadableRecord>& records, Time since) {
   std::map<std::pair<Identity, Identity>, std::vector<TransactionHash>> due;  // by hospital and patient
+  std::set<std::optional<TransactionHash>> held;
+  for (const ReadableRecord& one : records) held.insert(one.htxm);
   for (const ReadableRecord& one : records) {
     const bool may_change = one.status == clinical::RecordStatus::current || one.status == clinical::RecordStatus::unknown;
-    if (one.fetched && may_change && one.status_as_of < since) due[{one.hospital, one.patient}].push_back(one.fetched->htxm);
+    // The doctor may have skipped that correction, and hold a later one.
+    const bool lacks_correction = one.corrected_by && !held.contains(one.corrected_by);
+    if (one.htxm && one.place && (may_change || lacks_correction) && one.status_as_of < since)
+      due[{one.hospital, one.patient}].push_back(*one.htxm);
   }
   std::set<Identity> silent;
   std::vector<std::string> troubles;

@@ -11,7 +11,7 @@ namespace caduceus {
 [[nodiscard]] Result<void> ask_statuses(DoctorSession& session, const Identity& hospital, const Identity& patient,
                                         std::span<const TransactionHash> records);
 
-// Asks about those of the records that were fetched, have not ended, and were last asked about before `since`. Returns troubles.
+// Asks about the fetched or delivered records whose status can change, and was last stated before `since`. Returns troubles.
 std::vector<std::string> refresh_statuses(DoctorSession& session, const std::vector<ReadableRecord>& records, Time since);
 
 // These are the two halves of ask_statuses(). Any thread may do the first.
