@@ -1,6 +1,8 @@
 // Draws components without a browser, and returns their text and links. Effects do not run, so folded parts stay closed.
 /** @jsxImportSource preact */ /** @jsxRuntime automatic */
 import { render, type VNode } from "preact";
+import type { HeldRecord } from "../src/patient/operations.ts";
+import { RecordList } from "../src/patient/record_list.tsx";
 import type { Chart, Shown } from "../src/records/chart.ts";
 import { ChartView } from "../src/records/chart_view.tsx";
 import { RecordView } from "../src/records/record_view.tsx";
@@ -36,3 +38,4 @@ function draw(component: VNode) {
 
 export const drawChart = (chart: Chart) => draw(<ChartView of={chart} sourceAddress={(record) => record} />);
 export const drawRecord = (shown: Shown) => draw(<RecordView of={shown} />);
+export const drawRecordList = (records: HeldRecord[]) => draw(<RecordList of={records} />);

@@ -6,7 +6,7 @@ import { load } from "./load.mjs";
 
 const { decodeBase64, textOf } = await load("records/documents.ts");
 const { runsOf } = await load("records/record_view.tsx");
-const { drawChart, drawRecord } = await load("../test/draw.tsx");
+const { drawChart, drawRecord, drawRecordList } = await load("../test/draw.tsx");
 
 function assertInOrder(text, parts) {
   let from = 0;
@@ -123,4 +123,10 @@ test("an attachment's text is read in any usual encoding, and markup becomes tex
   assert.equal(textOf(Buffer.from(page), "text/html"), "Takes <5 mg> of\niron\ndaily");
   assert.equal(textOf(Buffer.from("%PDF"), "application/pdf"), "");
   for (const data of ["", "no base64!"]) assert.equal(decodeBase64(data), undefined);
+});
+
+test("a patient's list marks the records that the hospital has lost", () => {
+  const record = { hospital: "h1", place: "1.1", heading: "Digoxin", date: "2026-03-01", origin: "doctor", excerpts: [] };
+  const isMarked = (status, state = "anchored") => drawRecordList([{ ...record, status, state }]).text.includes("Lost by the hospital");
+  assert.deepEqual([isMarked("unknown"), isMarked("current"), isMarked("corrected"), isMarked("unknown", "erased")], [true, false, false, false]);
 });

@@ -25,6 +25,7 @@ function RecordLink({ of: record }: { of: HeldRecord }) {
       hint={`${formatDay(record.date)} · ${hospitalName(record.hospital)}`}
     >
       {!isCurrent(record) && <span class="tag warning">{say(ending)}</span>}
+      {isCurrent(record) && record.status === "unknown" && <span class="tag warning">{say("lost_by_hospital")}</span>}
       {record.excluded && <span class="tag warning">{say("excluded")}</span>}
       <OriginMark origin={record.origin} />
       {(record.excerpts.length > 0 ? record.excerpts : [record.contents]).map((text) => (

@@ -113,6 +113,7 @@ export const { say, tell, table } = wordsOf({
   by_doctor: ["by {doctor}, {hospital}", "{hospital}的{doctor}"],
   give_this: ["Share", "授权医生查看"],
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
+  lost_by_hospital: ["Lost by the hospital", "医院已丢失"],
   withdrawn: ["Withdrawn by the doctor", "医生已撤回"],
   erased: ["Erased by the hospital", "医院已删除"],
 
