@@ -350,6 +350,7 @@ async function paging() {
   await shows(50);
   await clerk.press('Next page');
   await shows(3);
+  assert.equal(await clerk.page.locator('h1:focus').textContent(), 'Patients');
   await look(clerk, 'second-page');
   await clerk.press('Previous page');
   await shows(50);

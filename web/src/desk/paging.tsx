@@ -14,7 +14,12 @@ interface Paging {
 export function usePaging(search: unknown): Paging {
   const of = JSON.stringify(search);
   const [kept, keep] = useKept("pages", { of, cursors: [] as string[] });
-  return { cursors: kept.of === of ? kept.cursors : [], turn: (cursors) => keep({ of, cursors }) };
+  const turn = (cursors: string[]) => {
+    keep({ of, cursors });
+    // The pressed button goes while the page loads, and would take the keyboard's focus with it.
+    document.querySelector<HTMLElement>(".page h1")?.focus();
+  };
+  return { cursors: kept.of === of ? kept.cursors : [], turn };
 }
 
 export function PageButtons({ cursors, turn, next, rows }: Paging & { next: string | undefined; rows: number }) {
