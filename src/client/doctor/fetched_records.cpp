@@ -30,6 +30,7 @@ struct Arrived {
   Bytes32 record{};  // hEMR of what was opened
   std::string ending;
   CopyWriter file;
+  std::filesystem::path stem{};  // the file's path, without the ending
 };
 // Why a record did not arrive: refused here, or what the network or the disk did.
 struct Trouble {
@@ -94,10 +95,12 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
   const WantedRecord& wanted = request.wanted[i];
   if (whole != nullptr ? whole->bodies.items[i].value.empty() : streamed->sizes.items[i] == 0) return trouble(Reject::record_erased);
   const bool is_shown = whole != nullptr || streamed->sizes.items[i] <= longest_copy_shown;
-  CopyWriter file(out.folder / (request.hospital.name.value + "-" + to_text(wanted.place)), is_shown ? out.key : nullptr);
+  const std::filesystem::path stem = out.folder / (request.hospital.name.value + "-" + to_text(wanted.place));
+  CopyWriter file(stem, is_shown ? out.key : nullptr);
   Opened arrived = whole != nullptr ? open_whole(key, wanted.title, whole->bodies.items[i].value, std::move(file))
                                     : open_parts(hospital, request, *streamed, static_cast<std::uint32_t>(i), key, std::move(file));
   if (arrived && wanted.htxm && *wanted.htxm != arrived->head.htxm) return trouble(Reject::record_hash);
+  if (arrived) arrived->stem = stem;
   return arrived;
 }
 
@@ -221,6 +224,8 @@ class Receiver {
       }
       return tl::unexpected(std::move(lost));
     }
+    const auto is_free = set_aside_other(session_, opened->stem.string() + opened->ending, opened->head.salt, opened->record);
+    if (!is_free) return not_written(is_free.error());
     const auto path = opened->file.become_unsynced(opened->ending);
     if (!path) return not_written(path.error());
     const auto given = unpack_original(session_, *path);

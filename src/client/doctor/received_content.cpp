@@ -133,6 +133,28 @@ bool is_for_copies(const DoctorSession& session, const std::filesystem::path& ou
   return !error && std::filesystem::canonical(out, error).parent_path() == received;
 }
 
+Result<void> set_aside_other(const DoctorSession& session, const std::filesystem::path& file, const Bytes32& salt, const Bytes32& record) {
+  constexpr std::size_t part_size = 64U << 10U;
+  std::error_code error;
+  const std::uint64_t size = std::min<std::uint64_t>(std::filesystem::file_size(file, error), UINT32_MAX);
+  if (error || is_for_copies(session, file.parent_path())) return {};
+  RecordHasher hasher(salt, static_cast<std::uint32_t>(size));
+  for (std::uint64_t at = 0; at < size; at += part_size) {
+    TRY(std::string part, formats::file_part(file, at, part_size));
+    part.resize(std::min<std::uint64_t>(part_size, size - at));  // another program may be changing the file
+    hasher.add(as_bytes(part));
+  }
+  const Bytes32 found = hasher.finish();
+  if (found == record) return {};
+  std::filesystem::path aside = file;
+  aside.replace_extension("earlier-" + to_hex(found).substr(0, 8) + file.extension().string());
+  std::filesystem::rename(file, aside, error);
+  if (error) return failure("cannot write {0}: {1}", {aside.string(), Failure(error.message())});
+  session.tell(session.say(
+      Failure("{0} had other content, which is now in {1}: use one directory for each patient", {file.string(), aside.string()})));
+  return {};
+}
+
 Result<std::filesystem::path> unpack_original(const DoctorSession& session, const std::filesystem::path& record) {
   const bool is_derived = formats::file_part(record, 0, clinical::derived_beginning.size()).value_or("") == clinical::derived_beginning;
   if (!is_derived || is_for_copies(session, record.parent_path())) return record;
@@ -141,6 +163,7 @@ Result<std::filesystem::path> unpack_original(const DoctorSession& session, cons
   if (!original) return record;
   std::filesystem::path file = record;
   file.replace_extension(clinical::original_ending(original->media_type));
+  TRY_VOID(set_aside_other(session, file, {}, record_hash({}, original->bytes)));
   TRY_VOID(write_durably(file, original->bytes, IfExists::replace));
   return file;
 }

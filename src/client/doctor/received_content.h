@@ -26,6 +26,10 @@ constexpr const char* received_folder = "received";
 // Says whether what goes to this folder is a copy of the agent's own, which is encrypted and ends with its right.
 [[nodiscard]] bool is_for_copies(const DoctorSession& session, const std::filesystem::path& out);
 
+// Renames a file in the doctor's own directory unless it has this record hash, and says so. Every patient has a record "h2-1.1".
+[[nodiscard]] Result<void> set_aside_other(const DoctorSession& session, const std::filesystem::path& file, const Bytes32& salt,
+                                           const Bytes32& record);
+
 // Returns the file that a doctor is given of a fetched record. If a plain file outside the agent's copies holds a CDA
 // document or an HL7 v2 message, that original is written beside it, and is the one.
 [[nodiscard]] Result<std::filesystem::path> unpack_original(const DoctorSession& session, const std::filesystem::path& record);
