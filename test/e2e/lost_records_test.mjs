@@ -1,6 +1,7 @@
 // A restore loses what the EHR has sent. Charts say so, and once the EHR has sent it again, its later changes reach them.
 //   node lost_records_test.mjs BUILD
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fetch as fetchGrant, share, verified } from '../../tools/demo/consent.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { Agent } from './fhir/agent.mjs';
@@ -46,8 +47,19 @@ async function emergencyChart(doctor) {
 // A medicine that is labelled as possibly outdated ends in a question mark.
 function expectChart(chart, medicines, unconfirmed) {
   assert.deepEqual(chart.medicines.map((one) => one.name + (/may be outdated/.test(one.text) ? '?' : '')).sort(), medicines);
-  const counts = chart.patient.warnings.map((text) => Number(text.match(/no longer confirms some records \((\d+)\)/)?.[1]));
+  const counts = chart.patient.warnings.map((text) => Number(text.match(/no longer (?:confirms some|provides some unread) records \((\d+)\)/)?.[1]));
   assert.deepEqual(counts, unconfirmed ? [unconfirmed] : []);
+}
+
+async function fetchOverAnotherPatientsFile() {
+  const grant = await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] });
+  const read = (name) => readFileSync(net.path('fetched', name), 'utf8');
+  writeFileSync(net.path('fetched', 'h2-1.1.json'), 'Latex');
+  assert.match((await fetchGrant(net, grant)).err, /one directory for each patient/);
+  verified(await fetchGrant(net, grant), 1);
+  assert.match(read('h2-1.1.json'), /Warfarin/);
+  const setAside = readdirSync(net.path('fetched')).filter((name) => name.includes('.earlier-'));
+  assert.deepEqual(setAside.map(read), ['Latex']);
 }
 
 await runAndReset(net, async () => {
@@ -80,7 +92,9 @@ await runAndReset(net, async () => {
   const who = 'dr-lee';
   await fetchGrant(net, await share(net, { who, patient: 'pat-a', hospital: 'h2', records: ['1.1', '3.1'] }), { who });
   assert.match((await heldChart(who)).gaps.join(), /Unread records mention: .*Insulin/);
-  expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2);
+  const unaware = await emergencyChart('dr-lee');
+  expectChart(unaware, ['Warfarin'], 2);
+  assert.match(unaware.patient.warnings[0], /The list may be outdated/);
 
   token = await newToken();
   for (const name of late) await prescribe(token, name);
@@ -88,7 +102,7 @@ await runAndReset(net, async () => {
   await catchUp();
   expectChart(await patient('summary'), ['Insulin', 'Lithium', 'Warfarin'], 0);
   expectChart(await emergencyChart('dr-chen'), ['Insulin', 'Warfarin'], 0);
-  verified(await fetchGrant(net, await share(net, { patient: 'pat-a', hospital: 'h2', records: ['1.1'] })), 1);
+  await fetchOverAnotherPatientsFile();
   expectChart(await heldChart(), ['Digoxin?', 'Warfarin'], 1);
 
   // A doctor who skips a version is not told to ask for it.

@@ -76,6 +76,18 @@ async function stopLostPrescription() {
   assert.deepEqual(await patientsMedicines(), []);
 }
 
+async function repeatLostStop() {
+  const doctor = (command, ...args) => net.attemptOf('dr-chen', 'doctor', command, ...card, ...args);
+  const stop = () => doctor('stop', '--entry', 'Apixaban', '--reason', 'bleeding');
+  await doctor('prescribe', '--medicine', 'Apixaban', '--dosage', 'twice daily');
+  const before = await stored();
+  await loseInRestore(net, 'h2', async () => assert.equal((await stop()).status, 0));
+  assert.equal((await stop()).status, 0);
+  assert.match((await stop()).err, /no such current entry/);
+  assert.equal(await stored(), before + 1);
+  assert.match((await doctor('chart')).json.summary.patient.warnings.join(), /records of yours: \S+ Medicine stopped/);
+}
+
 await runAndReset(net, async () => {
   await net.up();
   await net.of('pat-a', 'patient', 'visit', '--hospital', 'h2');
@@ -88,5 +100,6 @@ await runAndReset(net, async () => {
   }
   await rewriteRefusedCorrection(wrong);
   await stopLostPrescription();
+  await repeatLostStop();
   await net.down();
 });

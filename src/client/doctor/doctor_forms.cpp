@@ -1,6 +1,7 @@
 // caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
 #include "client/doctor/doctor_chart.h"
 #include "client/doctor/doctor_writing.h"
+#include "client/doctor/record_statuses.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/hash.h"
 #include "core/roles/doctor/patient_names.h"
@@ -144,6 +145,7 @@ Result<Reported<WriteOutput>> sign_order(DoctorSession& session, const OrderForm
                    [&](const fhir::FormContext& context) { return order_resource(context, medicine, dosage, reason, input.days); });
 }
 
+// Returns null if no current line matches.
 Result<const clinical::Line*> line_to_end(const Session& session, const clinical::Chart& chart, clinical::Kind kind,
                                           const std::string& text) {
   using enum clinical::Section;
@@ -160,8 +162,16 @@ Result<const clinical::Line*> line_to_end(const Session& session, const clinical
       names += "\n  " + handle_of(chart, entry) + "  " + one_line(entry.name);
     }
   }
-  if (found.size() == 1) return found.front();
-  return found.empty() ? session.fail(Phrase::form_no_line) : session.fail(Phrase::form_several_lines, {names});
+  if (found.size() > 1) return session.fail(Phrase::form_several_lines, {names});
+  return found.empty() ? nullptr : found.front();
+}
+
+// What only a lost record has ended is still current for other doctors.
+std::shared_ptr<const DoctorChart> chart_without_lost(DoctorSession& session, const Identity& patient) {
+  for (const std::string& trouble : refresh_statuses(session, readable_records(session, patient), Time(UINT64_MAX))) session.tell(trouble);
+  std::vector<ReadableRecord> records = readable_records(session, patient);
+  std::erase_if(records, [](const ReadableRecord& one) { return one.is_own && one.is_unconfirmed; });
+  return std::make_shared<const DoctorChart>(chart_of(std::move(records), session.language(), session.now(), {}));
 }
 
 template <clinical::Kind kind>
@@ -170,8 +180,13 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   TRY(const std::string reason, field(session, "--reason", input.reason));
   TRY(const Identity patient, input.patient.read_identity(session));
   TRY_VOID(check_may_read(session));
-  const auto chart = chart_of(session, patient);
-  TRY(const clinical::Line* const line, line_to_end(session, chart->chart, kind, entry));
+  auto chart = chart_of(session, patient);
+  TRY(const clinical::Line* line, line_to_end(session, chart->chart, kind, entry));
+  if (line == nullptr) {
+    chart = chart_without_lost(session, patient);
+    TRY(line, line_to_end(session, chart->chart, kind, entry));
+  }
+  if (line == nullptr) return session.fail(Phrase::form_no_line);
   return sign_form(session, input, session.say(kind == clinical::Kind::medicine ? Phrase::form_stop : Phrase::form_resolve),
                    [&](const fhir::FormContext& context) { return ending_resource(context, chart->chart, *line, reason); });
 }

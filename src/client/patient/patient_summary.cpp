@@ -7,6 +7,7 @@
 #include "client/patient/own_records.h"
 #include "client/patient/patient_operations.h"
 #include "client/patient/patient_sync.h"
+#include "client/words/refusals.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/mentions.h"
 #include "core/clinical/plain_names.h"
@@ -81,10 +82,17 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
 
 std::vector<clinical::Coverage> coverage_of(const roles::WriteSet& step, Language language, const Session* names) {
   std::vector<clinical::Coverage> all;
+  const std::size_t missing = pat::count_missing_indexed(step);
+  if (missing > 0) {
+    const Failure gap("Your emergency index names records that are missing here ({0}). Ask your hospitals whether they have lost data.",
+                      {std::to_string(missing)});
+    all.push_back({in_words(language, gap), true});
+  }
   for (const Identity& hospital : pat::visited(step)) {
     const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
     if (cursor.asked == Time(0)) continue;
     const bool is_behind = cursor.complete != cursor.asked;
+    if (missing > 0 && !is_behind) continue;
     all.push_back({say(language, is_behind ? Phrase::wallet_behind : Phrase::wallet_caught_up,
                        {names != nullptr ? names->display_name(hospital) : short_name(hospital), to_text(cursor.complete)}),
                    is_behind});

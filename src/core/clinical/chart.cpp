@@ -55,14 +55,29 @@ void label_strangers(Chart& chart) {
 // Such a record stays in the chart: it may be the only copy of an allergy.
 void warn_of_unconfirmed(Chart& chart) {
   const Formatter format(chart.language);
-  std::map<std::string, std::size_t> counts;  // by hospital
-  for (const Source& one : chart.sources) {
-    if (one.is_unconfirmed && one.feeds_chart() && one.content != Content::notice) ++counts[first_of({one.hospital_name, one.hospital})];
+  constexpr std::size_t most_titles = 8;
+  std::map<std::string, std::size_t> held, unread;  // by hospital
+  Texts own;
+  for (const Source& one : std::views::reverse(chart.sources)) {
+    if (!one.is_unconfirmed || !one.feeds_chart()) continue;
+    if (one.is_own && own.size() <= most_titles) own.push_back(own.size() < most_titles ? one.title : "…");
+    if (one.content == Content::notice) continue;
+    ++(one.content == Content::not_fetched ? unread : held)[first_of({one.hospital_name, one.hospital})];
   }
-  for (const auto& [hospital, count] : counts) {
+  for (const auto& [hospital, count] : held) {
     chart.patient_warnings.push_back(
         format.say("{0} no longer confirms some records ({1}), and may have lost data. Check with it before you rely on its entries."_t,
                    {hospital, std::to_string(count)}));
+  }
+  // A record that has just been excluded looks the same as a lost one, and the reader is not to learn which it is.
+  for (const auto& [hospital, count] : unread) {
+    chart.patient_warnings.push_back(
+        format.say("{0} no longer provides some unread records ({1}). The list may be outdated, or they may be lost."_t,
+                   {hospital, std::to_string(count)}));
+  }
+  if (!own.empty()) {
+    chart.patient_warnings.push_back(format.say(
+        "Other doctors cannot get these records of yours: {0}. Write them again, if you have not yet."_t, {format.clauses(own)}));
   }
   for (Entry& entry : chart.entries) {
     if (chart.sources[entry.source].is_unconfirmed)

@@ -25,4 +25,7 @@ void match_resent(WriteSet& step, const Identity& hospital, Time now);
 // A lost record that has not ended has the status `unknown`.
 [[nodiscard]] clinical::RecordStatus status_in_wallet(const WriteSet& step, const HeldRecord& record, RecordState state);
 
+// Counts the records that the index names and the wallet lacks. A wallet recovered after a restore has no other trace of a loss.
+[[nodiscard]] std::size_t count_missing_indexed(const WriteSet& step);
+
 }  // namespace caduceus::roles::patient

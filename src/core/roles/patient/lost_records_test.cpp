@@ -1,6 +1,7 @@
 #include "core/roles/patient/lost_records.h"
 
 #include "core/roles/patient/patient_history.h"
+#include "core/roles/patient/patient_index.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -102,6 +103,14 @@ TEST_F(LostRecordsTest, a_long_record_replaces_only_one_of_its_title_and_size) {
   store(101, "");
   catch_up();
   EXPECT_EQ(fates(), "rrkk");
+}
+
+TEST_F(LostRecordsTest, a_recovered_wallet_misses_what_only_its_index_names) {
+  const HeldRecord kept = store(1, "a");
+  change([&](WriteSet& one) { one.put(indexed_records, kept.htxm(), IndexedRecord{}); });
+  EXPECT_EQ(count_missing_indexed(view()), 0U);
+  change([](WriteSet& one) { one.put(indexed_records, TransactionHash{}, IndexedRecord{}); });
+  EXPECT_EQ(count_missing_indexed(view()), 1U);
 }
 
 }  // namespace
