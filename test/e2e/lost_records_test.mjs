@@ -47,7 +47,9 @@ async function emergencyChart(doctor) {
 // A medicine that is labelled as possibly outdated ends in a question mark.
 function expectChart(chart, medicines, unconfirmed) {
   assert.deepEqual(chart.medicines.map((one) => one.name + (/may be outdated/.test(one.text) ? '?' : '')).sort(), medicines);
-  const counts = chart.patient.warnings.map((text) => Number(text.match(/no longer (?:confirms some|provides some unread) records \((\d+)\)/)?.[1]));
+  const counts = chart.patient.warnings.map((text) =>
+    Number(text.match(/no longer (?:confirms some|provides some unread) records \((\d+)\)/)?.[1]),
+  );
   assert.deepEqual(counts, unconfirmed ? [unconfirmed] : []);
 }
 

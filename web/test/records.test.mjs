@@ -128,5 +128,8 @@ test("an attachment's text is read in any usual encoding, and markup becomes tex
 test("a patient's list marks the records that the hospital has lost", () => {
   const record = { hospital: "h1", place: "1.1", heading: "Digoxin", date: "2026-03-01", origin: "doctor", excerpts: [] };
   const isMarked = (status, state = "anchored") => drawRecordList([{ ...record, status, state }]).text.includes("Lost by the hospital");
-  assert.deepEqual([isMarked("unknown"), isMarked("current"), isMarked("corrected"), isMarked("unknown", "erased")], [true, false, false, false]);
+  assert.deepEqual(
+    [isMarked("unknown"), isMarked("current"), isMarked("corrected"), isMarked("unknown", "erased")],
+    [true, false, false, false],
+  );
 });
