@@ -76,8 +76,8 @@ void warn_of_unconfirmed(Chart& chart) {
                    {hospital, std::to_string(count)}));
   }
   if (!own.empty()) {
-    chart.patient_warnings.push_back(format.say(
-        "Other doctors cannot get these records of yours: {0}. Write them again, if you have not yet."_t, {format.clauses(own)}));
+    chart.patient_warnings.push_back(
+        format.say("Other doctors cannot get these records of yours: {0}. Repeat those that still apply, once."_t, {format.clauses(own)}));
   }
   for (Entry& entry : chart.entries) {
     if (chart.sources[entry.source].is_unconfirmed)
