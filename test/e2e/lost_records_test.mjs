@@ -45,11 +45,9 @@ async function emergencyChart(doctor) {
 }
 
 // A medicine that is labelled as possibly outdated ends in a question mark.
-function expectChart(chart, medicines, unconfirmed) {
+function expectChart(chart, medicines, unconfirmed, warning = /no longer confirms some records \((\d+)\)/) {
   assert.deepEqual(chart.medicines.map((one) => one.name + (/may be outdated/.test(one.text) ? '?' : '')).sort(), medicines);
-  const counts = chart.patient.warnings.map((text) =>
-    Number(text.match(/no longer (?:confirms some|provides some unread) records \((\d+)\)/)?.[1]),
-  );
+  const counts = chart.patient.warnings.map((text) => Number(text.match(warning)?.[1]));
   assert.deepEqual(counts, unconfirmed ? [unconfirmed] : []);
 }
 
@@ -94,9 +92,7 @@ await runAndReset(net, async () => {
   const who = 'dr-lee';
   await fetchGrant(net, await share(net, { who, patient: 'pat-a', hospital: 'h2', records: ['1.1', '3.1'] }), { who });
   assert.match((await heldChart(who)).gaps.join(), /Unread records mention: .*Insulin/);
-  const unaware = await emergencyChart('dr-lee');
-  expectChart(unaware, ['Warfarin'], 2);
-  assert.match(unaware.patient.warnings[0], /The list may be outdated/);
+  expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2, /unread records \((\d+)\)\. The list may be outdated/);
 
   token = await newToken();
   for (const name of late) await prescribe(token, name);
