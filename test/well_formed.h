@@ -1,6 +1,7 @@
 // Makes small values that decode, of any type that has a codec. They mean nothing: no signature in them is valid.
 #pragma once
 
+#include "core/base/large_variant.h"
 #include "core/base/rng.h"
 #include "core/crypto/registration.h"
 
@@ -43,6 +44,10 @@ class WellFormed {
   template <class... Ts>
   void fill(std::variant<Ts...>& any) {
     std::visit([this](auto& one) { this->fill(one); }, any);
+  }
+  template <class Kinds>
+  void fill(LargeVariant<Kinds>& any) {
+    fill(static_cast<typename Kinds::Variant&>(any));
   }
   template <class Kind>
   void fill(Number<Kind>& number) {

@@ -70,7 +70,7 @@ wallet_unit(core chains
     emergency_scan patient_error_reports
     patient_locks patient_matching patient_recovery patient_slot_upkeep patient_succession)
 wallet_unit(core clinical
-  core/base/ json_limits
+  core/base/ bounded_json json_limits
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     person presentation record_heading record_view
     base64 mentions plain_names search proposal resources result_entries terminology topics value versions)

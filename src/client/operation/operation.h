@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cctype>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <ranges>
 #include <string>
@@ -106,20 +107,52 @@ struct Operation {
   const OutputType* output = nullptr;  // null in the browser wallet, which describes no API
 };
 
+// One call of an operation, with its input. A subclass for each operation costs the compiler a tenth of the functions
+// that a std::shared_ptr and two std::function would.
+template <class S>
+class OperationCall {
+ public:
+  virtual ~OperationCall() = default;
+  // Returns a new call of the same operation, and adds its options to the command.
+  [[nodiscard]] virtual std::unique_ptr<OperationCall> begin(const Command& command) const = 0;
+  [[nodiscard]] virtual Result<Report> run(S& session) = 0;
+
+  // Returns Operation::begin for calls like this one.
+  [[nodiscard]] static decltype(Operation<S>::begin) beginning(std::shared_ptr<OperationCall> prototype) {
+    return [prototype](const Command& command) {
+      return [call = std::shared_ptr<OperationCall>(prototype->begin(command))](S& session) { return session.said(call->run(session)); };
+    };
+  }
+};
+
+template <class S, class Input, class Run>
+class TypedOperationCall final : public OperationCall<S> {
+ public:
+  using Pointer = std::unique_ptr<OperationCall<S>>;
+
+  explicit TypedOperationCall(const Run& function) : function_(function) {}
+  [[nodiscard]] Pointer begin(const Command& command) const override {
+    Pointer call(new TypedOperationCall(function_));
+    static_cast<TypedOperationCall&>(*call).input_.declare(command);
+    return call;
+  }
+  [[nodiscard]] Result<Report> run(S& session) override { return untyped(function_(session, input_)); }
+
+ private:
+  const Run function_;
+  Input input_ = Input();
+};
+
 // An Input has its options as members, and lists them in declare(Command).
 template <class S, class Input, class Run>
 [[nodiscard]] Operation<S> operation(Effect effect, std::string name, std::string description, std::string example, Run run) {
-  const auto begin = [run](const Command& command) {
-    auto input = std::make_shared<Input>();
-    input->declare(command);
-    return [run, input](S& session) { return session.said(untyped(run(session, *input))); };
-  };
+  auto begin = OperationCall<S>::beginning(std::unique_ptr<OperationCall<S>>(new TypedOperationCall<S, Input, Run>(run)));
 #ifdef __wasm__
   const OutputType* const output = nullptr;
 #else
   const OutputType* const output = &OutputTypeOf<decltype(std::invoke_result_t<Run, S&, const Input&>::value_type::output)>::value;
 #endif
-  return {std::move(name), std::move(description), std::move(example), begin, effect, output};
+  return {std::move(name), std::move(description), std::move(example), std::move(begin), effect, output};
 }
 template <class S, class Input, class Output>
 [[nodiscard]] Operation<S> operation(Effect effect, std::string name, std::string description, std::string example,

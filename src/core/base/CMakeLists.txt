@@ -2,12 +2,12 @@
 # whose seeded generator must not be linked into the product.
 caduceus_library(base
   HEADERS bytes.h check.h codec.h identity.h language.h number.h refusal.h reject.h result.h rng.h secret.h shown_text.h signed_part.h
-          sort_by.h bounded_json.h json_limits.h wording.h
-  SOURCES bytes.cpp check.cpp codec.cpp identity.cpp json_limits.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
+          sort_by.h bounded_json.h json_limits.h large_variant.h wording.h
+  SOURCES bounded_json.cpp bytes.cpp check.cpp codec.cpp identity.cpp json_limits.cpp reject.cpp result.cpp secret.cpp shown_text.cpp
   SEPARATE declassify.cpp rng.cpp
-  USES tl::expected)
+  USES tl::expected nlohmann_json::nlohmann_json)
 
-caduceus_test(base SOURCES bounded_json_test.cpp codec_test.cpp identity_test.cpp rng_test.cpp USES base nlohmann_json::nlohmann_json)
+caduceus_test(base SOURCES bounded_json_test.cpp codec_test.cpp identity_test.cpp large_variant_test.cpp rng_test.cpp USES base)
 
 # A target by itself, so that a new commit compiles one small file, and links only the programs that name their version.
 add_custom_target(look_up_version

@@ -15,6 +15,7 @@ template <class Json = nlohmann::json>
   if (!check_json_limits(text, most_values)) return Json(Json::value_t::discarded);
   return Json::parse(text, nullptr, false);
 }
+extern template nlohmann::json parse_json(std::string_view, std::size_t);
 
 // Passes the text to a SAX handler. Errors: as check_json_limits(), before any event; json_structure: the text is no
 // JSON, or the handler returned false.

@@ -80,3 +80,6 @@ Checked<void> verify(const G1& ppub, const VerificationKey& from, const Letter& 
 }
 
 }  // namespace caduceus::roles
+
+template class caduceus::LargeVariant<caduceus::roles::LetterContentKinds>;
+template struct caduceus::Codec<caduceus::roles::LetterContent::Variant>;

@@ -11,6 +11,7 @@
 
 #include <variant>
 
+#include "core/base/large_variant.h"
 #include "core/chain/med_transaction.h"
 #include "core/crypto/certificateless_signature.h"
 #include "core/crypto/sealing_key.h"
@@ -195,9 +196,12 @@ struct AccessReport {
   static auto fields(auto& self, auto visit) { return visit(self.grant, self.request, self.time, self.records); }
 };
 
-using LetterContent =
-    std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
-                 DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken, ErrorReport>;
+struct LetterContentKinds {
+  using Variant = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
+                               ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount,
+                               Referral, ReferralTaken, ErrorReport>;
+};
+using LetterContent = LargeVariant<LetterContentKinds>;
 
 struct Letter {
   Identity from;
@@ -217,3 +221,6 @@ struct Letter {
 [[nodiscard]] Checked<void> verify(const G1& ppub, const VerificationKey& from, const Letter& letter);
 
 }  // namespace caduceus::roles
+
+extern template class caduceus::LargeVariant<caduceus::roles::LetterContentKinds>;
+extern template struct caduceus::Codec<caduceus::roles::LetterContent::Variant>;

@@ -72,5 +72,7 @@ bool needs_protocol_3(const RecordRequest& request) {
 
 }  // namespace caduceus::roles
 
-template struct caduceus::Codec<caduceus::roles::RecordRequest>;
-template struct caduceus::Codec<caduceus::roles::RecordResponse>;
+template class caduceus::LargeVariant<caduceus::roles::RecordRequestKinds>;
+template struct caduceus::Codec<caduceus::roles::RecordRequest::Variant>;
+template class caduceus::LargeVariant<caduceus::roles::RecordResponseKinds>;
+template struct caduceus::Codec<caduceus::roles::RecordResponse::Variant>;

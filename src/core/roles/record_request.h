@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/codec.h"
+#include "core/base/large_variant.h"
 #include "core/base/refusal.h"
 #include "core/crypto/vault.h"
 #include "core/med/signing.h"
@@ -293,15 +294,17 @@ struct BindKey {
   static auto fields(auto& self, auto visit) { return visit(self.certificate); }
 };
 
-using RecordRequest =
-    std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
-                 CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog, AskDisputes,
-                 AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit, ResetPinKey, AskRecordList,
-                 NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver, AskIssuer, AskVaultHolder, AskStatuses,
-                 AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems, AskRegister, BindKey, AskEnded, OfferLicence,
-                 AskRenewals, SignAgain, ReserveBackup, CancelCode, UpdateDirectory, AskDirectories, AskConsole, ExchangeRows,
-                 ManageChannels, AskNotified, AskFrontDesk, AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument,
-                 AskNumbers, AskIntake>;
+struct RecordRequestKinds {
+  using Variant = std::variant<Deposit, Collect, Discard, Meet, ConfirmMeeting, Upload, Deliver, AskRecords, AskOwn, AskPart, BeginBacking,
+                               CompleteBacking, RevokeGrant, StoreKeyslot, AskAccesses, DisputeWords, AskRecordStatus, EraseRecord, AskLog,
+                               AskDisputes, AnswerDispute, MakeCheckpoint, TellAgain, SetPinKey, RetireTokens, DisputedRecords, Readmit,
+                               ResetPinKey, AskRecordList, NamePatient, AskPatientNames, AskNetwork, TakeOver, AskToHandOver, HandOver,
+                               AskIssuer, AskVaultHolder, AskStatuses, AskEmergencyList, SetExclusion, AskHistory, AskLetters, NameSystems,
+                               AskRegister, BindKey, AskEnded, OfferLicence, AskRenewals, SignAgain, ReserveBackup, CancelCode,
+                               UpdateDirectory, AskDirectories, AskConsole, ExchangeRows, ManageChannels, AskNotified, AskFrontDesk,
+                               AskSuccessor, ReportError, AskErrorReports, AddDocument, WithdrawDocument, AskNumbers, AskIntake>;
+};
+using RecordRequest = LargeVariant<RecordRequestKinds>;
 // What a hospital of release 0.1.0 takes of it. Nothing: it has no such request.
 [[nodiscard]] std::optional<RecordRequest> for_protocol_1(RecordRequest request);
 // Says whether only hospitals of protocol 3 know a request. Earlier ones ban whoever sends it.
@@ -418,11 +421,14 @@ struct RecordList {
   static auto fields(auto& self, auto visit) { return visit(self.records, self.is_all); }
 };
 
-using RecordResponse =
-    std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed, Accesses,
-                 RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles, HandedPart,
-                 HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories, ConsoleAnswer,
-                 ReplicaPage, ChannelList, Notified, SuccessorToken, ErrorReports, DocumentProgress>;
+struct RecordResponseKinds {
+  using Variant =
+      std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing, sup::Committed,
+                   Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList, PatientNames, NetworkFiles,
+                   HandedPart, HolderAnswer, ProtocolNumber, SignedStatuses, History, Register, EndedRights, Renewals, Directories,
+                   ConsoleAnswer, ReplicaPage, ChannelList, Notified, SuccessorToken, ErrorReports, DocumentProgress>;
+};
+using RecordResponse = LargeVariant<RecordResponseKinds>;
 
 // A request and its response have the same number, the asker's choice.
 struct NumberedRequest {
@@ -442,5 +448,7 @@ constexpr std::size_t most_record_response = 5U << 20U;  // of a frame
 
 }  // namespace caduceus::roles
 
-extern template struct caduceus::Codec<caduceus::roles::RecordRequest>;
-extern template struct caduceus::Codec<caduceus::roles::RecordResponse>;
+extern template class caduceus::LargeVariant<caduceus::roles::RecordRequestKinds>;
+extern template struct caduceus::Codec<caduceus::roles::RecordRequest::Variant>;
+extern template class caduceus::LargeVariant<caduceus::roles::RecordResponseKinds>;
+extern template struct caduceus::Codec<caduceus::roles::RecordResponse::Variant>;

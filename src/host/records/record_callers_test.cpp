@@ -13,14 +13,15 @@ namespace {
 template <std::size_t... Index>
 std::vector<roles::RecordRequest> default_requests(std::index_sequence<Index...> /*all*/) {
   std::vector<roles::RecordRequest> all;
-  (all.emplace_back(std::in_place_index<Index>), ...);
+  (all.emplace_back().emplace<Index>(), ...);
   return all;
 }
 
 // Returns the numbers, in docs/formats.md, of the requests that a kind of caller may send.
 std::vector<std::size_t> requests_of(Sender sender) {
   std::vector<std::size_t> allowed;
-  for (const roles::RecordRequest& request : default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest>>())) {
+  for (const roles::RecordRequest& request :
+       default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest::Variant>>())) {
     if (may_send(sender, request)) allowed.push_back(request.index());
   }
   return allowed;
@@ -64,7 +65,7 @@ class RecordCallersTest : public RecordsWorld {
 
 TEST_F(RecordCallersTest, EveryRequestIsRefusedOfAWrongKindOfCallerAndOfASecondCertificate) {
   visit();
-  auto requests = default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest>>());
+  auto requests = default_requests(std::make_index_sequence<std::variant_size_v<roles::RecordRequest::Variant>>());
   for (roles::RecordRequest& request : requests) {
     WellFormed(world().rng).fill(request);
     if (auto* const store = std::get_if<roles::StoreKeyslot>(&request)) store->keyslot.oprf_key = 0;

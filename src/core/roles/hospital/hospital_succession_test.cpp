@@ -13,7 +13,7 @@ struct HospitalSuccessionTest : testing::Test {
   template <std::size_t... Index>
   static std::vector<RecordRequest> one_of_each(std::index_sequence<Index...> /*kinds*/) {
     std::vector<RecordRequest> all;
-    (all.emplace_back(std::in_place_index<Index>), ...);
+    (all.emplace_back().emplace<Index>(), ...);
     return all;
   }
 
@@ -41,7 +41,7 @@ TEST_F(HospitalSuccessionTest, AllPatientsTogetherHaveALimit) {
 
 TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrder) {
   replace_name(step, before, after, now);
-  for (const RecordRequest& request : one_of_each(std::make_index_sequence<std::variant_size_v<RecordRequest>>())) {
+  for (const RecordRequest& request : one_of_each(std::make_index_sequence<std::variant_size_v<RecordRequest::Variant>>())) {
     EXPECT_EQ(check_not_replaced(step, before, request, now).has_value(), std::holds_alternative<Readmit>(request)) << request.index();
     EXPECT_TRUE(check_not_replaced(step, after, request, now));
   }
